@@ -35,6 +35,15 @@ public final class CborRecords {
           .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
           .build();
 
+  /** To work a name out takes longer than to write its record. */
+  private static final ClassValue<String> NAMES =
+      new ClassValue<>() {
+        @Override
+        protected String computeValue(Class<?> type) {
+          return kebab(type.getEnclosingClass()) + "." + kebab(type);
+        }
+      };
+
   private final Map<String, Class<?>> records = new TreeMap<>();
 
   /**
@@ -52,7 +61,7 @@ public final class CborRecords {
 
   /** {@code lock.acquire} */
   static String name(Class<?> type) {
-    return kebab(type.getEnclosingClass()) + "." + kebab(type);
+    return NAMES.get(type);
   }
 
   private static String kebab(Class<?> type) {
