@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -133,8 +134,9 @@ public final class LsmTree implements Closeable {
   public Optional<byte[]> get(byte[] key) throws IOException {
     View now = view;
     for (var some : List.of(fresh, now.frozen())) {
-      if (some.containsKey(key)) {
-        return Optional.ofNullable(some.get(key));
+      var near = some.ceilingEntry(key);
+      if (near != null && Arrays.equals(near.getKey(), key)) {
+        return Optional.ofNullable(near.getValue());
       }
     }
     byte[] family = families.apply(key);
@@ -230,21 +232,26 @@ public final class LsmTree implements Closeable {
       view = new View(Collections.unmodifiableNavigableMap(fresh), view.files());
       fresh = new TreeMap<>(Arrays::compareUnsigned);
     }
-    return () -> write(index);
+    View frozen = view;
+    return () -> write(frozen, index);
   }
 
-  private List<String> write(long index) throws IOException {
-    View now = view;
-    if (!now.frozen().isEmpty()) {
-      long from = now.files().isEmpty() ? 0 : span(now.files().getFirst().name(), 1);
-      var written = write(name(from, index), Entries.of(now.frozen(), new byte[0]));
-      synchronized (this) {
-        underWay.remove(written.name());
-        var files = new ArrayList<>(view.files());
-        files.addFirst(written);
-        view = new View(NOTHING, List.copyOf(files));
-      }
+  private List<String> write(View then, long index) throws IOException {
+    if (then.frozen().isEmpty()) {
+      return thaw(then, List.of());
     }
+    long from = then.files().isEmpty() ? 0 : span(then.files().getFirst().name(), 1);
+    return thaw(then, List.of(write(name(from, index), Entries.of(then.frozen(), new byte[0]))));
+  }
+
+  /** What was written takes the place of what was frozen, if that is still there. */
+  private synchronized List<String> thaw(View then, List<TableFile> written) throws IOException {
+    written.forEach(file -> underWay.remove(file.name()));
+    if (view.frozen() != then.frozen()) {
+      merged.addAll(written);
+      throw new IOException("what was to be written was replaced meanwhile");
+    }
+    view = new View(NOTHING, Stream.concat(written.stream(), view.files().stream()).toList());
     return files();
   }
 
@@ -252,7 +259,14 @@ public final class LsmTree implements Closeable {
     synchronized (this) {
       underWay.add(name);
     }
-    return TableFile.write(storage, name, entries, families);
+    try {
+      return TableFile.write(storage, name, entries, families);
+    } catch (IOException e) {
+      synchronized (this) {
+        underWay.remove(name);
+      }
+      throw e;
+    }
   }
 
   /** The names of all files, the newest first. */
@@ -321,7 +335,8 @@ public final class LsmTree implements Closeable {
     needed.addAll(files());
     needed.addAll(underWay);
     for (String file : storage.list()) {
-      if (file.endsWith(TableFile.SUFFIX) && !needed.contains(file)) {
+      String table = file.replace(TableFile.UNFINISHED, "");
+      if (table.endsWith(TableFile.SUFFIX) && !needed.contains(table)) {
         storage.delete(file);
       }
     }

@@ -1,5 +1,6 @@
 package dev.troupe.log.lsm;
 
+import dev.troupe.log.lsm.BlockIndex.Block;
 import dev.troupe.log.storage.AppendFile;
 import dev.troupe.log.storage.CorruptFileException;
 import dev.troupe.log.storage.ReadFile;
@@ -9,9 +10,7 @@ import java.io.Closeable;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.zip.CRC32C;
 
@@ -29,6 +28,9 @@ final class TableFile implements Closeable {
 
   static final String SUFFIX = ".table";
 
+  /** Behind the name of a file while it is written. */
+  static final String UNFINISHED = ".tmp";
+
   /** "TroupeLS" */
   private static final long MAGIC = 0x54726f7570654c53L;
 
@@ -38,19 +40,20 @@ final class TableFile implements Closeable {
   /** A block is closed when it has so much: it is what a get reads. */
   private static final int BLOCK_BYTES = 32 * 1024;
 
-  private record Block(long offset, int length, int checksum, byte[] first) {}
+  /** Else gigabytes would go to the disk at once, and a log's force would wait behind them. */
+  private static final int FORCE_EVERY_BYTES = 16 << 20;
 
   private final Storage storage;
   private final String name;
   private final ReadFile in;
   private final long size;
-  private final List<Block> blocks;
+  private final BlockIndex blocks;
 
   /** Null in an older file. */
   private final KeyFilter filter;
 
   private TableFile(
-      Storage storage, String name, ReadFile in, long size, List<Block> blocks, KeyFilter filter) {
+      Storage storage, String name, ReadFile in, long size, BlockIndex blocks, KeyFilter filter) {
     this.storage = storage;
     this.name = name;
     this.in = in;
@@ -67,13 +70,13 @@ final class TableFile implements Closeable {
   static TableFile write(
       Storage storage, String name, Entries entries, UnaryOperator<byte[]> families)
       throws IOException {
-    String temporary = name + ".tmp";
+    String temporary = name + UNFINISHED;
     if (storage.list().contains(temporary)) {
       storage.delete(temporary);
     }
     try (AppendFile out = storage.openForAppend(temporary)) {
       long end = 0;
-      var blocks = new ArrayList<Block>();
+      var blocks = new BlockIndex.Builder();
       var gathered = new ByteArrayOutputStream(BLOCK_BYTES * 2);
       var to = new DataOutputStream(gathered);
       byte[] first = null;
@@ -95,15 +98,7 @@ final class TableFile implements Closeable {
       to.writeInt(checksum(filter));
       out.append(ByteBuffer.wrap(gathered.toByteArray()));
       end += gathered.size();
-      gathered.reset();
-      for (Block block : blocks) {
-        to.writeLong(block.offset());
-        to.writeInt(block.length());
-        to.writeInt(block.checksum());
-        to.writeShort(block.first().length);
-        to.write(block.first());
-      }
-      byte[] index = gathered.toByteArray();
+      byte[] index = blocks.bytes();
       out.append(ByteBuffer.wrap(index));
       var footer = ByteBuffer.allocate(FOOTER_BYTES).putLong(MAGIC).putInt(VERSION).putLong(end);
       footer.putInt(index.length).putInt(checksum(index)).putInt(filter.length);
@@ -125,12 +120,19 @@ final class TableFile implements Closeable {
   }
 
   private static long append(
-      AppendFile out, ByteArrayOutputStream gathered, byte[] first, long at, List<Block> blocks)
+      AppendFile out,
+      ByteArrayOutputStream gathered,
+      byte[] first,
+      long at,
+      BlockIndex.Builder blocks)
       throws IOException {
     byte[] bytes = gathered.toByteArray();
     gathered.reset();
     out.append(ByteBuffer.wrap(bytes));
-    blocks.add(new Block(at, bytes.length, checksum(bytes), first));
+    blocks.add(new Block(at, bytes.length, checksum(bytes)), first);
+    if ((at + bytes.length) / FORCE_EVERY_BYTES > at / FORCE_EVERY_BYTES) {
+      out.force();
+    }
     return at + bytes.length;
   }
 
@@ -164,7 +166,7 @@ final class TableFile implements Closeable {
       }
       byte[] index = bytes(storage, name, in, at, length, footer.getInt(), "index");
       var filter = filter(storage, name, in, at, footer.getInt());
-      return new TableFile(storage, name, in, size, blocks(ByteBuffer.wrap(index)), filter);
+      return new TableFile(storage, name, in, size, new BlockIndex(index), filter);
     } catch (IOException | RuntimeException e) {
       in.close();
       throw e;
@@ -182,20 +184,6 @@ final class TableFile implements Closeable {
       throw new CorruptFileException(storage, name, "its filter is not where it should be");
     }
     return new KeyFilter(bytes(storage, name, in, at, length, checksum.flip().getInt(), "filter"));
-  }
-
-  private static List<Block> blocks(ByteBuffer index) {
-    var blocks = new ArrayList<Block>();
-    while (index.hasRemaining()) {
-      blocks.add(new Block(index.getLong(), index.getInt(), index.getInt(), readKey(index)));
-    }
-    return blocks;
-  }
-
-  private static byte[] readKey(ByteBuffer from) {
-    byte[] key = new byte[Short.toUnsignedInt(from.getShort())];
-    from.get(key);
-    return key;
   }
 
   private static byte[] bytes(
@@ -224,17 +212,7 @@ final class TableFile implements Closeable {
 
   /** The entries from this key on. */
   Entries from(byte[] key) {
-    int low = 0;
-    int high = blocks.size() - 1;
-    while (low < high) {
-      int middle = (low + high + 1) >>> 1;
-      if (Arrays.compareUnsigned(blocks.get(middle).first(), key) <= 0) {
-        low = middle;
-      } else {
-        high = middle - 1;
-      }
-    }
-    return new Reading(low, key);
+    return new Reading(blocks.find(key), key);
   }
 
   /** Reads a block at a time. */

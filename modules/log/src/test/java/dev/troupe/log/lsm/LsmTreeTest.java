@@ -2,10 +2,12 @@ package dev.troupe.log.lsm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.troupe.log.lsm.LsmTree.Writing;
 import dev.troupe.log.storage.CorruptFileException;
 import dev.troupe.log.storage.FaultyStorage;
+import dev.troupe.log.storage.ForwardingStorage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -178,5 +180,35 @@ class LsmTreeTest {
           .isInstanceOf(CorruptFileException.class)
           .hasMessageContaining(file);
     }
+  }
+
+  /** A member writes a snapshot of its own, and is sent a newer one by its leader. */
+  @Test
+  void aFileThatIsWrittenWhileAllIsReplacedDoesNotCount() throws IOException {
+    tree.put(bytes("a"), bytes("new"));
+    var newer = tree.freeze(9).write();
+    var interrupted =
+        new ForwardingStorage(storage) {
+          @Override
+          public void forceFolder() throws IOException {
+            tree.restore(newer);
+          }
+        };
+    tree = new LsmTree(interrupted, () -> (key, value) -> true);
+    tree.put(bytes("a"), bytes("old"));
+    var failure = catchThrowable(tree.freeze(1)::write);
+    assertThat(all(tree, "")).isEqualTo(Map.of("a", "new"));
+    assertThat(failure).hasMessageContaining("replaced");
+  }
+
+  @Test
+  void halfAFileGoes() throws IOException {
+    tree.put(bytes("a"), bytes("1"));
+    storage.limitRoom(1);
+    assertThatThrownBy(tree.freeze(1)::write).isInstanceOf(IOException.class);
+    storage.limitRoom(Long.MAX_VALUE);
+    var files = tree.freeze(2).write();
+    tree.clean(files);
+    assertThat(storage.list()).isEqualTo(files);
   }
 }

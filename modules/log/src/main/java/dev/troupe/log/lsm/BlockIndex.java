@@ -1,0 +1,70 @@
+package dev.troupe.log.lsm;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.stream.IntStream;
+
+/**
+ * Where the blocks of a {@link TableFile} are. It is searched as it is in the file: objects for the
+ * blocks of ten gigabytes would take twice the memory.
+ */
+final class BlockIndex {
+
+  record Block(long offset, int length, int checksum) {}
+
+  /** What a block has here before its first key; the last two bytes are the length of that. */
+  private static final int HEAD = 18;
+
+  /** Gathers the blocks of a file. */
+  static final class Builder {
+    private final ByteArrayOutputStream all = new ByteArrayOutputStream();
+
+    void add(Block block, byte[] first) {
+      var head = ByteBuffer.allocate(HEAD).putLong(block.offset()).putInt(block.length());
+      all.writeBytes(head.putInt(block.checksum()).putShort((short) first.length).array());
+      all.writeBytes(first);
+    }
+
+    byte[] bytes() {
+      return all.toByteArray();
+    }
+  }
+
+  private final ByteBuffer all;
+  private final int[] starts;
+
+  BlockIndex(byte[] bytes) {
+    all = ByteBuffer.wrap(bytes);
+    starts = IntStream.iterate(0, at -> at < bytes.length, this::end).toArray();
+  }
+
+  private int end(int start) {
+    return start + HEAD + Short.toUnsignedInt(all.getShort(start + HEAD - Short.BYTES));
+  }
+
+  int size() {
+    return starts.length;
+  }
+
+  Block get(int number) {
+    int at = starts[number];
+    return new Block(all.getLong(at), all.getInt(at + 8), all.getInt(at + 12));
+  }
+
+  /** The number of the block in which the key would be. */
+  int find(byte[] key) {
+    int low = 0;
+    int high = starts.length - 1;
+    while (low < high) {
+      int middle = (low + high + 1) >>> 1;
+      int at = starts[middle];
+      if (Arrays.compareUnsigned(all.array(), at + HEAD, end(at), key, 0, key.length) <= 0) {
+        low = middle;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return low;
+  }
+}
