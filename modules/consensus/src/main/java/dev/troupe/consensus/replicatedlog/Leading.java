@@ -93,7 +93,7 @@ final class Leading implements Role {
     long deadline = Math.min(proposals.deadline(), reads.deadline());
     return Math.min(
         Math.min(Math.min(beatAt, dueAt()), lease.quorumLostAt()),
-        Math.min(deadline, handover.deadline()));
+        Math.min(Math.min(deadline, replication.dueAt()), handover.deadline()));
   }
 
   /** When something ends by itself. An entry that is under way ends it as well. */
@@ -122,6 +122,9 @@ final class Leading implements Role {
     }
     if (now >= dueAt() && server.time.at(now) >= server.machine.nextDue()) {
       server.append(new Blank(), now);
+    }
+    if (now >= replication.dueAt()) {
+      replication.replicate(now, sureUntil(now));
     }
     if (now >= beatAt) {
       server.time.at(now); // also without followers: else all since the last entry looks like sleep

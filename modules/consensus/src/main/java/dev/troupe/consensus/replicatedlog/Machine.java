@@ -16,6 +16,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -78,6 +79,10 @@ final class Machine {
 
   boolean needsTime() {
     return user.needsTime();
+  }
+
+  Duration spareLag() {
+    return user.spareLag();
   }
 
   /** The group's time at the last entry applied. */

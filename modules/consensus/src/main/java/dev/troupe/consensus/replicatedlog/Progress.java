@@ -37,6 +37,7 @@ final class Progress {
 
   private final Deque<Flight> flights = new ArrayDeque<>();
   private long bytesUnderWay;
+  private long entriesSentAt = Long.MIN_VALUE;
 
   /** Since when an answer is owed; {@link Long#MAX_VALUE} when none is. */
   private long owedSince = Long.MAX_VALUE;
@@ -121,10 +122,15 @@ final class Progress {
     };
   }
 
+  long entriesSentAt() {
+    return entriesSentAt;
+  }
+
   /** Entries up to {@code last} were sent. */
   void sent(long last, long bytes, long now) {
     flights.addLast(new Flight(last, bytes));
     bytesUnderWay += bytes;
+    entriesSentAt = now;
     if (by == By.REPLICATE) {
       next = last + 1;
     }

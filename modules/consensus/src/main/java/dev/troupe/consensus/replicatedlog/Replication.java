@@ -10,17 +10,28 @@ import dev.troupe.core.node.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A leader's sending to all followers. None of them waits for another. */
+/**
+ * A leader's sending to all followers. None of them waits for another. Those that no quorum needs
+ * are spare, and may be sent to less often: {@link StateMachine#spareLag}.
+ */
 final class Replication {
+
+  /** Entries by which a spare follower lags at most: the log must not be cut before it has them. */
+  private static final int MOST_HELD_BACK = 32;
+
+  private static final Comparator<Progress> BY_MATCH =
+      Comparator.comparingLong(Progress::match).thenComparing(Progress::node);
 
   private final Server server;
   private final ReplicatedLogSettings.Pipeline limits;
+  private final long spareLag;
   private final TreeMap<NodeId, Progress> followers = new TreeMap<>();
 
   /** Sending time of the newest letter; no two have the same. */
@@ -29,6 +40,7 @@ final class Replication {
   Replication(Server server, long now) {
     this.server = server;
     this.limits = server.settings.pipeline();
+    this.spareLag = server.machine.spareLag().toNanos();
     this.lastSentAt = now - 1;
     followMembers();
   }
@@ -80,7 +92,7 @@ final class Replication {
   void broadcast(long now, long sure) {
     stamp(now); // a round without letters, of who has no followers, is one too
     for (Progress follower : followers.values()) {
-      replicate(follower, now, sure);
+      sendEntries(follower, now, sure);
       server.send(follower.node(), heartbeat(follower, now, sure));
     }
   }
@@ -89,6 +101,44 @@ final class Replication {
    * @param sure whether this leader is sure to lead and of its commit index; see {@link Append}
    */
   void replicate(Progress follower, long now, long sure) {
+    if (!mayWait(follower, now)) {
+      sendEntries(follower, now, sure);
+    }
+  }
+
+  private boolean mayWait(Progress follower, long now) {
+    return now < follower.entriesSentAt() + spareLag
+        && follower.by() == By.REPLICATE
+        && server.log.lastIndex() - follower.next() < MOST_HELD_BACK
+        && isSpare(follower);
+  }
+
+  /** Whether those that are ahead of it will do. One that stalls is soon ahead no more. */
+  private boolean isSpare(Progress follower) {
+    var ahead = new TreeSet<>(List.of(server.self));
+    for (Progress other : followers.values()) {
+      if (BY_MATCH.compare(other, follower) > 0) {
+        ahead.add(other.node());
+      }
+    }
+    return server.committing().isMetBy(ahead);
+  }
+
+  /** When entries that were held back must go. */
+  long dueAt() {
+    long due = Long.MAX_VALUE;
+    for (Progress follower : followers.values()) {
+      if (spareLag > 0
+          && follower.by() == By.REPLICATE
+          && follower.hasRoom(limits)
+          && follower.next() <= server.disk.handedOver()) {
+        due = Math.min(due, follower.entriesSentAt() + spareLag);
+      }
+    }
+    return due;
+  }
+
+  private void sendEntries(Progress follower, long now, long sure) {
     while (follower.hasRoom(limits) && follower.next() <= server.log.lastIndex()) {
       if (follower.next() <= server.log.base()) {
         // What it needs next is gone: it is sent the snapshot, and holds up nobody.

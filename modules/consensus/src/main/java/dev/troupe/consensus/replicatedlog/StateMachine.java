@@ -3,6 +3,7 @@ package dev.troupe.consensus.replicatedlog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -73,6 +74,15 @@ public interface StateMachine {
   /** The first moment at which {@link #timeIs} would end something. */
   default long nextDue() {
     return Long.MAX_VALUE;
+  }
+
+  /**
+   * How long a busy leader may hold entries back from members that it does not need for a quorum.
+   * They get many at once then, which saves messages and forces of their disks. When a member that
+   * is needed stalls, commands wait for about as long, once.
+   */
+  default Duration spareLag() {
+    return Duration.ZERO;
   }
 
   /** Answers without changing anything. */

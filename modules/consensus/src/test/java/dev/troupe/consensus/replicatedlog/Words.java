@@ -1,6 +1,7 @@
 package dev.troupe.consensus.replicatedlog;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,13 @@ import java.util.Optional;
 final class Words implements StateMachine {
 
   private List<String> words = new ArrayList<>();
+
+  Duration spareLag = Duration.ZERO;
+
+  @Override
+  public Duration spareLag() {
+    return spareLag;
+  }
 
   List<String> words() {
     return words;
