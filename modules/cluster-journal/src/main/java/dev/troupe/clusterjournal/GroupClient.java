@@ -50,10 +50,6 @@ final class GroupClient {
     boolean isForOne() {
       return isRead() && after != EVERYTHING;
     }
-
-    Ask ofEverything() {
-      return new Ask(EVERYTHING, bytes, answer);
-    }
   }
 
   private record Answered(Reply reply) implements Message {}
@@ -109,12 +105,7 @@ final class GroupClient {
 
   private Behavior<Message> receive(Message message) {
     switch (message) {
-      case Ask ask -> {
-        lastId++;
-        long until = node.monotonic().nanos() + settings.patience().toNanos();
-        pending.put(lastId, new Pending(ask, until));
-        send(lastId);
-      }
+      case Ask ask -> begin(ask, node.monotonic().nanos() + settings.patience().toNanos());
       case Answered(Reply reply) when pending.containsKey(reply.id()) -> answered(reply);
       case Answered late -> {
         // It was asked again, and the other answer came first.
@@ -127,6 +118,17 @@ final class GroupClient {
       }
     }
     return Behaviors.same();
+  }
+
+  private void begin(Ask ask, long until) {
+    pending.put(++lastId, new Pending(ask, until));
+    send(lastId);
+  }
+
+  /** Under another number, so that no late answer of a member that lags is taken for its answer. */
+  private void askForEverything(long id) {
+    Pending asked = pending.get(id);
+    begin(new Ask(Ask.EVERYTHING, asked.ask().bytes(), end(id)), asked.until());
   }
 
   private void send(long id) {
@@ -165,11 +167,9 @@ final class GroupClient {
     switch (reply) {
       case Applied(long id, long index, Bytes result) -> answer(id, result);
       case Value(long id, long index, Bytes result) when isEnough(id, index) -> answer(id, result);
-      case Value tooOld -> {
-        pending.computeIfPresent(
-            tooOld.id(), (id, asked) -> new Pending(asked.ask().ofEverything(), asked.until()));
-        send(tooOld.id());
-      }
+      case Value tooOld -> askForEverything(tooOld.id());
+      case ReplicatedLog.Refused no when pending.get(no.id()).ask().isForOne() ->
+          askForEverything(no.id());
       case ReplicatedLog.Refused no when no.lasting() ->
           end(no.id()).completeExceptionally(new IllegalArgumentException(no.why()));
       case NotLeader(long id, var other) when other.isPresent() && !other.equals(leader) -> {
