@@ -19,6 +19,9 @@ final class Batches {
 
   private record Waiting(byte[] change, CompletableFuture<Object> answer) {}
 
+  /** Of one batch: what stands between them needs room too, and so do their answers. */
+  private static final int MOST_CHANGES = 500;
+
   private final Function<Changes, CompletionStage<Object>> group;
 
   /** Of one batch, unless a single change is larger. */
@@ -55,6 +58,7 @@ final class Batches {
     int bytes = 0;
     while (!isUnderWay
         && !waiting.isEmpty()
+        && batch.size() < MOST_CHANGES
         && (batch.isEmpty() || bytes + waiting.getFirst().change().length <= mostBytes)) {
       bytes += waiting.getFirst().change().length;
       batch.add(waiting.removeFirst());

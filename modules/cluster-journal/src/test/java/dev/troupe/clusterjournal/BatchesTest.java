@@ -2,11 +2,16 @@ package dev.troupe.clusterjournal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.clusterjournal.Journal.Answers;
 import dev.troupe.clusterjournal.Journal.Changes;
+import dev.troupe.clusterjournal.Journal.Claim;
+import dev.troupe.clusterjournal.Journal.Claimed;
 import dev.troupe.clusterjournal.Journal.DeleteEvents;
 import dev.troupe.clusterjournal.Journal.Done;
 import dev.troupe.clusterjournal.Journal.Fenced;
+import dev.troupe.clusterjournal.Journal.Found;
+import dev.troupe.clusterjournal.Journal.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,14 +21,13 @@ class BatchesTest {
 
   private final List<Changes> sent = new ArrayList<>();
   private final List<CompletableFuture<Object>> answers = new ArrayList<>();
-  private final Batches batches =
-      new Batches(
-          changes -> {
-            sent.add(changes);
-            answers.add(new CompletableFuture<>());
-            return answers.getLast();
-          },
-          200);
+  private final Batches batches = new Batches(this::send, 200);
+
+  private CompletableFuture<Object> send(Changes changes) {
+    sent.add(changes);
+    answers.add(new CompletableFuture<>());
+    return answers.getLast();
+  }
 
   private CompletableFuture<Object> change(String id) {
     return batches.change(new DeleteEvents(id, 1, 1)).toCompletableFuture();
@@ -57,5 +61,22 @@ class BatchesTest {
     assertThat(large).isCompletedExceptionally();
     assertThat(sent).hasSize(3);
     assertThat(next).isNotDone();
+  }
+
+  /** As when thousands of actors start at once. */
+  @Test
+  void aBurstOfSmallChangesFitsIntoEntriesOfTheLog() {
+    var config = ConfigFactory.load();
+    var many = new Batches(this::send, ClusterJournalSettings.from(config).mostBytes(config));
+    for (int i = 0; i < 5000; i++) {
+      many.change(new Claim("cart|" + i, Long.MAX_VALUE - i, 1));
+    }
+    answers.get(0).complete(new Answers(List.of(Journal.FORM.bytes(new Done()))));
+    assertThat(Journal.FORM.bytes(sent.get(1)).length)
+        .isLessThanOrEqualTo(config.getInt("troupe.replicated-log.max-command-bytes"));
+    var snapshot = new Found(new Snapshot(1 << 20, Long.MAX_VALUE), 1);
+    int answer = Journal.FORM.bytes(new Claimed(1 << 20, snapshot, 1 << 20)).length;
+    assertThat((long) answer * sent.get(1).all().size())
+        .isLessThan(config.getBytes("pekko.remote.artery.advanced.maximum-frame-size"));
   }
 }
