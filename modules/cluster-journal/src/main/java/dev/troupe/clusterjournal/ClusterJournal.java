@@ -77,9 +77,7 @@ public final class ClusterJournal extends AsyncWriteJournal {
       bytes += encoded.length;
     }
     if (write.persistenceId().length() > MOST_ID) {
-      throw new IllegalArgumentException(
-          "a persistence id of %d characters: use at most %d"
-              .formatted(write.persistenceId().length(), MOST_ID));
+      throw new IllegalArgumentException(tooLong(write.persistenceId()));
     }
     if (bytes > most) {
       throw new IllegalArgumentException(
@@ -87,6 +85,10 @@ public final class ClusterJournal extends AsyncWriteJournal {
               .formatted(write.lowestSequenceNr(), write.persistenceId(), bytes, most));
     }
     return events;
+  }
+
+  static String tooLong(String id) {
+    return "a persistence id of %d characters: use at most %d".formatted(id.length(), MOST_ID);
   }
 
   private CompletionStage<Object> then(

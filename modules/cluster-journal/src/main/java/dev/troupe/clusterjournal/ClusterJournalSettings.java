@@ -19,9 +19,16 @@ import java.util.TreeSet;
  * @param groups by which persistence ids are spread
  * @param copies how many nodes keep each group
  * @param patience for a majority to answer
+ * @param spareLag of the copies that no majority needs
  */
 record ClusterJournalSettings(
-    List<NodeId> nodes, String node, int groups, int copies, Duration patience, String folder) {
+    List<NodeId> nodes,
+    String node,
+    int groups,
+    int copies,
+    Duration patience,
+    Duration spareLag,
+    String folder) {
 
   static final String PATH = "troupe.cluster-journal";
 
@@ -54,6 +61,7 @@ record ClusterJournalSettings(
         groups,
         copies,
         keys.duration(PATH + ".patience", Duration.ofMillis(1)),
+        keys.duration(PATH + ".spare-lag", Duration.ZERO),
         keys.text(PATH + ".folder"));
   }
 

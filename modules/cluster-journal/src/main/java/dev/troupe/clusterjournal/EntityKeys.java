@@ -2,6 +2,7 @@ package dev.troupe.clusterjournal;
 
 import dev.troupe.clusterjournal.Journal.Found;
 import dev.troupe.clusterjournal.Journal.Snapshot;
+import dev.troupe.clusterjournal.Order.Kind;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -48,6 +49,9 @@ final class EntityKeys {
 
   /** Takes the number of an event, or of a snapshot. */
   private static final int NUMBER = Long.BYTES;
+
+  /** In characters. Ids may come from outside, and a key that the tree refuses ends all members. */
+  static final int LONGEST_ID = 4096;
 
   private final byte[] id;
 
@@ -109,8 +113,14 @@ final class EntityKeys {
         : Optional.of(new String(key, 2, length, StandardCharsets.UTF_8));
   }
 
-  /** What all keys of the same kind and id begin with; for others the key itself. */
+  /**
+   * What all keys of the same kind and id begin with; for others the key itself. The order of
+   * events is only ever read in a row: as one family it takes no memory in filters.
+   */
   static byte[] family(byte[] key) {
+    if (Order.isOf(Kind.EVENTS, key)) {
+      return Arrays.copyOf(key, 3);
+    }
     int end = key.length < 2 ? 0 : 3 + Short.toUnsignedInt(ByteBuffer.wrap(key).getShort());
     return end > 0 && end < key.length ? Arrays.copyOf(key, end) : key;
   }
@@ -125,12 +135,16 @@ final class EntityKeys {
     return letter(key) == 'a';
   }
 
+  static boolean isEvent(byte[] key) {
+    return letter(key) == 'e';
+  }
+
   /**
    * @param head of the id that came last in their order
    */
   static boolean isDeletedEvent(byte[] key, byte[] head, long deletedTo) {
     int end = key.length - 1 - NUMBER;
-    return letter(key) == 'e'
+    return isEvent(key)
         && Arrays.equals(key, 0, end, head, 0, Math.max(0, head.length - 1))
         && ByteBuffer.wrap(key).getLong(end + 1) <= deletedTo;
   }

@@ -156,6 +156,10 @@ public final class JournalGroups implements Extension {
    * @return the answer; a failure when there is none in time, and then nobody knows
    */
   CompletionStage<Object> change(String id, Change change) {
+    if (id.length() > EntityKeys.LONGEST_ID) {
+      return CompletableFuture.failedStage(
+          new IllegalArgumentException(ClusterJournal.tooLong(id)));
+    }
     return change(settings.groupOf(id), change);
   }
 

@@ -40,6 +40,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -76,6 +77,7 @@ final class JournalMachine implements StateMachine {
   private final EntityCopies copies;
   private final Restoring restoring;
   private final Helper helper;
+  private final Duration spareLag;
   private long applied;
 
   /** So many groups; 0: it was not looked for yet. */
@@ -92,8 +94,8 @@ final class JournalMachine implements StateMachine {
   /** What a leader's snapshot names, that is still being copied. */
   private List<String> awaited = List.of();
 
-  JournalMachine(Storage storage, Helper helper) {
-    this.tree = new LsmTree(storage, Order.Needed::new, EntityKeys::family);
+  JournalMachine(Storage storage, Helper helper, Duration spareLag) {
+    this.tree = new LsmTree(storage, Compaction::new, EntityKeys::family);
     this.order = new Order(tree);
     this.events = new EntityEvents(tree);
     this.snapshots = new EntitySnapshots(tree);
@@ -101,6 +103,12 @@ final class JournalMachine implements StateMachine {
     this.copies = new EntityCopies(tree, order, events, snapshots, states);
     this.restoring = new Restoring(tree, order, copies);
     this.helper = helper;
+    this.spareLag = spareLag;
+  }
+
+  @Override
+  public Duration spareLag() {
+    return spareLag;
   }
 
   @Override

@@ -12,6 +12,7 @@ import dev.troupe.log.storage.Storage;
 import dev.troupe.log.storage.StorageLock;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -41,7 +42,7 @@ final class JournalNode {
         context -> {
           Storage storage = storage(context, settings.folder(), group);
           StorageLock lock = storage.lock();
-          var member = member(context, node, group, storage, log);
+          var member = member(context, node, group, storage, log, settings.spareLag());
           context.watch(member);
           return Behaviors.receive(Void.class)
               .onSignal(Terminated.class, ended -> fail(context, group, ended))
@@ -69,7 +70,8 @@ final class JournalNode {
       NodeContext node,
       String group,
       Storage storage,
-      ReplicatedLogSettings log) {
+      ReplicatedLogSettings log,
+      Duration spareLag) {
     var exchange =
         context.spawn(
             FileExchange.create(node, group, log.founders().voters(), storage),
@@ -89,7 +91,7 @@ final class JournalNode {
             merging.tell(new Merge(writing, machine.get()));
           }
         };
-    machine.set(new JournalMachine(storage, helper));
+    machine.set(new JournalMachine(storage, helper, spareLag));
     return context.spawn(Replicator.create(node, group, machine::get, log, OWN), "member");
   }
 

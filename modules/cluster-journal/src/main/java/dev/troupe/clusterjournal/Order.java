@@ -1,20 +1,17 @@
 package dev.troupe.clusterjournal;
 
-import dev.troupe.clusterjournal.EntityKeys.StoredEvent;
 import dev.troupe.clusterjournal.Journal.Ordered;
 import dev.troupe.clusterjournal.Journal.OrderedPage;
 import dev.troupe.clusterjournal.Journal.ReadOrder;
 import dev.troupe.journal.store.ByteSink;
 import dev.troupe.log.lsm.Entries;
 import dev.troupe.log.lsm.LsmTree;
-import dev.troupe.log.lsm.LsmTree.Survivors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
 
 /**
  * In which order a group was written. Each thing has a position: a number that the group counts on,
@@ -102,11 +99,15 @@ final class Order {
         .array();
   }
 
-  private static boolean isOf(Kind kind, byte[] key) {
+  static boolean isCount(byte[] key) {
+    return Arrays.equals(key, COUNT);
+  }
+
+  static boolean isOf(Kind kind, byte[] key) {
     return key[0] == -1 && key[1] == -1 && key[2] == kind.letter;
   }
 
-  private static long position(byte[] key) {
+  static long position(byte[] key) {
     return ByteBuffer.wrap(key).getLong(3);
   }
 
@@ -164,33 +165,5 @@ final class Order {
       }
     }
     return new OrderedPage(found, newest(), newest());
-  }
-
-  /**
-   * Deleted events go when files are merged, and their entries in the order with them: nothing is
-   * written to delete them. Both are always in the same files, and heads come before events, events
-   * before the order.
-   */
-  static final class Needed implements Survivors {
-    private byte[] head = {};
-    private long deletedTo;
-    private final LongStream.Builder gone = LongStream.builder();
-    private long[] goneInOrder;
-
-    @Override
-    public boolean keeps(byte[] key, byte[] value) {
-      if (isOf(Kind.EVENTS, key)) {
-        goneInOrder = goneInOrder == null ? gone.build().sorted().toArray() : goneInOrder;
-        return Arrays.binarySearch(goneInOrder, position(key)) < 0;
-      }
-      if (EntityKeys.isHead(key)) {
-        head = key;
-        deletedTo = EntityKeys.Head.of(value).deletedTo();
-      } else if (EntityKeys.isDeletedEvent(key, head, deletedTo)) {
-        gone.add(StoredEvent.of(value).position());
-        return false;
-      }
-      return true;
-    }
   }
 }

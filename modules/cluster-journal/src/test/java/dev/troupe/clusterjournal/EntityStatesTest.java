@@ -28,7 +28,7 @@ class EntityStatesTest {
 
   @BeforeEach
   void open() throws IOException {
-    var tree = new LsmTree(FileStorage.open(folder), Order.Needed::new);
+    var tree = new LsmTree(FileStorage.open(folder), Compaction::new);
     order = new Order(tree);
     states = new EntityStates(tree, order);
   }

@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -71,7 +72,7 @@ class JournalMachineTest {
   }
 
   private JournalMachine in(String name) throws IOException {
-    return new JournalMachine(FileStorage.open(folder.resolve(name)), new Helping());
+    return new JournalMachine(FileStorage.open(folder.resolve(name)), new Helping(), Duration.ZERO);
   }
 
   private Object change(Journal.Change change) {

@@ -7,6 +7,7 @@ import dev.troupe.clusterjournal.Journal.Question;
 import dev.troupe.log.storage.FileStorage;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** A member without its log: it does at once what it is asked. */
@@ -15,7 +16,7 @@ final class OneGroup {
   private long index;
 
   OneGroup(Path folder) throws IOException {
-    machine = new JournalMachine(FileStorage.open(folder), null);
+    machine = new JournalMachine(FileStorage.open(folder), null, Duration.ZERO);
   }
 
   Object change(Change change) {

@@ -20,6 +20,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -78,12 +79,12 @@ class StoredFormTest {
     }
   }
 
-  /** The first ones had no filter of keys. */
+  /** The first ones had no filter of keys; the second had each entry of the order in it. */
   @ParameterizedTest
-  @ValueSource(strings = {"table-1.txt", "table-2.txt"})
+  @ValueSource(strings = {"table-1.txt", "table-2.txt", "table-3.txt"})
   void filesOfATreeAreReadAsTheyWereWritten(String golden, @TempDir Path folder)
       throws IOException {
-    var read = written(CHANGES, "table-2.txt", golden, folder);
+    var read = written(CHANGES, "table-3.txt", golden, folder);
     var page =
         (Journal.Page)
             Journal.FORM.message(
@@ -119,7 +120,7 @@ class StoredFormTest {
   private static JournalMachine written(
       List<Object> changes, String newest, String golden, Path folder) throws IOException {
     var written = FileStorage.open(folder.resolve("written"));
-    var machine = new JournalMachine(written, null);
+    var machine = new JournalMachine(written, null, Duration.ZERO);
     var entry = new Changes(changes.stream().map(Journal.FORM::bytes).toList());
     machine.apply(5, Journal.FORM.bytes(entry));
     var image = new ByteArrayOutputStream();
@@ -130,7 +131,7 @@ class StoredFormTest {
     assertThat(content).isEqualTo(HexFormat.of().parseHex(golden(newest)));
     Files.createDirectory(folder.resolve("read"));
     Files.write(folder.resolve("read").resolve(name), HexFormat.of().parseHex(golden(golden)));
-    var read = new JournalMachine(FileStorage.open(folder.resolve("read")), null);
+    var read = new JournalMachine(FileStorage.open(folder.resolve("read")), null, Duration.ZERO);
     read.restore(image.toByteArray());
     return read;
   }
