@@ -1,6 +1,7 @@
 package dev.troupe.simulation;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.node.Discovery;
 import dev.troupe.core.node.MonotonicClock;
 import dev.troupe.core.node.NodeContext;
@@ -31,7 +32,7 @@ public final class SimulatedNode implements NodeContext {
   private final NodeId id;
   private final String systemName;
   private final Function<NodeContext, Behavior<?>> guardian;
-  private final Config config;
+  private Config config;
   private final Clocks clocks;
   private final SimulatedDisk disk;
   private final Directory.View discovery;
@@ -137,6 +138,15 @@ public final class SimulatedNode implements NodeContext {
     Life dead = life;
     dead.die();
     simulation.afterDeath(dead);
+  }
+
+  /**
+   * Changes settings of this node alone, from its next start on, as in a rolling upgrade.
+   *
+   * @param hocon above what it has; not dispatchers or plugins, which the simulation has replaced
+   */
+  public void configure(String hocon) {
+    config = ConfigFactory.parseString(hocon).withFallback(config).resolve();
   }
 
   /** Starts it again on its disk; nothing happens when it is up. */
