@@ -29,9 +29,18 @@ final class FileExchange {
 
   private static final int PIECE_BYTES = 100_000;
 
+  /** Pieces that are asked for ahead. */
+  private static final int WINDOW = 8;
+
+  /** Else gigabytes would go to the disk at once, and the log's force would wait behind them. */
+  private static final int FORCE_EVERY_BYTES = 160 * PIECE_BYTES;
+
+  /** Whoever has given a part of a file is asked so often for more: another one's bytes differ. */
+  private static final int TRIES = 5;
+
   private static final String PART = ".part";
 
-  /** Whoever does not answer for so long is not asked on. */
+  /** For a piece. */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
   private static final Duration PAUSE = Duration.ofMillis(100);
@@ -58,6 +67,9 @@ final class FileExchange {
   private List<String> wanted = new ArrayList<>();
   private AppendFile writing;
   private long written;
+  private long requested;
+  private long size;
+  private int triesLeft;
   private int asked;
 
   /**
@@ -113,6 +125,11 @@ final class FileExchange {
       case Piece late -> {
         // of somebody who was not waited for
       }
+      case Silence silence when triesLeft > 0 -> {
+        triesLeft--;
+        requested = written;
+        ask();
+      }
       case Silence silence -> begin();
     }
     return Behaviors.same();
@@ -121,7 +138,7 @@ final class FileExchange {
   private Piece piece(String file, long offset) throws IOException {
     try (ReadFile in = storage.openForRead(file)) {
       long size = in.size();
-      var bytes = ByteBuffer.allocate((int) Math.min(PIECE_BYTES, size - offset));
+      var bytes = ByteBuffer.allocate(Math.clamp(size - offset, 0, PIECE_BYTES));
       in.read(bytes, offset);
       return new Piece(file, offset, size, new Bytes(bytes.array()));
     } catch (NoSuchFileException e) {
@@ -130,7 +147,10 @@ final class FileExchange {
   }
 
   private boolean isNext(Piece piece) {
-    return !wanted.isEmpty() && piece.file().equals(wanted.getFirst()) && piece.offset() == written;
+    return !wanted.isEmpty()
+        && piece.file().equals(wanted.getFirst())
+        && piece.offset() == written
+        && (written == 0 || piece.size() < 0 || piece.size() == size);
   }
 
   /** From the next member on the list. */
@@ -140,6 +160,9 @@ final class FileExchange {
       writing = null;
     }
     written = 0;
+    requested = 0;
+    size = PIECE_BYTES; // the first piece tells
+    triesLeft = 0;
     asked++;
     if (!wanted.isEmpty()) {
       for (String file : storage.list()) {
@@ -154,17 +177,25 @@ final class FileExchange {
 
   private void ask() {
     timers.startSingleTimer(new Silence(), PATIENCE);
-    peers.tell(others.get(asked % others.size()), new Read(wanted.getFirst(), written, self));
+    for (; requested < Math.min(size, written + WINDOW * PIECE_BYTES); requested += PIECE_BYTES) {
+      peers.tell(others.get(asked % others.size()), new Read(wanted.getFirst(), requested, self));
+    }
   }
 
   private void take(Piece piece) throws IOException {
     if (piece.size() < 0) {
+      triesLeft = 0;
       timers.startSingleTimer(new Silence(), PAUSE);
       return;
     }
     writing.append(ByteBuffer.wrap(piece.bytes().array()));
     written += piece.bytes().length();
-    if (written < piece.size()) {
+    size = piece.size();
+    triesLeft = TRIES;
+    if (written % FORCE_EVERY_BYTES == 0) {
+      writing.force();
+    }
+    if (written < size) {
       ask();
       return;
     }

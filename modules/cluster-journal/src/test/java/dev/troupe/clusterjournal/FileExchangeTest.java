@@ -1,0 +1,63 @@
+package dev.troupe.clusterjournal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.clusterjournal.FileExchange.Piece;
+import dev.troupe.core.Bytes;
+import dev.troupe.core.live.LiveNode;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.core.node.ProtocolKey;
+import dev.troupe.core.trace.Trace;
+import dev.troupe.log.storage.FileStorage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FileExchangeTest {
+
+  private static final NodeId HERE = new NodeId("here");
+  private static final NodeId THERE = new NodeId("there");
+
+  /** With gigabytes to copy it would never end otherwise. */
+  @Test
+  void aPieceThatIsLostDoesNotCostThoseBeforeIt(@TempDir Path folder) throws IOException {
+    var content = new byte[2_050_000];
+    new Random(1).nextBytes(content);
+    var asked = new AtomicInteger();
+    Behavior<FileExchange.Message> lossy =
+        Behaviors.receiveMessage(
+            message -> {
+              if (message instanceof FileExchange.Read(var file, long at, var replyTo)
+                  && asked.incrementAndGet() % 18 != 0) {
+                var bytes =
+                    Arrays.copyOfRange(
+                        content, (int) at, (int) Math.min(at + 100_000, content.length));
+                replyTo.tell(new Piece(file, at, content.length, new Bytes(bytes)));
+              }
+              return Behaviors.same();
+            });
+    var kit = ActorTestKit.create();
+    try {
+      var key = new ProtocolKey<>("files-of-g", FileExchange.Message.class);
+      LiveNode.of(THERE, kit.system(), Trace.none()).discovery().announce(key, kit.spawn(lossy));
+      var node = LiveNode.of(HERE, kit.system(), Trace.none());
+      kit.spawn(FileExchange.create(node, "g", List.of(HERE, THERE), FileStorage.open(folder)))
+          .tell(new FileExchange.Fetch(List.of("a")));
+      kit.createTestProbe()
+          .awaitAssert(Duration.ofSeconds(20), () -> assertThat(folder.resolve("a")).exists());
+      assertThat(Files.readAllBytes(folder.resolve("a"))).isEqualTo(content);
+    } finally {
+      kit.shutdownTestKit();
+    }
+  }
+}
