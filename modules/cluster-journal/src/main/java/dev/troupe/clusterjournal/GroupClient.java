@@ -4,20 +4,24 @@ import dev.troupe.consensus.replicatedlog.ReadPolicy;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Applied;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.NotLeader;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Read;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Role;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -40,6 +44,7 @@ final class GroupClient {
   record Ask(long after, Bytes bytes, CompletableFuture<Object> answer) implements Message {
 
     static final long CHANGE = -1;
+    static final long ANYTHING = 0;
     static final long EVERYTHING = Long.MAX_VALUE;
 
     boolean isRead() {
@@ -56,13 +61,20 @@ final class GroupClient {
 
   private record Again(long id) implements Message {}
 
-  private record Pending(Ask ask, long until) {}
+  /**
+   * @param whom was asked last
+   */
+  private record Pending(Ask ask, long until, Optional<NodeId> whom) {}
 
   private static final Duration PAUSE = Duration.ofMillis(50);
+  private static final Duration SEARCH_EVERY = Duration.ofMillis(200);
 
   private final NodeContext node;
   private final ClusterJournalSettings settings;
-  private final List<NodeId> members;
+
+  /** Those of the settings, and who was said to lead: it may have replaced one of them. */
+  private final SortedSet<NodeId> members;
+
   private final Peers<Command> peers;
   private final ActorRef<Reply> replies;
   private final TimerScheduler<Message> timers;
@@ -70,12 +82,12 @@ final class GroupClient {
   private long lastId;
 
   /** Who answered last that it leads, or was said to. */
-  private Optional<NodeId> leader = Optional.empty();
+  private Optional<NodeId> leader;
 
-  /** Of the members, who is asked when nobody is known to lead. */
-  private int turn;
+  /** No sooner are all asked again who leads. */
+  private long searchAt;
 
-  private String lastly = "no node that keeps it is found";
+  private String lastly = "no node is found that leads it";
 
   static Behavior<Message> create(NodeContext node, ClusterJournalSettings settings, int group) {
     return Behaviors.setup(
@@ -96,7 +108,9 @@ final class GroupClient {
       TimerScheduler<Message> timers) {
     this.node = node;
     this.settings = settings;
-    this.members = settings.membersOf(group);
+    this.members = new TreeSet<>(settings.membersOf(group));
+    this.leader = Optional.of(node.id()).filter(members::contains);
+    this.searchAt = node.monotonic().nanos();
     this.peers = node.discovery().peers(ReplicatedLog.key(ClusterJournalSettings.group(group)));
     this.replies = replies;
     this.timers = timers;
@@ -106,23 +120,26 @@ final class GroupClient {
   private Behavior<Message> receive(Message message) {
     switch (message) {
       case Ask ask -> begin(ask, node.monotonic().nanos() + settings.patience().toNanos());
+      case Answered(Status status) -> heard(status);
       case Answered(Reply reply) when pending.containsKey(reply.id()) -> answered(reply);
       case Answered late -> {
         // It was asked again, and the other answer came first.
       }
       case Again(long id) -> {
-        if (leader.isPresent()) {
-          leader = Optional.empty(); // it has not answered
+        if (leader.equals(pending.get(id).whom())) { // what others say is not held against it
+          leader = Optional.empty();
         }
-        send(id);
+        send(id, leader);
       }
     }
     return Behaviors.same();
   }
 
   private void begin(Ask ask, long until) {
-    pending.put(++lastId, new Pending(ask, until));
-    send(lastId);
+    pending.put(++lastId, new Pending(ask, until, Optional.empty()));
+    boolean needsNoLeader = ask.after() == Ask.EVERYTHING || ask.after() == Ask.ANYTHING;
+    // This node's member is asked once: it may be far behind.
+    send(lastId, needsNoLeader && members.contains(node.id()) ? Optional.of(node.id()) : leader);
   }
 
   /** Under another number, so that no late answer of a member that lags is taken for its answer. */
@@ -131,7 +148,7 @@ final class GroupClient {
     begin(new Ask(Ask.EVERYTHING, asked.ask().bytes(), end(id)), asked.until());
   }
 
-  private void send(long id) {
+  private void send(long id, Optional<NodeId> whom) {
     Pending asked = pending.get(id);
     if (node.monotonic().nanos() > asked.until()) {
       end(id)
@@ -150,17 +167,26 @@ final class GroupClient {
                 bytes,
                 replies)
             : new Propose(Propose.NO_SESSION, id, bytes, replies);
-    var member = whom(asked.ask()).flatMap(peers::find);
-    member.ifPresent(it -> it.tell(request));
+    pending.put(id, new Pending(asked.ask(), asked.until(), whom));
+    var member = whom.flatMap(peers::find);
+    member.ifPresentOrElse(it -> it.tell(request), this::search);
     timers.startSingleTimer(id, new Again(id), member.isPresent() ? settings.aTry() : PAUSE);
   }
 
-  /** A member of this node can answer a question, too; but who leads knows the most. */
-  private Optional<NodeId> whom(Ask ask) {
-    if (ask.isRead() && !ask.isForOne() && members.contains(node.id())) {
-      return Optional.of(node.id());
+  /** Asks all at once who leads: one after the other, each that is gone would cost a try. */
+  private void search() {
+    long now = node.monotonic().nanos();
+    if (now >= searchAt) {
+      searchAt = now + SEARCH_EVERY.toNanos();
+      members.forEach(member -> peers.tell(member, new GetStatus(0, replies)));
     }
-    return leader.or(() -> Optional.of(members.get(turn++ % members.size())));
+  }
+
+  private void heard(Status status) {
+    status.leader().ifPresent(members::add);
+    if (status.role() == Role.LEADER) {
+      leader = Optional.of(status.node());
+    }
   }
 
   private void answered(Reply reply) {
@@ -174,11 +200,10 @@ final class GroupClient {
           end(no.id()).completeExceptionally(new IllegalArgumentException(no.why()));
       case NotLeader(long id, var other) when other.isPresent() && !other.equals(leader) -> {
         leader = other;
-        send(id);
+        send(id, leader);
       }
       default -> {
         lastly = reply.toString();
-        leader = Optional.empty();
         timers.startSingleTimer(reply.id(), new Again(reply.id()), PAUSE);
       }
     }

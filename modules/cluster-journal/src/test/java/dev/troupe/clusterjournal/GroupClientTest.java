@@ -32,6 +32,8 @@ class GroupClientTest {
   void ask() {
     var node = LiveNode.of(new NodeId("only"), kit.system(), Trace.none());
     node.discovery().announce(ReplicatedLog.key(ClusterJournalSettings.group(0)), member.ref());
+    var peers = node.discovery().peers(ReplicatedLog.key(ClusterJournalSettings.group(0)));
+    member.awaitAssert(() -> peers.find(node.id()).orElseThrow());
     kit.spawn(GroupClient.create(node, ClusterJournalSettings.from(TckConfig.in("client")), 0))
         .tell(new GroupClient.Ask(CLAIMED_AT, Bytes.NONE, answer));
   }
