@@ -26,10 +26,17 @@ final class Claims {
   /** Of an id that nobody has claimed. */
   static final long NOBODY = 0;
 
-  private record Claim(ActorRef<?> actor, long writer, CompletionStage<Claimed> answer) {}
+  /** What a group has answered. */
+  record Granted(int group, Claimed claimed) {}
+
+  private record Claim(ActorRef<?> actor, long writer, CompletionStage<Granted> granted) {
+    CompletionStage<Claimed> answer() {
+      return granted.thenApply(Granted::claimed);
+    }
+  }
 
   private final RandomGenerator random;
-  private final BiFunction<String, Long, CompletionStage<Claimed>> group;
+  private final BiFunction<String, Long, CompletionStage<Granted>> group;
   private final ActorRef<ActorRef<?>> watcher;
   private final Map<String, Claim> held = new TreeMap<>();
 
@@ -44,7 +51,7 @@ final class Claims {
   Claims(
       ActorSystem<?> system,
       RandomGenerator random,
-      BiFunction<String, Long, CompletionStage<Claimed>> group) {
+      BiFunction<String, Long, CompletionStage<Granted>> group) {
     this.random = random;
     this.group = group;
     this.watcher = system.systemActorOf(watching(), "claims", Props.empty());
@@ -102,16 +109,17 @@ final class Claims {
     return random.nextLong(1, Long.MAX_VALUE);
   }
 
-  /** By which the id was claimed here, if it is. */
-  synchronized OptionalLong index(String id) {
+  /** By which the id was claimed here, if it is: in the log of another group it means nothing. */
+  synchronized OptionalLong index(String id, int group) {
     Claim claim = held.get(id);
-    var answer = claim == null ? null : claim.answer().toCompletableFuture();
+    var answer = claim == null ? null : claim.granted().toCompletableFuture();
     return answer == null
             || !answer.isDone()
             || answer.isCompletedExceptionally()
-            || answer.join().index() == 0
+            || answer.join().group() != group
+            || answer.join().claimed().index() == 0
         ? OptionalLong.empty()
-        : OptionalLong.of(answer.join().index());
+        : OptionalLong.of(answer.join().claimed().index());
   }
 
   /** Under which number this node writes for the id. */

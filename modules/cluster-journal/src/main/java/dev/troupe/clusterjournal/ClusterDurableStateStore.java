@@ -94,7 +94,9 @@ public final class ClusterDurableStateStore<A> implements States<A> {
     var tags = tag.isEmpty() ? List.<String>of() : List.of(tag);
     long write = groups.claims().newNumber();
     return groups
-        .change(id, new SaveState(id, revision, write, tags, bytes, groups.count()))
+        .begunWith()
+        .thenCompose(
+            count -> groups.change(id, new SaveState(id, revision, write, tags, bytes, count)))
         .thenApply(done -> Done.getInstance());
   }
 

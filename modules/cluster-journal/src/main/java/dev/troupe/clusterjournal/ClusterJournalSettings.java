@@ -84,15 +84,6 @@ record ClusterJournalSettings(
     return Math.abs(persistenceId.hashCode() % SLICES);
   }
 
-  /** Stays the same for ever: events are where it says. */
-  int groupOf(String persistenceId) {
-    return groupOf(slice(persistenceId));
-  }
-
-  int groupOf(int slice) {
-    return slice / (SLICES / groups);
-  }
-
   /** Who keeps a group: each node has its share, and begins as many of them as the others. */
   List<NodeId> membersOf(int group) {
     var members = new ArrayList<NodeId>();

@@ -5,12 +5,13 @@ import dev.troupe.clusterjournal.EntityKeys.StoredEvent;
 import dev.troupe.clusterjournal.Order.Kind;
 import dev.troupe.log.lsm.LsmTree.Survivors;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.BitSet;
 
 /**
  * What stays when all files of a group are merged. Deleted events go then, and their entries in the
  * {@link Order} with them: nothing is written to delete them. Heads come before events, and events
- * before the order.
+ * before the order. So goes what was given to other groups.
  */
 final class Compaction implements Survivors {
 
@@ -21,13 +22,21 @@ final class Compaction implements Survivors {
   private int bits = MOST_BITS;
   private byte[] head = {};
   private long deletedTo;
+  private final BitSet given = new BitSet();
 
   @Override
   public boolean keeps(byte[] key, byte[] value) {
+    if (!given.isEmpty() && given.get(Parcels.slice(key))) {
+      return false;
+    }
     if (Order.isOf(Kind.EVENTS, key)) {
       return events.get(bit(Order.position(key)));
     }
-    if (Order.isCount(key) && events.isEmpty()) {
+    if (Arrays.equals(key, Shares.KEY)) {
+      Shares.standing(value)
+          .given()
+          .forEach(it -> given.set(it.slices().from(), it.slices().to() + 1));
+    } else if (Order.isCount(key) && events.isEmpty()) {
       // An entry that stays for the bit of another event shares another one the next time.
       bits -= (int) (ByteBuffer.wrap(value).getLong() % (1 << 16));
     } else if (EntityKeys.isHead(key)) {

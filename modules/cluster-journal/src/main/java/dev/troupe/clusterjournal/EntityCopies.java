@@ -74,7 +74,11 @@ final class EntityCopies {
     var page = new Page();
     var next = Optional.of(question);
     for (int ids = 0; next.isPresent() && !page.isFull && ids < MOST_IDS; ids++) {
-      next = read(next.get(), page);
+      String id = next.get().id();
+      next =
+          question.slices().overlap(Slices.of(id))
+              ? read(next.get(), page)
+              : next(new EntityKeys(id));
     }
     return new Entities(page.entities, next);
   }

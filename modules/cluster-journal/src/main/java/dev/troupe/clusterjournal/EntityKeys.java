@@ -115,10 +115,11 @@ final class EntityKeys {
 
   /**
    * What all keys of the same kind and id begin with; for others the key itself. The order of
-   * events is only ever read in a row: as one family it takes no memory in filters.
+   * events and the notes of a split are only read in a row: as a family each they take no room in
+   * filters.
    */
   static byte[] family(byte[] key) {
-    if (Order.isOf(Kind.EVENTS, key)) {
+    if (Order.isOf(Kind.EVENTS, key) || Parcels.isNote(key)) {
       return Arrays.copyOf(key, 3);
     }
     int end = key.length < 2 ? 0 : 3 + Short.toUnsignedInt(ByteBuffer.wrap(key).getShort());

@@ -11,7 +11,7 @@ import org.apache.pekko.persistence.typed.PersistenceId;
  */
 final class Journal {
 
-  static final CborRecords FORM = new CborRecords(Journal.class);
+  static final CborRecords FORM = new CborRecords(Journal.class, Split.class);
 
   private Journal() {}
 
@@ -27,16 +27,39 @@ final class Journal {
    */
   record Answers(List<byte[]> all) {}
 
+  /** Only the group that has these slices answers it. */
+  interface OfSlices {
+    Slices slices();
+  }
+
+  interface OfId extends OfSlices {
+    String id();
+
+    @Override
+    default Slices slices() {
+      return Slices.of(id());
+    }
+  }
+
   /** Changes something, once the group has agreed on it. */
-  sealed interface Change {}
+  sealed interface Change
+      permits Claim,
+          Append,
+          DeleteEvents,
+          SavePart,
+          DeleteSnapshots,
+          SaveState,
+          Pass,
+          Restoration,
+          Split.Step {}
 
   /**
    * From now on this writer alone writes under the id.
    *
    * @param writer any number but 0; a new one for each incarnation of a persistent actor
-   * @param groups by which ids are spread, or ids would be looked for where they are not
+   * @param groups with which the journal was begun, or ids would be looked for where they are not
    */
-  record Claim(String id, long writer, int groups) implements Change {}
+  record Claim(String id, long writer, int groups) implements Change, OfId {}
 
   /**
    * @param number in the sequence of its id
@@ -49,10 +72,10 @@ final class Journal {
    *
    * @param writer whose claim was the last one; 0 where nobody has ever claimed the id
    */
-  record Append(String id, long writer, List<Event> events) implements Change {}
+  record Append(String id, long writer, List<Event> events) implements Change, OfId {}
 
   /** Events up to this one are not needed any more. */
-  record DeleteEvents(String id, long writer, long upTo) implements Change {}
+  record DeleteEvents(String id, long writer, long upTo) implements Change, OfId {}
 
   /**
    * A part of a snapshot, which is there when its last part is.
@@ -61,9 +84,9 @@ final class Journal {
    * @param parts how many there are
    */
   record SavePart(String id, long writer, Snapshot snapshot, int part, int parts, byte[] bytes)
-      implements Change {}
+      implements Change, OfId {}
 
-  record DeleteSnapshots(String id, long writer, Range range) implements Change {}
+  record DeleteSnapshots(String id, long writer, Range range) implements Change, OfId {}
 
   /**
    * @param at in milliseconds since 1970
@@ -93,7 +116,7 @@ final class Journal {
    */
   record SaveState(
       String id, long revision, long write, List<String> tags, byte[] bytes, int groups)
-      implements Change {}
+      implements Change, OfId {}
 
   /**
    * Whatever is written from now on comes behind this position: somebody has read so far elsewhere.
@@ -117,20 +140,30 @@ final class Journal {
   record EndRestore(long backup, long position) implements Restoration {}
 
   /** Changes nothing. */
-  sealed interface Question {}
+  sealed interface Question
+      permits ReadEvents,
+          FindSnapshot,
+          ReadPart,
+          ReadState,
+          ReadHighest,
+          ReadGroups,
+          ReadEntities,
+          ReadRestore,
+          ReadOrder,
+          Split.Look {}
 
   /** As many as a message holds, at least one if there is any. */
-  record ReadEvents(String id, long from, long to) implements Question {}
+  record ReadEvents(String id, long from, long to) implements Question, OfId {}
 
   /** The newest snapshot of these. */
-  record FindSnapshot(String id, Range range) implements Question {}
+  record FindSnapshot(String id, Range range) implements Question, OfId {}
 
-  record ReadPart(String id, Snapshot snapshot, int part) implements Question {}
+  record ReadPart(String id, Snapshot snapshot, int part) implements Question, OfId {}
 
-  record ReadState(String id) implements Question {}
+  record ReadState(String id) implements Question, OfId {}
 
   /** The highest number that an event of the id ever had. */
-  record ReadHighest(String id) implements Question {}
+  record ReadHighest(String id) implements Question, OfId {}
 
   /** With how many groups this one was begun. */
   record ReadGroups() implements Question {}
@@ -139,13 +172,27 @@ final class Journal {
    * What there is of this persistence id and those behind it, in the order of their keys.
    *
    * @param after the number of an event, from which on the first id is told
+   * @param only these; none: all
    */
-  record ReadEntities(String id, long after) implements Question {
+  record ReadEntities(String id, long after, Optional<Slices> only) implements Question, OfSlices {
 
     /** It was not begun. */
     static final long NOTHING = -1;
 
     static final ReadEntities FIRST = new ReadEntities("", NOTHING);
+
+    ReadEntities(String id, long after) {
+      this(id, after, Optional.empty());
+    }
+
+    ReadEntities in(Slices slices) {
+      return new ReadEntities(id, after, Optional.of(slices));
+    }
+
+    @Override
+    public Slices slices() {
+      return only.orElse(Slices.ALL);
+    }
   }
 
   /** Whether this backup may come into the group. */
@@ -156,7 +203,12 @@ final class Journal {
    *
    * @param after a position
    */
-  record ReadOrder(Order.Kind kind, long after, Wanted wanted) implements Question {}
+  record ReadOrder(Order.Kind kind, long after, Wanted wanted) implements Question, OfSlices {
+    @Override
+    public Slices slices() {
+      return new Slices(wanted.from(), wanted.to());
+    }
+  }
 
   /**
    * @param tag that it has; none: any, or no tag
@@ -180,6 +232,10 @@ final class Journal {
                 .formatted(from, to, ALL.to()));
       }
       return new Wanted(Optional.empty(), Optional.of(type), from, to);
+    }
+
+    Wanted in(Slices slices) {
+      return new Wanted(tag, type, slices.from(), slices.to());
     }
 
     boolean has(String id, List<String> tags) {

@@ -119,8 +119,7 @@ public final class JournalBackup {
     var source =
         new BackupSource(
             groups.claims().newNumber(),
-            groups.count(),
-            (group, question) -> patiently(() -> groups.read(group, question, Object.class)));
+            (slices, question) -> patiently(() -> groups.read(slices, question)));
     return file.write(told(source.records(), tally)).thenApply(done -> tally.all);
   }
 
@@ -158,7 +157,7 @@ public final class JournalBackup {
   }
 
   /** An outage does not undo the work of hours: all that is asked here may be asked twice. */
-  private CompletionStage<Object> patiently(Callable<CompletionStage<Object>> ask) {
+  private <R> CompletionStage<R> patiently(Callable<CompletionStage<R>> ask) {
     return Patterns.retry(
         ask,
         (answer, failure) ->
@@ -177,10 +176,14 @@ public final class JournalBackup {
     };
   }
 
-  /** One after the other. */
+  /** One after the other; more groups than at first come when it has ended. */
   private CompletionStage<Object> each(IntFunction<CompletionStage<Object>> ask) {
+    return groups.begunWith().thenCompose(count -> each(count, ask));
+  }
+
+  private static CompletionStage<Object> each(int count, IntFunction<CompletionStage<Object>> ask) {
     CompletionStage<Object> done = CompletableFuture.completedStage(null);
-    for (int i = 0; i < groups.count(); i++) {
+    for (int i = 0; i < count; i++) {
       int group = i;
       done = done.thenCompose(any -> ask.apply(group));
     }
@@ -189,21 +192,21 @@ public final class JournalBackup {
 
   /** Fails where a group is not empty, before anything is written to any of them. */
   private CompletionStage<Object> look(long backup) {
-    var ended = new int[1];
+    var open = new int[1];
     return each(group ->
             groups
-                .read(group, new ReadRestore(backup), Object.class)
+                .read(group, new ReadRestore(backup))
                 .thenApply(
                     answer -> {
                       if (answer instanceof Refused(String why)) {
                         throw new IllegalStateException(why);
                       }
-                      ended[0] += ((Restorable) answer).hasEnded() ? 1 : 0;
+                      open[0] += ((Restorable) answer).hasEnded() ? 0 : 1;
                       return answer;
                     }))
         .thenApply(
             all -> {
-              if (ended[0] == groups.count()) {
+              if (open[0] == 0) {
                 throw new IllegalStateException(
                     "this backup was restored into this cluster already");
               }

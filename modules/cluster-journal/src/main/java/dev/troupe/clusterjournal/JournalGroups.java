@@ -1,27 +1,29 @@
 package dev.troupe.clusterjournal;
 
 import dev.troupe.clusterjournal.Journal.Change;
-import dev.troupe.clusterjournal.Journal.Changes;
 import dev.troupe.clusterjournal.Journal.Claim;
 import dev.troupe.clusterjournal.Journal.Claimed;
 import dev.troupe.clusterjournal.Journal.GroupsBegun;
 import dev.troupe.clusterjournal.Journal.Question;
 import dev.troupe.clusterjournal.Journal.ReadGroups;
-import dev.troupe.clusterjournal.Journal.Refused;
+import dev.troupe.clusterjournal.Routes.Answered;
+import dev.troupe.clusterjournal.Split.Giving;
+import dev.troupe.clusterjournal.Split.ReadStanding;
+import dev.troupe.clusterjournal.Split.Share;
+import dev.troupe.clusterjournal.Split.Standing;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
-import dev.troupe.core.Bytes;
 import dev.troupe.core.live.LiveNode;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import dev.troupe.core.trace.Trace;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.IntStream;
-import org.apache.pekko.actor.typed.ActorRef;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
@@ -54,14 +56,12 @@ public final class JournalGroups implements Extension {
 
   private final ActorSystem<?> system;
   private final ClusterJournalSettings settings;
-  private final List<ActorRef<GroupClient.Message>> groups = new ArrayList<>();
-  private final List<Batches> batches = new ArrayList<>();
 
-  /** Null, as the next one, where there is no such journal. */
+  /** Null, as the next ones, where there is no such journal. */
   private final NodeContext node;
 
+  private final GroupClients clients;
   private final Claims claims;
-
   private final GroupCount count;
 
   private JournalGroups(ActorSystem<?> system) {
@@ -70,6 +70,7 @@ public final class JournalGroups implements Extension {
     this.settings = ClusterJournalSettings.from(config);
     if (settings.nodes().isEmpty()) {
       this.node = null;
+      this.clients = null;
       this.claims = null;
       this.count = null;
       return;
@@ -84,19 +85,16 @@ public final class JournalGroups implements Extension {
               ClusterJournalSettings.PATH,
               node.id());
     }
+    this.clients = new GroupClients(system, node, settings);
     this.claims = new Claims(system, node.random("writers"), this::claim);
     this.count = new GroupCount(settings.groups(), new Counted());
     for (int i = 0; i < settings.groups(); i++) {
       String name = ClusterJournalSettings.group(i);
       if (settings.membersOf(i).contains(node.id())) {
-        var member = JournalNode.create(node, settings, i, settings.log(config, i));
+        var splitter = new Splitter(clients, i, settings.groups(), mostBytes() / 4 * 3);
+        var member = JournalNode.create(node, settings, i, settings.log(config, i), splitter);
         system.systemActorOf(member, name, Props.empty());
       }
-      groups.add(
-          system.systemActorOf(
-              GroupClient.create(node, settings, i), name + "-client", Props.empty()));
-      int number = i;
-      batches.add(new Batches(changes -> send(number, changes), settings.mostBytes(config)));
     }
   }
 
@@ -114,11 +112,6 @@ public final class JournalGroups implements Extension {
   /** Of events that are written together. */
   int mostBytes() {
     return settings.mostBytes(system.settings().config()) - OF_A_CHANGE;
-  }
-
-  /** Where ids of these slices are, both ends included. */
-  IntStream having(int fromSlice, int toSlice) {
-    return IntStream.rangeClosed(settings.groupOf(fromSlice), settings.groupOf(toSlice));
   }
 
   /** In milliseconds since 1970, by this node's clock. */
@@ -141,13 +134,34 @@ public final class JournalGroups implements Extension {
     return node.discovery().peers(ReplicatedLog.key(group));
   }
 
-  /** How many there are. */
+  /** How many there are, by this node's settings. */
   int count() {
-    return groups.size();
+    return settings.groups();
   }
 
-  private CompletionStage<Claimed> claim(String id, long writer) {
-    return change(id, new Claim(id, writer, count())).thenApply(Claimed.class::cast);
+  /** How many there were at first. */
+  CompletionStage<Integer> begunWith() {
+    return count.routes().thenApply(Routes::begunWith);
+  }
+
+  /** The groups to which this one has handed slices, or is handing them. */
+  CompletionStage<List<Integer>> splitOff(int group) {
+    return read(group, new ReadStanding())
+        .exceptionallyCompose(
+            it ->
+                isOlderBuild(it)
+                    ? CompletableFuture.completedStage(Standing.NONE)
+                    : CompletableFuture.failedStage(it))
+        .thenApply(Standing.class::cast)
+        .thenApply(
+            it -> Stream.concat(it.given().stream(), it.giving().map(Giving::share).stream()))
+        .thenApply(shares -> shares.map(Share::group).toList());
+  }
+
+  private CompletionStage<Claims.Granted> claim(String id, long writer) {
+    return begunWith()
+        .thenCompose(groups -> ask(id, group -> change(group, new Claim(id, writer, groups))))
+        .thenApply(it -> new Claims.Granted(it.share().group(), (Claimed) it.answer()));
   }
 
   /**
@@ -156,58 +170,55 @@ public final class JournalGroups implements Extension {
    * @return the answer; a failure when there is none in time, and then nobody knows
    */
   CompletionStage<Object> change(String id, Change change) {
-    if (id.length() > EntityKeys.LONGEST_ID) {
-      return CompletableFuture.failedStage(
-          new IllegalArgumentException(ClusterJournal.tooLong(id)));
-    }
-    return change(settings.groupOf(id), change);
+    return ask(id, group -> change(group, change)).thenApply(Answered::answer);
   }
 
   CompletionStage<Object> change(int group, Change change) {
-    return count.whenKnown(group, () -> changeNow(group, change));
-  }
-
-  private CompletionStage<Object> changeNow(int group, Change change) {
-    return batches
-        .get(group)
-        .change(change)
-        .thenApply(
-            answer -> {
-              if (answer instanceof Refused(String why)) {
-                throw new IllegalStateException(why);
-              }
-              return answer;
-            });
-  }
-
-  private CompletionStage<Object> send(int group, Changes changes) {
-    return ask(group, GroupClient.Ask.CHANGE, changes);
+    return clients.change(group, change);
   }
 
   /** Asks for what all changes so far have led to. */
   <R> CompletionStage<R> read(String id, Question question, Class<R> answer) {
-    return read(settings.groupOf(id), question, answer);
+    return ask(id, group -> read(group, question)).thenApply(it -> answer.cast(it.answer()));
   }
 
-  <R> CompletionStage<R> read(int group, Question question, Class<R> answer) {
-    return read(group, GroupClient.Ask.EVERYTHING, question, answer);
+  /** The same about the first of these slices, and those that are in its group. */
+  CompletionStage<Answered> read(Slices slices, Function<Slices, Question> question) {
+    return ask(slices, share -> read(share.group(), question.apply(share.slices())));
   }
 
-  private <R> CompletionStage<R> read(int group, long after, Question question, Class<R> answer) {
-    return count.whenKnown(group, () -> ask(group, after, question)).thenApply(answer::cast);
+  CompletionStage<Object> read(int group, Question question) {
+    return clients.read(group, GroupClient.Ask.EVERYTHING, question);
   }
 
   /** Asks for what an actor needs that has claimed the id: it is there since. */
   <R> CompletionStage<R> readClaimed(String id, Question question, Class<R> answer) {
-    long after = claims.index(id).orElse(GroupClient.Ask.EVERYTHING);
-    return read(settings.groupOf(id), after, question, answer);
+    return ask(
+            id,
+            group ->
+                clients.read(
+                    group, claims.index(id, group).orElse(GroupClient.Ask.EVERYTHING), question))
+        .thenApply(it -> answer.cast(it.answer()));
   }
 
-  private CompletionStage<Object> ask(int group, long after, Object what) {
-    var answer = new CompletableFuture<>();
-    var bytes = new Bytes(Journal.FORM.bytes(what));
-    groups.get(group).tell(new GroupClient.Ask(after, bytes, answer));
-    return answer;
+  private CompletionStage<Answered> ask(String id, IntFunction<CompletionStage<Object>> group) {
+    return id.length() > EntityKeys.LONGEST_ID
+        ? CompletableFuture.failedStage(new IllegalArgumentException(ClusterJournal.tooLong(id)))
+        : ask(Slices.of(id), share -> group.apply(share.group()));
+  }
+
+  private CompletionStage<Answered> ask(
+      Slices slices, Function<Share, CompletionStage<Object>> group) {
+    return count.routes().thenCompose(routes -> routes.ask(slices, group.compose(this::checked)));
+  }
+
+  /** A node whose number of groups was lowered withholds its copy, which must not go unnoticed. */
+  private Share checked(Share share) {
+    int group = share.group();
+    if (group >= count() && settings.membersOf(group).contains(node.id())) {
+      throw new IllegalStateException(GroupCount.fault(2 * Integer.highestOneBit(group), count()));
+    }
+    return share;
   }
 
   /** Why a group has not answered; an {@link IllegalArgumentException} where it never will. */
@@ -215,18 +226,23 @@ public final class JournalGroups implements Extension {
     return failure instanceof CompletionException wrapped ? cause(wrapped.getCause()) : failure;
   }
 
+  /** Whether a member has refused a question only since its build does not know it. */
+  static boolean isOlderBuild(Throwable failure) {
+    return cause(failure) instanceof IllegalArgumentException no
+        && no.getMessage().contains("is not known to this build");
+  }
+
   /** What is asked before anything else. */
   private final class Counted implements GroupCount.Groups {
     @Override
     public CompletionStage<Integer> begunWith(int group) {
-      return ask(group, GroupClient.Ask.EVERYTHING, new ReadGroups())
-          .thenApply(answer -> ((GroupsBegun) answer).count());
+      return read(group, new ReadGroups()).thenApply(answer -> ((GroupsBegun) answer).count());
     }
 
     /** By a claim, which older builds know too, of an id that no actor has. */
     @Override
     public CompletionStage<Object> begin(int group, int count) {
-      return changeNow(group, new Claim("", 0, count));
+      return change(group, new Claim("", 0, count));
     }
   }
 }

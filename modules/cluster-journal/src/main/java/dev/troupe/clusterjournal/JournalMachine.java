@@ -17,6 +17,7 @@ import dev.troupe.clusterjournal.Journal.Files;
 import dev.troupe.clusterjournal.Journal.FindSnapshot;
 import dev.troupe.clusterjournal.Journal.GroupsBegun;
 import dev.troupe.clusterjournal.Journal.Highest;
+import dev.troupe.clusterjournal.Journal.OfSlices;
 import dev.troupe.clusterjournal.Journal.Pass;
 import dev.troupe.clusterjournal.Journal.Question;
 import dev.troupe.clusterjournal.Journal.Range;
@@ -75,6 +76,7 @@ final class JournalMachine implements StateMachine {
   private final EntitySnapshots snapshots;
   private final EntityStates states;
   private final EntityCopies copies;
+  private final Shares shares;
   private final Restoring restoring;
   private final Helper helper;
   private final Duration spareLag;
@@ -101,7 +103,8 @@ final class JournalMachine implements StateMachine {
     this.snapshots = new EntitySnapshots(tree);
     this.states = new EntityStates(tree, order);
     this.copies = new EntityCopies(tree, order, events, snapshots, states);
-    this.restoring = new Restoring(tree, order, copies);
+    this.shares = new Shares(tree, order, () -> applied);
+    this.restoring = new Restoring(tree, order, copies, shares);
     this.helper = helper;
     this.spareLag = spareLag;
   }
@@ -140,7 +143,10 @@ final class JournalMachine implements StateMachine {
   }
 
   private Object apply(Change change) throws IOException {
-    Optional<Refused> obstacle = restoring.obstacle(change);
+    Optional<Object> obstacle = elsewhere(change);
+    if (obstacle.isEmpty()) {
+      obstacle = restoring.obstacle(change).map(Object.class::cast);
+    }
     if (obstacle.isPresent()) {
       return obstacle.get();
     }
@@ -182,7 +188,17 @@ final class JournalMachine implements StateMachine {
         yield new Done();
       }
       case Restoration part -> restoring.apply(part);
+      case Split.Expect first -> {
+        Optional<Refused> other = begin(first.groups());
+        yield other.isPresent() ? other.get() : shares.apply(first);
+      }
+      case Split.Step step -> shares.apply(step);
     };
+  }
+
+  /** What is answered where this group does not serve what is asked for. */
+  private Optional<Object> elsewhere(Object asked) {
+    return asked instanceof OfSlices it ? shares.obstacle(it.slices()) : Optional.empty();
   }
 
   /** The first write says how many groups there are. */
@@ -252,10 +268,17 @@ final class JournalMachine implements StateMachine {
 
   private Object answer(Question question) throws IOException {
     if (restoring.isUnderWay()
-        && !(question instanceof ReadGroups || question instanceof ReadRestore)) {
+        && !(question instanceof ReadGroups
+            || question instanceof ReadRestore
+            || question instanceof Split.Look)) {
       throw new IllegalStateException(Restoring.UNDER_WAY);
     }
+    Optional<Object> obstacle = elsewhere(question);
+    if (obstacle.isPresent()) {
+      return obstacle.get();
+    }
     return switch (question) {
+      case Split.Look it -> shares.answer(it);
       case ReadGroups any -> new GroupsBegun(begunWith());
       case ReadEntities it -> copies.read(it);
       case ReadRestore(long backup) -> restoring.look(backup);
@@ -348,6 +371,7 @@ final class JournalMachine implements StateMachine {
     need(named);
     try {
       tree.restore(named);
+      shares.reload();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

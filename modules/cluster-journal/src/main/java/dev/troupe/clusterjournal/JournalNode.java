@@ -36,7 +36,11 @@ final class JournalNode {
 
   /** When the member's disk fails it stops, and so must the node. */
   static Behavior<Void> create(
-      NodeContext node, ClusterJournalSettings settings, int number, ReplicatedLogSettings log) {
+      NodeContext node,
+      ClusterJournalSettings settings,
+      int number,
+      ReplicatedLogSettings log,
+      Splitter splitter) {
     String group = ClusterJournalSettings.group(number);
     return Behaviors.setup(
         context -> {
@@ -44,6 +48,7 @@ final class JournalNode {
           StorageLock lock = storage.lock();
           var member = member(context, node, group, storage, log, settings.spareLag());
           context.watch(member);
+          context.spawn(Growth.create(member, splitter), "growth");
           return Behaviors.receive(Void.class)
               .onSignal(Terminated.class, ended -> fail(context, group, ended))
               .onSignal(

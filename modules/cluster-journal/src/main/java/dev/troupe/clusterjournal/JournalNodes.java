@@ -17,6 +17,9 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -49,17 +52,37 @@ public final class JournalNodes {
   public static CompletionStage<Done> replace(
       ActorSystem<?> system, String gone, String by, Duration patience) {
     var groups = JournalGroups.in(system);
-    var all = new CompletableFuture<?>[groups.count()];
-    for (int i = 0; i < all.length; i++) {
-      String group = ClusterJournalSettings.group(i);
-      var done = new CompletableFuture<Done>();
-      var replacing =
-          new Replacing(
-              groups.nodes(), groups.members(group), new NodeId(gone), new NodeId(by), group, done);
-      system.systemActorOf(replacing.behavior(patience), group + "-without-" + gone, Props.empty());
-      all[i] = done;
-    }
-    return CompletableFuture.allOf(all).thenApply(any -> Done.getInstance());
+    return withSplits(
+        groups,
+        IntStream.range(0, groups.count()).boxed(),
+        group -> {
+          var done = new CompletableFuture<Done>();
+          var replacing =
+              new Replacing(
+                  groups.nodes(),
+                  groups.members(group),
+                  new NodeId(gone),
+                  new NodeId(by),
+                  group,
+                  done);
+          system.systemActorOf(
+              replacing.behavior(patience), group + "-without-" + gone, Props.empty());
+          return done;
+        });
+  }
+
+  /** For these groups, and those split off them that this node's settings do not name yet. */
+  private static CompletionStage<Done> withSplits(
+      JournalGroups groups, Stream<Integer> some, Function<String, CompletableFuture<Done>> task) {
+    var all =
+        some.map(
+            group ->
+                task.apply(ClusterJournalSettings.group(group))
+                    .thenCompose(done -> groups.splitOff(group))
+                    .thenApply(more -> more.stream().filter(it -> it >= groups.count()))
+                    .thenCompose(more -> withSplits(groups, more, task)));
+    return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
+        .thenApply(any -> Done.getInstance());
   }
 
   /** Of one group, a step at a time: the new node learns, then it votes, and the other does not. */

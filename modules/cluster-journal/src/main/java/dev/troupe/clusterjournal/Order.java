@@ -87,7 +87,8 @@ final class Order {
     return count() == 0;
   }
 
-  private long newest() throws IOException {
+  /** Whatever is written from now on comes behind it. */
+  long newest() throws IOException {
     return (count() + 1) * ClusterJournalSettings.SLICES - 1;
   }
 

@@ -5,6 +5,7 @@ import dev.troupe.clusterjournal.Journal.OrderedPage;
 import dev.troupe.clusterjournal.Journal.Pass;
 import dev.troupe.clusterjournal.Journal.ReadOrder;
 import dev.troupe.clusterjournal.Journal.Wanted;
+import dev.troupe.clusterjournal.Split.Share;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.japi.Pair;
@@ -34,7 +36,7 @@ final class OrderedStreams {
    * @param held what was not told yet
    * @param seenTo all up to this position was told, or is held
    */
-  private record Part(int group, List<Ordered> held, long seenTo, long newest) {
+  private record Part(Share share, List<Ordered> held, long seenTo, long newest) {
 
     boolean isAtEnd() {
       return seenTo == newest;
@@ -42,7 +44,7 @@ final class OrderedStreams {
 
     Part after(long told) {
       return new Part(
-          group, held.stream().filter(it -> it.position() > told).toList(), seenTo, newest);
+          share, held.stream().filter(it -> it.position() > told).toList(), seenTo, newest);
     }
   }
 
@@ -80,10 +82,8 @@ final class OrderedStreams {
 
   private List<Part> start(Wanted wanted, Offset offset) {
     long after = position(offset);
-    return groups
-        .having(wanted.from(), wanted.to())
-        .mapToObj(group -> new Part(group, List.of(), after, after))
-        .toList();
+    var all = new Share(0, new Slices(wanted.from(), wanted.to())); // until the groups are asked
+    return List.of(new Part(all, List.of(), after, after));
   }
 
   private static long position(Offset offset) {
@@ -113,23 +113,36 @@ final class OrderedStreams {
   /** Goes on where nothing is held. */
   private CompletionStage<List<Part>> read(List<Part> parts, Order.Kind kind, Wanted wanted) {
     return all(
-        parts,
-        part ->
-            part.held().isEmpty()
-                ? groups
-                    .read(
-                        part.group(), new ReadOrder(kind, part.seenTo(), wanted), OrderedPage.class)
-                    .thenApply(page -> part(part, page))
-                : CompletableFuture.completedStage(part));
+            parts,
+            part ->
+                part.held().isEmpty()
+                    ? read(part.share().slices(), part.seenTo(), kind, wanted)
+                    : CompletableFuture.completedStage(List.of(part)))
+        .thenApply(each -> each.stream().flatMap(List::stream).toList());
   }
 
-  private static Part part(Part before, OrderedPage page) {
-    if (before.seenTo() > page.newest()) { // what comes next would be passed over
+  /** A part for each group that has some of these slices by now. */
+  private CompletionStage<List<Part>> read(
+      Slices slices, long after, Order.Kind kind, Wanted wanted) {
+    return groups
+        .read(slices, some -> new ReadOrder(kind, after, wanted.in(some)))
+        .thenApply(it -> part(it.share(), after, (OrderedPage) it.answer()))
+        .thenCompose(
+            first ->
+                slices
+                    .after(first.share().slices())
+                    .map(rest -> read(rest, after, kind, wanted))
+                    .orElse(CompletableFuture.completedStage(List.of()))
+                    .thenApply(rest -> Stream.concat(Stream.of(first), rest.stream()).toList()));
+  }
+
+  private static Part part(Share share, long after, OrderedPage page) {
+    if (after > page.newest()) { // what comes next would be passed over
       throw new IllegalArgumentException(
           "offset %d is behind the end of the journal, %d: it is of another one, or of other slices; make the view anew"
-              .formatted(before.seenTo(), page.newest()));
+              .formatted(after, page.newest()));
     }
-    return new Part(before.group(), page.found(), page.seenTo(), page.newest());
+    return new Part(share, page.found(), page.seenTo(), page.newest());
   }
 
   /** At once for all of them. */
@@ -169,7 +182,7 @@ final class OrderedStreams {
       ready =
           all(
               parts.stream().filter(part -> part.isAtEnd() && part.newest() < goal).toList(),
-              part -> groups.change(part.group(), new Pass(goal)));
+              part -> groups.change(part.share().group(), new Pass(goal)));
     } else if (told.isEmpty() && parts.stream().allMatch(Part::isAtEnd)) {
       ready = Patterns.after(pollEvery, system, () -> CompletableFuture.completedStage("later"));
     }

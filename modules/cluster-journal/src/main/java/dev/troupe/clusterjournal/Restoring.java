@@ -9,6 +9,7 @@ import dev.troupe.clusterjournal.Journal.Restorable;
 import dev.troupe.clusterjournal.Journal.Restoration;
 import dev.troupe.clusterjournal.Journal.Restore;
 import dev.troupe.clusterjournal.Journal.SavePart;
+import dev.troupe.clusterjournal.Split.Standing;
 import dev.troupe.log.lsm.LsmTree;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -45,14 +46,16 @@ final class Restoring {
   private final LsmTree tree;
   private final Order order;
   private final EntityCopies copies;
+  private final Shares shares;
 
   /** Null: it was not looked for yet. */
   private Backup last;
 
-  Restoring(LsmTree tree, Order order, EntityCopies copies) {
+  Restoring(LsmTree tree, Order order, EntityCopies copies, Shares shares) {
     this.tree = tree;
     this.order = order;
     this.copies = copies;
+    this.shares = shares;
   }
 
   /** The tree has other things now. */
@@ -85,10 +88,10 @@ final class Restoring {
       return new Refused(
           "another backup was being restored into this cluster: repeat that, or start the nodes with empty folders");
     }
-    return order.isEmpty()
+    return order.isEmpty() && shares.standing().equals(Standing.NONE)
         ? new Restorable(false)
         : new Refused(
-            "the journal of this cluster is not empty: restore a backup into a new cluster, whose nodes start with empty folders");
+            "the journal of this cluster is not empty, or has grown: restore a backup into a new cluster, whose nodes start with empty folders");
   }
 
   /** Why this cannot be done now, if it cannot. */

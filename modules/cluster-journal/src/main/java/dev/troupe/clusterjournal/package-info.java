@@ -17,6 +17,10 @@
  * copies them to a member that lacks them. {@code ClusterJournal} and {@code ClusterSnapshotStore}
  * are Pekko's plugins.
  *
+ * <p><b>Growth.</b> With more groups in the settings, each hands half of its slices to a new one by
+ * the steps of a {@code Split}, which its leader's node takes. A node begins with the groups that
+ * there were at first, and learns its {@code Routes} from those that say where slices have gone.
+ *
  * <p><b>Queries.</b> {@link dev.troupe.clusterjournal.ClusterReadJournal}, for Pekko Projections
  * for example, on any node. Each event has a position, which the groups count on together as far as
  * somebody reads several of them: so one number says how far a reader is, and it misses nothing and
@@ -31,7 +35,7 @@
  * a cluster with other nodes and groups.
  *
  * <p><b>Persisted.</b> The logs, in {@code troupe.journal} on each node; the trees' files, format
- * 1, in a folder for each group; commands as in {@code Journal}, by stable names.
+ * 1, in a folder for each group; commands as in {@code Journal} and {@code Split}, by stable names.
  *
  * <p><b>Settings.</b> {@code troupe.cluster-journal}, {@code troupe.cluster-read-journal}, {@code
  * troupe.cluster-state-store}, explained in {@code reference.conf}.
@@ -41,7 +45,8 @@
  * member's disk fails, its node must end: {@link dev.troupe.journal.JournalFailureSetup}.
  *
  * <p><b>Weaker than it could be.</b> A snapshot whose node died while it was saved leaves its first
- * parts behind. Another number of groups takes a backup, and a new cluster. A backup has only the
+ * parts behind. Fewer groups, or more nodes that keep them, take a backup and a new cluster. A node
+ * that has just started finds a new group only while the old one answers. A backup has only the
  * newest snapshot of each actor.
  *
  * <p><b>Sources.</b> Ongaro, "Consensus: Bridging Theory and Practice", 2014, §5.2 (snapshots of a

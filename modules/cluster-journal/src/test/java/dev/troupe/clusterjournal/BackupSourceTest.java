@@ -36,7 +36,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -47,7 +49,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Actors write, save and delete between any two questions of a backup. */
+/** Actors write, save and delete, and groups split, between any two questions of a backup. */
 class BackupSourceTest {
 
   private static final ActorTestKit KIT = ActorTestKit.create();
@@ -73,31 +75,31 @@ class BackupSourceTest {
 
   /** The state of each is the number of its last event. */
   private static final class Actors {
-    private final OneGroup group;
+    private final Splitting groups;
     private final Random random;
     private final Map<String, Long> states = new TreeMap<>();
 
-    Actors(OneGroup group, Random random) {
-      this.group = group;
+    Actors(Splitting groups, Random random) {
+      this.groups = groups;
       this.random = random;
       for (int i = 0; i < 5; i++) {
-        group.change(new Claim("actor-" + i, 7, 1));
-        states.put("actor-" + i, 0L);
+        groups.ask(new Claim(i + "-cart", 7, 1));
+        states.put(i + "-cart", 0L);
       }
     }
 
     void write(int events) {
       for (int i = 0; i < events; i++) {
-        String id = "actor-" + random.nextInt(states.size());
+        String id = random.nextInt(states.size()) + "-cart";
         long number = states.merge(id, 1L, Long::sum);
-        group.change(new Append(id, 7, List.of(new Event(number, List.of(), event(number)))));
+        groups.ask(new Append(id, 7, List.of(new Event(number, List.of(), event(number)))));
         if (number % 4 == 0) {
           for (int part = 0; part < PARTS; part++) {
             var snapshot = new Snapshot(number, number);
-            group.change(new SavePart(id, 7, snapshot, part, PARTS, bytes(number)));
+            groups.ask(new SavePart(id, 7, snapshot, part, PARTS, bytes(number)));
           }
-          group.change(new DeleteSnapshots(id, 7, new Range(0, number - 1, 0, number)));
-          group.change(new DeleteEvents(id, 7, number));
+          groups.ask(new DeleteSnapshots(id, 7, new Range(0, number - 1, 0, number)));
+          groups.ask(new DeleteEvents(id, 7, number));
         }
       }
     }
@@ -107,19 +109,19 @@ class BackupSourceTest {
   void eachActorIsTakenWithAStateThatItHad() throws Exception {
     for (int seed = 1; seed <= 40; seed++) {
       var random = new Random(seed);
-      var group = new OneGroup(folder.resolve("from-" + seed));
-      var actors = new Actors(group, random);
+      var groups = new Splitting(folder.resolve("from-" + seed), random);
+      var actors = new Actors(groups, random);
       actors.write(30);
       var before = new TreeMap<>(actors.states);
       var source =
           new BackupSource(
               seed,
-              1,
-              (number, question) -> {
+              (slices, question) -> {
+                IntStream.range(0, random.nextInt(300)).forEach(i -> groups.step());
                 actors.write(random.nextInt(8));
                 try {
-                  return CompletableFuture.completedStage(group.ask(question));
-                } catch (IllegalStateException gone) { // as the log tells it
+                  return CompletableFuture.completedStage(groups.ask(slices, question));
+                } catch (IllegalStateException | CompletionException gone) { // as the log tells it
                   return CompletableFuture.failedStage(new IllegalArgumentException(gone));
                 }
               });
@@ -185,16 +187,15 @@ class BackupSourceTest {
   /** It would ask for ever otherwise. */
   @Test
   void aSnapshotThatIsThereAndCannotBeReadEndsTheBackup() throws Exception {
-    var group = new OneGroup(folder);
-    new Actors(group, new Random(1)).write(30);
+    var groups = new Splitting(folder, new Random(1));
+    new Actors(groups, new Random(1)).write(30);
     var source =
         new BackupSource(
             1,
-            1,
-            (number, question) ->
-                question instanceof ReadPart
+            (slices, question) ->
+                question.apply(slices) instanceof ReadPart
                     ? CompletableFuture.failedStage(new IllegalArgumentException("damaged"))
-                    : CompletableFuture.completedStage(group.ask(question)));
+                    : CompletableFuture.completedStage(groups.ask(slices, question)));
     var records = source.records().runWith(Sink.seq(), KIT.system()).toCompletableFuture();
     assertThat(records)
         .failsWithin(Duration.ofSeconds(30))

@@ -1,5 +1,7 @@
 package dev.troupe.clusterjournal;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.simulation.SimulatedNode;
@@ -7,6 +9,8 @@ import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.SimulationBuilder;
 import dev.troupe.simulation.cluster.Probe;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -35,7 +39,7 @@ final class Carts {
 
   record Content(String cart, int pieces) implements Wire {}
 
-  private static final class Cart extends EventSourcedBehavior<Add, Added, Integer> {
+  private final class Cart extends EventSourcedBehavior<Add, Added, Integer> {
     private final String id;
 
     Cart(String id) {
@@ -63,7 +67,8 @@ final class Carts {
 
     @Override
     public RetentionCriteria retentionCriteria() {
-      return RetentionCriteria.snapshotEvery(10, 2).withDeleteEventsOnSnapshot();
+      var snapshots = RetentionCriteria.snapshotEvery(10, 2);
+      return keepsEvents ? snapshots : snapshots.withDeleteEventsOnSnapshot();
     }
   }
 
@@ -72,6 +77,16 @@ final class Carts {
 
   /** How often somebody was told of a piece. */
   int answers;
+
+  /** A cart that tells the same number twice has lost a piece in between. */
+  private final List<Content> told = new ArrayList<>();
+
+  private boolean keepsEvents;
+
+  Carts keepingEvents() {
+    keepsEvents = true;
+    return this;
+  }
 
   private Behavior<?> guardian(NodeContext node, int quorum) {
     return Behaviors.setup(
@@ -90,6 +105,7 @@ final class Carts {
                   Content.class,
                   content -> {
                     answers++;
+                    told.add(content);
                     heard.merge(content.cart(), content.pieces(), Math::max);
                     return Behaviors.same();
                   })
@@ -132,9 +148,19 @@ final class Carts {
    */
   void fill(Simulation sim, Duration time) {
     for (int i = 0; i < time.toMillis() / 200; i++) {
-      String cart = "c" + i % 10;
+      String cart = i % 10 + "-cart"; // in all quarters of the slices
       SimulatedNode node = sim.nodes().get((i + i / 10) % sim.nodes().size());
       sim.after(Duration.ofMillis(200L * i), () -> node.tell(cart));
     }
+  }
+
+  /** Each cart takes more pieces, and none has ever lost one that somebody was told of. */
+  void assertAllGoOn(Simulation sim) {
+    var before = new TreeMap<>(heard);
+    fill(sim, Duration.ofSeconds(10));
+    sim.runFor(Duration.ofSeconds(30));
+    assertThat(told).doesNotHaveDuplicates();
+    assertThat(before).hasSize(10);
+    before.forEach((cart, pieces) -> assertThat(heard.get(cart)).isGreaterThan(pieces));
   }
 }

@@ -2,11 +2,14 @@ package dev.troupe.clusterjournal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.clusterjournal.Journal.ReadGroups;
+import dev.troupe.clusterjournal.Journal.ReadHighest;
+import dev.troupe.consensus.state.CborRecords;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -56,51 +59,69 @@ class GroupCountTest {
   }
 
   @Test
-  void whoeverLooksInOtherGroupsIsToldSoAndFindsEverythingWhenTheNumberIsSetBack()
-      throws Exception {
+  void withMoreGroupsEverythingIsFoundAndFewerAreRefused() throws Exception {
     var common = TckConfig.in("count");
     with(common, 2, GroupCountTest::add);
-    for (int other : new int[] {4, 1}) {
-      with(
-          common,
-          other,
-          kit ->
-              assertThatThrownBy(() -> events(kit))
-                  .hasStackTraceContaining("groups = 2, and not " + other));
-    }
+    with(common, 1, kit -> assertRefused(kit, "groups = 2, and not 1"));
+    with(
+        common,
+        4,
+        kit -> {
+          add(kit);
+          kit.createTestProbe()
+              .awaitAssert(Duration.ofSeconds(30), () -> assertThat(group(kit)).isEqualTo(3));
+        });
     with(
         common,
         2,
         kit -> {
-          add(kit);
-          assertThat(events(kit)).containsExactly("a", "a");
+          assertRefused(kit, "groups = 4, and not 2");
+          assertThat(JournalNodes.replace(kit.system(), "gone", "new", Duration.ofSeconds(4)))
+              .failsWithin(Duration.ofSeconds(30))
+              .withThrowableThat()
+              .withMessageMatching(".*does not keep cluster-journal-[23].*");
         });
+    with(common, 4, kit -> assertThat(events(kit)).containsExactly("a", "a"));
   }
 
-  /** While nodes are upgraded. */
-  @Test
-  void anOlderLeaderThatDoesNotTellTheNumberIsAskedAllTheSame() {
-    var begun = new ArrayList<Integer>();
+  private static void assertRefused(ActorTestKit kit, String why) {
+    assertThatThrownBy(() -> events(kit)).hasStackTraceContaining(why);
+  }
+
+  private static int group(ActorTestKit kit) {
+    var asked = JournalGroups.in(kit.system()).read(Slices.of(HIGH), it -> new ReadHighest(HIGH));
+    return asked.toCompletableFuture().join().share().group();
+  }
+
+  /** Of two groups one is new, and the other refuses to say how many there were. */
+  private static CompletionStage<Integer> begunWith(String refusal) {
     var groups =
         new GroupCount.Groups() {
           @Override
           public CompletionStage<Integer> begunWith(int group) {
             return group == 0
                 ? CompletableFuture.completedStage(0)
-                : CompletableFuture.failedStage(new IllegalArgumentException("not known"));
+                : CompletableFuture.failedStage(new IllegalArgumentException(refusal));
           }
 
           @Override
           public CompletionStage<Object> begin(int group, int count) {
-            begun.add(group);
             return CompletableFuture.completedStage(count);
           }
         };
-    var count = new GroupCount(2, groups);
-    for (int group : new int[] {0, 1}) {
-      assertThat(count.whenKnown(group, () -> CompletableFuture.completedStage("yes")))
-          .isCompletedWithValue("yes");
-    }
-    assertThat(begun).containsExactly(0);
+    return new GroupCount(2, groups).routes().thenApply(Routes::begunWith);
+  }
+
+  /** While nodes are upgraded. */
+  @Test
+  void anOlderLeaderThatDoesNotTellTheNumberIsAskedAllTheSame() {
+    var refusal =
+        catchThrowable(() -> new CborRecords().message(Journal.FORM.bytes(new ReadGroups())));
+    assertThat(begunWith(refusal.getMessage())).isCompletedWithValue(2);
+  }
+
+  @Test
+  void theNumberIsNotGuessedWhenADiskDoesNotTellIt() {
+    assertThat(begunWith("Input/output error")).isCompletedExceptionally();
   }
 }

@@ -25,11 +25,14 @@ class OlderLeaderTest {
           new Claims(
               kit.system(),
               new Random(1),
-              (id, writer) -> CompletableFuture.completedStage(id.equals("older") ? older : newer));
+              (id, writer) ->
+                  CompletableFuture.completedStage(
+                      new Claims.Granted(0, id.equals("older") ? older : newer)));
       claims.beforeEvents("older", actor);
       claims.beforeEvents("newer", actor);
-      assertThat(claims.index("older")).isEmpty();
-      assertThat(claims.index("newer")).hasValue(7);
+      assertThat(claims.index("older", 0)).isEmpty();
+      assertThat(claims.index("newer", 0)).hasValue(7);
+      assertThat(claims.index("newer", 1)).as("in a group that it has moved to").isEmpty();
     } finally {
       kit.shutdownTestKit();
     }

@@ -4,19 +4,58 @@ import dev.troupe.clusterjournal.Journal.Answers;
 import dev.troupe.clusterjournal.Journal.Change;
 import dev.troupe.clusterjournal.Journal.Changes;
 import dev.troupe.clusterjournal.Journal.Question;
+import dev.troupe.log.lsm.LsmTree;
 import dev.troupe.log.storage.FileStorage;
+import dev.troupe.log.storage.Storage;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
 /** A member without its log: it does at once what it is asked. */
-final class OneGroup {
-  private final JournalMachine machine;
+final class OneGroup implements JournalMachine.Helper {
+  private final Storage storage;
+  private JournalMachine machine;
   private long index;
 
   OneGroup(Path folder) throws IOException {
-    machine = new JournalMachine(FileStorage.open(folder), null, Duration.ZERO);
+    storage = FileStorage.open(folder);
+    machine = new JournalMachine(storage, this, Duration.ZERO);
+  }
+
+  @Override
+  public void fetch(List<String> files) {
+    throw new AssertionError("it lacks " + files);
+  }
+
+  @Override
+  public void merge(LsmTree.Writing writing) {
+    try {
+      writing.write();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Its files are merged, if that is due; returns how many bytes they have then. */
+  long saveAndRestart() throws IOException {
+    machine.beginSnapshot().writeTo(new ByteArrayOutputStream());
+    machine.snapshotSaved();
+    var image = new ByteArrayOutputStream();
+    machine.beginSnapshot().writeTo(image);
+    machine = new JournalMachine(storage, this, Duration.ZERO);
+    machine.restore(image.toByteArray());
+    long bytes = 0;
+    for (String file : ((Journal.Files) Journal.FORM.message(image.toByteArray())).names()) {
+      bytes += storage.size(file);
+    }
+    return bytes;
+  }
+
+  Object answer(Object asked) {
+    return asked instanceof Change change ? change(change) : ask((Question) asked);
   }
 
   Object change(Change change) {

@@ -6,7 +6,6 @@ import dev.troupe.simulation.Fault;
 import dev.troupe.simulation.Nemesis;
 import dev.troupe.simulation.junit.SimulationTest;
 import java.time.Duration;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Cluster Sharding without a database. */
@@ -37,12 +36,9 @@ class ShardedCartsTest {
               .until(Duration.ofSeconds(150)));
       carts.fill(sim, Duration.ofSeconds(150));
       sim.runFor(Duration.ofSeconds(240));
-      var before = new TreeMap<>(carts.heard);
-      assertThat(before).hasSize(10);
-      assertThat(carts.answers).isGreaterThan(200);
-      carts.fill(sim, Duration.ofSeconds(10));
-      sim.runFor(Duration.ofSeconds(30));
-      before.forEach((cart, pieces) -> assertThat(carts.heard.get(cart)).isGreaterThan(pieces));
+      int underFaults = carts.answers;
+      carts.assertAllGoOn(sim);
+      assertThat(underFaults).as("answers under faults").isGreaterThan(200);
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.troupe.clusterjournal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.clusterjournal.EntityKeys.Head;
 import dev.troupe.clusterjournal.Journal.Append;
 import dev.troupe.clusterjournal.Journal.Changes;
 import dev.troupe.clusterjournal.Journal.Claim;
@@ -10,9 +11,20 @@ import dev.troupe.clusterjournal.Journal.DeleteSnapshots;
 import dev.troupe.clusterjournal.Journal.Event;
 import dev.troupe.clusterjournal.Journal.Pass;
 import dev.troupe.clusterjournal.Journal.Range;
+import dev.troupe.clusterjournal.Journal.ReadHighest;
 import dev.troupe.clusterjournal.Journal.SavePart;
 import dev.troupe.clusterjournal.Journal.SaveState;
 import dev.troupe.clusterjournal.Journal.Snapshot;
+import dev.troupe.clusterjournal.Split.Begin;
+import dev.troupe.clusterjournal.Split.Cursor;
+import dev.troupe.clusterjournal.Split.End;
+import dev.troupe.clusterjournal.Split.Expect;
+import dev.troupe.clusterjournal.Split.Moved;
+import dev.troupe.clusterjournal.Split.Parcel;
+import dev.troupe.clusterjournal.Split.Piece;
+import dev.troupe.clusterjournal.Split.Seal;
+import dev.troupe.clusterjournal.Split.Share;
+import dev.troupe.clusterjournal.Split.Take;
 import dev.troupe.log.storage.FileStorage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,6 +35,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -67,12 +80,18 @@ class StoredFormTest {
   @Test
   void changesInTheLogAreReadByTheirNames() throws IOException {
     var entry = new Changes(CHANGES.stream().map(Journal.FORM::bytes).toList());
+    assertForms(
+        Stream.concat(CHANGES.stream(), Stream.of(entry, new Journal.Files(List.of("a", "b")))),
+        "changes-1.txt");
+  }
+
+  private static void assertForms(Stream<Object> records, String file) throws IOException {
     var lines =
-        Stream.concat(CHANGES.stream(), Stream.of(entry, new Journal.Files(List.of("a", "b"))))
+        records
             .map(it -> HexFormat.of().formatHex(Journal.FORM.bytes(it)))
             .collect(Collectors.joining("\n"));
-    write("changes-1.txt", lines);
-    assertThat(lines).isEqualTo(golden("changes-1.txt"));
+    write(file, lines);
+    assertThat(lines).isEqualTo(golden(file));
     for (String line : lines.split("\n")) {
       byte[] stored = HexFormat.of().parseHex(line);
       assertThat(Journal.FORM.bytes(Journal.FORM.message(stored))).isEqualTo(stored);
@@ -134,5 +153,33 @@ class StoredFormTest {
     var read = new JournalMachine(FileStorage.open(folder.resolve("read")), null, Duration.ZERO);
     read.restore(image.toByteArray());
     return read;
+  }
+
+  /** The second group is half way through a split of its own. */
+  @Test
+  void aSplitIsReadAsItWasWritten(@TempDir Path folder) throws IOException {
+    var second = new Share(1, new Slices(512, 1023));
+    var fourth = new Share(3, new Slices(768, 1023));
+    var sixth = new Share(5, new Slices(640, 767));
+    String id = Character.toString(700);
+    var keys = new EntityKeys(id);
+    var pieces =
+        List.of(
+            new Piece(keys.head(), 0, Optional.of(new Head(0, 0, 7).bytes())),
+            new Piece(keys.state(), 0, Optional.empty()));
+    List<Object> changes =
+        List.of(
+            new Expect(second, 1),
+            new Take(0, new Parcel(pieces, new Cursor(BYTES, 1), true, true, 2047)),
+            new Begin(fourth),
+            new Seal(fourth),
+            new End(fourth),
+            new Begin(sixth),
+            new Append(id, 7, List.of(new Event(1, List.of(), BYTES))),
+            new Seal(sixth));
+    assertForms(changes.stream(), "split-1.txt");
+    var read = written(changes, "split-table-1.txt", "split-table-1.txt", folder);
+    assertThat(Journal.FORM.message(read.query(Journal.FORM.bytes(new ReadHighest(id)))))
+        .isEqualTo(new Moved(sixth));
   }
 }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -66,6 +67,7 @@ public final class LsmTree implements Closeable {
   private final Supplier<Survivors> survivors;
   private final UnaryOperator<byte[]> families;
   private NavigableMap<byte[], byte[]> fresh = new TreeMap<>(Arrays::compareUnsigned);
+  private BiConsumer<byte[], byte[]> listener = (key, value) -> {};
   private volatile View view = new View(NOTHING, List.of());
 
   /** Files that are being written, and are in no view yet. */
@@ -125,10 +127,16 @@ public final class LsmTree implements Closeable {
       throw new IllegalArgumentException("a key of %d bytes: at most 65535".formatted(key.length));
     }
     fresh.put(key, value);
+    listener.accept(key, value);
   }
 
   public void delete(byte[] key) {
-    fresh.put(key, null);
+    put(key, null);
+  }
+
+  /** Is told each key that was put, with its value, or deleted, with null. It may put others. */
+  public void onChange(BiConsumer<byte[], byte[]> listener) {
+    this.listener = listener;
   }
 
   public Optional<byte[]> get(byte[] key) throws IOException {

@@ -1,0 +1,100 @@
+package dev.troupe.clusterjournal;
+
+import dev.troupe.clusterjournal.Split.Share;
+import dev.troupe.clusterjournal.Split.Taking;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Role;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/** Keeps a group's {@link Splitter} at work while this node leads it, and logs how far it is. */
+final class Growth {
+
+  private static final Duration PACE = Duration.ofSeconds(1);
+  private static final int PARCELS_A_LINE = 1000;
+
+  private record Tick() {}
+
+  private record Stepped(Optional<Taking> taking) {}
+
+  private record Failed(Throwable cause) {}
+
+  private final ActorContext<Object> context;
+  private final Splitter splitter;
+  private final String group;
+  private boolean leads;
+  private boolean isBusy;
+
+  private Growth(ActorContext<Object> context, Splitter splitter) {
+    this.context = context;
+    this.splitter = splitter;
+    this.group = ClusterJournalSettings.group(splitter.group());
+  }
+
+  static Behavior<Object> create(ActorRef<ReplicatedLog.Command> member, Splitter splitter) {
+    return Behaviors.setup(
+        context ->
+            Behaviors.withTimers(
+                timers -> {
+                  timers.startTimerWithFixedDelay(new Tick(), PACE);
+                  var growth = new Growth(context, splitter);
+                  return Behaviors.receiveMessage(message -> growth.receive(member, message));
+                }));
+  }
+
+  private Behavior<Object> receive(ActorRef<ReplicatedLog.Command> member, Object message) {
+    switch (message) {
+      case Tick tick -> member.tell(new GetStatus(0, context.getSelf().narrow()));
+      case Status status -> {
+        leads = status.role() == Role.LEADER;
+        if (leads && !isBusy) {
+          await(splitter.begin());
+        }
+      }
+      case Stepped(var taking) -> {
+        isBusy = false;
+        taking.filter(any -> leads).ifPresent(this::goOn);
+      }
+      case Failed(var cause) -> {
+        isBusy = false;
+        context.getLog().info("Splits of {} wait: {}", group, cause.getMessage());
+      }
+      default -> {
+        return Behaviors.unhandled();
+      }
+    }
+    return Behaviors.same();
+  }
+
+  private void goOn(Taking taking) {
+    Share share = taking.share();
+    if (taking.whole() || taking.parcels() % PARCELS_A_LINE == 0) {
+      context
+          .getLog()
+          .info(
+              "{} {} slices {} to {} to {}: {} parcels",
+              group,
+              taking.whole() ? "has handed" : "is handing",
+              share.slices().from(),
+              share.slices().to(),
+              ClusterJournalSettings.group(share.group()),
+              taking.parcels());
+    }
+    await(splitter.step(taking));
+  }
+
+  private void await(CompletionStage<Optional<Taking>> step) {
+    isBusy = true;
+    context.pipeToSelf(
+        step,
+        (taking, failure) ->
+            failure == null ? new Stepped(taking) : new Failed(JournalGroups.cause(failure)));
+  }
+}

@@ -1,0 +1,124 @@
+package dev.troupe.clusterjournal;
+
+import dev.troupe.clusterjournal.Split.Cursor;
+import dev.troupe.clusterjournal.Split.Parcel;
+import dev.troupe.clusterjournal.Split.Piece;
+import dev.troupe.clusterjournal.Split.ReadParcel;
+import dev.troupe.log.lsm.Entries;
+import dev.troupe.log.lsm.LsmTree;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * Copies the keys of some slices from one group's tree to another's, while they change. Each change
+ * is noted behind all other keys. So one pass through the tree gives what was there, and then all
+ * that has happened since, in its order.
+ *
+ * <p>A note's key: two bytes 0xff, the letter z, the index of the log's entry (8 bytes), the key
+ * that has changed. Its value: the new one and a byte 0, or nothing where the key was deleted.
+ */
+final class Parcels {
+
+  private static final int NOTE = 3 + Long.BYTES;
+
+  /** What each piece has besides. */
+  private static final int FRAME_BYTES = 40;
+
+  /** So many parcels' worth is passed over for one: the group does nothing else meanwhile. */
+  private static final int MOST_PASSED = 8;
+
+  private final LsmTree tree;
+  private final Order order;
+
+  Parcels(LsmTree tree, Order order) {
+    this.tree = tree;
+    this.order = order;
+  }
+
+  static boolean isNote(byte[] key) {
+    return key[0] == -1 && key[1] == -1 && key[2] == 'z';
+  }
+
+  /** The key that a note is about; any other key itself. */
+  private static byte[] subject(byte[] key) {
+    return isNote(key) ? Arrays.copyOfRange(key, NOTE, key.length) : key;
+  }
+
+  /** To which a key belongs. What a group has for itself is in slice 0, which never moves. */
+  static int slice(byte[] key) {
+    byte[] subject = subject(key);
+    return EntityKeys.id(subject)
+        .map(ClusterJournalSettings::slice)
+        .orElseGet(() -> (int) (Order.position(subject) % ClusterJournalSettings.SLICES));
+  }
+
+  /**
+   * @param value null: it was deleted
+   */
+  void note(Slices moving, long index, byte[] key, byte[] value) {
+    if (!isNote(key) && moving.has(slice(key))) {
+      var note = ByteBuffer.allocate(NOTE + key.length).putShort((short) 0xffff).put((byte) 'z');
+      tree.put(
+          note.putLong(index).put(key).array(),
+          value == null ? new byte[0] : Arrays.copyOf(value, value.length + 1));
+    }
+  }
+
+  /**
+   * @param isSealed whether nothing of the share changes any more
+   */
+  Parcel read(ReadParcel question, boolean isSealed) throws IOException {
+    var pieces = new ArrayList<Piece>();
+    Cursor next = question.from();
+    int room = question.bytes();
+    int passed = 0;
+    Entries at = tree.from(next.key());
+    boolean hasMore;
+    while ((hasMore = at.next()) && passed < MOST_PASSED * question.bytes()) {
+      byte[] key = at.key();
+      byte[] value = at.value();
+      int frame = FRAME_BYTES + key.length;
+      if (question.share().slices().has(slice(key))) {
+        int length = isNote(key) ? value.length - 1 : value.length;
+        int from = Arrays.equals(key, next.key()) ? Math.min(next.offset(), value.length) : 0;
+        if (frame + length - from > room && !pieces.isEmpty()) {
+          break;
+        }
+        int to = Math.min(length, from + room);
+        var bytes = length < 0 ? null : Arrays.copyOfRange(value, from, to);
+        pieces.add(new Piece(subject(key), from, Optional.ofNullable(bytes)));
+        room -= frame + to - from;
+        if (to < length) {
+          next = new Cursor(key, to);
+          break;
+        }
+      } else {
+        passed += frame + value.length;
+      }
+      next = new Cursor(Arrays.copyOf(key, key.length + 1), 0);
+    }
+    return new Parcel(pieces, next, !hasMore, !hasMore && isSealed, order.newest());
+  }
+
+  /** A value that has changed between two of its pieces is put right by its note. */
+  void put(Parcel parcel) throws IOException {
+    for (Piece piece : parcel.pieces()) {
+      byte[] key = piece.key();
+      if (piece.bytes().isEmpty()) {
+        tree.delete(key);
+      } else if (piece.offset() == 0) {
+        tree.put(key, piece.bytes().get());
+      } else { // the beginning of a deleted event may be gone
+        tree.get(key).ifPresent(begun -> tree.put(key, joined(begun, piece.bytes().get())));
+      }
+    }
+    order.pass(parcel.position());
+  }
+
+  private static byte[] joined(byte[] first, byte[] second) {
+    return ByteBuffer.allocate(first.length + second.length).put(first).put(second).array();
+  }
+}

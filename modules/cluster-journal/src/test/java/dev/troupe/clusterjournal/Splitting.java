@@ -1,0 +1,108 @@
+package dev.troupe.clusterjournal;
+
+import dev.troupe.clusterjournal.Journal.Change;
+import dev.troupe.clusterjournal.Journal.OfId;
+import dev.troupe.clusterjournal.Journal.Question;
+import dev.troupe.clusterjournal.Routes.Answered;
+import dev.troupe.clusterjournal.Split.NotYet;
+import dev.troupe.clusterjournal.Split.ReadStanding;
+import dev.troupe.clusterjournal.Split.Share;
+import dev.troupe.clusterjournal.Split.Standing;
+import dev.troupe.clusterjournal.Split.Taking;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Groups without logs that grow from one to four. What their splitters ask comes late, twice or not
+ * at all, and several are at work on the same split.
+ */
+final class Splitting implements Splitter.Groups {
+
+  private static final int WANTED = 4;
+  static final int PARCEL_BYTES = 1500;
+
+  final List<OneGroup> groups = new ArrayList<>();
+  private final Random random;
+  private final List<Runnable> underWay = new ArrayList<>();
+  private final List<Runnable> past = new ArrayList<>();
+
+  Splitting(Path folder, Random random) throws IOException {
+    this.random = random;
+    for (int i = 0; i < WANTED; i++) {
+      groups.add(new OneGroup(folder.resolve("group-" + i)));
+    }
+  }
+
+  @Override
+  public CompletionStage<Object> change(int group, Change change) {
+    past.add(() -> groups.get(group).change(change));
+    return later(() -> groups.get(group).change(change));
+  }
+
+  @Override
+  public CompletionStage<Object> read(int group, long after, Question question) {
+    return later(() -> groups.get(group).ask(question));
+  }
+
+  private CompletionStage<Object> later(Supplier<Object> answer) {
+    return CompletableFuture.supplyAsync(answer, underWay::add);
+  }
+
+  /** One thing happens. */
+  void step() {
+    int draw = random.nextInt(40);
+    if (draw == 0 || underWay.isEmpty()) {
+      var splitter = new Splitter(this, random.nextInt(WANTED), WANTED, PARCEL_BYTES);
+      goOn(splitter, splitter.begin());
+    } else if (draw < 5 && !past.isEmpty()) {
+      past.get(random.nextInt(past.size())).run();
+    } else {
+      Runnable next = underWay.remove(random.nextInt(underWay.size()));
+      if (draw != 5) {
+        next.run();
+      }
+    }
+  }
+
+  private static void goOn(Splitter splitter, CompletionStage<Optional<Taking>> step) {
+    step.thenAccept(taking -> taking.ifPresent(it -> goOn(splitter, splitter.step(it))));
+  }
+
+  boolean hasEnded() {
+    return groups.stream()
+            .mapToInt(it -> ((Standing) it.ask(new ReadStanding())).given().size())
+            .sum()
+        == WANTED - 1;
+  }
+
+  /** As a node asks that has heard of no split. */
+  Answered ask(Slices slices, Function<Slices, ?> what) {
+    return new Routes(1)
+        .ask(slices, share -> CompletableFuture.completedStage(served(share, what)))
+        .toCompletableFuture()
+        .join();
+  }
+
+  private Object served(Share share, Function<Slices, ?> what) {
+    for (int i = 0; i < 100_000; i++) {
+      Object answer = groups.get(share.group()).answer(what.apply(share.slices()));
+      if (!(answer instanceof NotYet)) {
+        return answer;
+      }
+      step();
+    }
+    throw new AssertionError(share + " is never served");
+  }
+
+  Object ask(OfId what) {
+    return ask(what.slices(), same -> what).answer();
+  }
+}
