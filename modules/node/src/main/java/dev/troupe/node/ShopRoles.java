@@ -18,6 +18,7 @@ import dev.troupe.node.orders.service.ServiceKeeper;
 import dev.troupe.node.orders.service.ServiceSettings;
 import dev.troupe.transactions.choreography.Ensemble;
 import dev.troupe.transactions.outbox.Sink;
+import dev.troupe.transactions.saga.SagaHomes;
 import dev.troupe.transactions.saga.SagaOrchestrator;
 import dev.troupe.transactions.saga.SagaSettings;
 import java.util.TreeMap;
@@ -62,7 +63,8 @@ public record ShopRoles(UnaryOperator<Sink> sinks) {
             HomesKeeper.before(
                 orders.choreographed()
                     ? ensemble(orders, sagas).home(node)
-                    : SagaOrchestrator.create(node, sagas, definitions),
+                    : SagaOrchestrator.create(
+                        node, sagas, definitions, new SagaHomes(orders.lists())),
                 id,
                 shop),
             "sagas");

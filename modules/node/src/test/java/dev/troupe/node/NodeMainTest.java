@@ -184,7 +184,7 @@ class NodeMainTest {
   }
 
   @Test
-  void anotherNumberOfKeepersThanItsSagasAreSpreadOverIsNamed() throws Exception {
+  void ordersAreFoundWithOtherKeepersAndHomesUnlessFormerHomesAreLeftOut() throws Exception {
     String shop =
         """
         troupe.node.roles = [orders, stock, payments, shipping]
@@ -202,14 +202,16 @@ class NodeMainTest {
       assertThat(node.post(url + "/orders", order).statusCode()).isEqualTo(202);
       node.kill();
     }
-    try (var other = start("other.conf", shop + "troupe.saga.shards = 8\n")) {
+    String changed = shop + "troupe { saga.shards = 7, orders.homes = [node-1, node-2] }\n";
+    String remedy = "troupe.orders.former-homes = [[node-1]]";
+    try (var other = start("other.conf", changed)) {
       assertThat(other.exitCode()).as(other.errors()).isEqualTo(2);
       assertThat(other.errors())
-          .startsWith("troupe: troupe.saga.shards = 8")
-          .contains("spread over 16", "1 have not ended", "Use 16 until");
+          .startsWith("troupe: troupe.orders.homes = [node-1, node-2]")
+          .contains(remedy);
       assertThat(other.errors().lines()).hasSize(1);
     }
-    try (var again = start("n.conf", shop)) {
+    try (var again = start("n.conf", changed + remedy + "\n")) {
       again.await(url + "/orders/a/1", "\"state\":\"running\"");
     }
   }

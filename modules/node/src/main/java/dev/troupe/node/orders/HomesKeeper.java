@@ -3,9 +3,11 @@ package dev.troupe.node.orders;
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.settings.SettingsException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -15,8 +17,9 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
 /**
- * Remembers on a node where the shop's orders and books are, and fails where other homes are given:
- * they do not move, so orders would be looked for, and services asked, where nothing is known.
+ * Remembers on a node where the shop's orders and books are, and fails where the settings omit
+ * some: they do not move, so orders would be looked for, and services asked, where nothing is
+ * known.
  */
 public final class HomesKeeper
     extends EventSourcedBehavior<
@@ -29,18 +32,34 @@ public final class HomesKeeper
    *
    * @param orders in their order, by which a client's home is found
    * @param services by name
+   * @param former lists of the homes of orders; not in version 1
    */
-  record Settled(List<NodeId> orders, SortedMap<String, NodeId> services) implements Wire {
+  record Settled(List<NodeId> orders, SortedMap<String, NodeId> services, List<List<NodeId>> former)
+      implements Wire {
+
+    Settled {
+      former = former == null ? List.of() : List.copyOf(former);
+    }
+
+    static Settled of(ShopSettings shop) {
+      var lists = shop.orders().lists();
+      return new Settled(lists.getLast(), shop.services(), lists.subList(0, lists.size() - 1));
+    }
+
+    List<List<NodeId>> lists() {
+      return Stream.concat(former.stream(), Stream.of(orders)).toList();
+    }
 
     /** Whether all is found that was there before: a service that is new has no books yet. */
     boolean finds(Settled before) {
-      return orders.equals(before.orders)
+      return Collections.indexOfSubList(lists(), before.lists()) == 0
           && services.entrySet().containsAll(before.services.entrySet());
     }
 
     @Override
     public String toString() {
-      return "troupe.orders.homes = %s and troupe.saga.homes = %s".formatted(orders, services);
+      return "troupe.orders.homes = %s, former-homes = %s and troupe.saga.homes = %s"
+          .formatted(orders, former, services);
     }
   }
 
@@ -82,7 +101,7 @@ public final class HomesKeeper
     return Behaviors.setup(
         context -> {
           context.getSelf().tell(new Check());
-          return new HomesKeeper(self, new Settled(shop.orders().homes(), shop.services()), fits);
+          return new HomesKeeper(self, Settled.of(shop), fits);
         });
   }
 
@@ -111,8 +130,8 @@ public final class HomesKeeper
       }
       if (stored.filter(before -> !now.finds(before)).isPresent()) {
         throw new SettingsException(
-            "%s, but the orders and books of this shop were begun with %s, and they do not move yet: set the homes back to those, or begin a new shop on empty folders"
-                .formatted(now, stored.get()));
+            "%s, but the orders and books of this shop were begun with %s, and they do not move: set the homes back to those, or for other homes of orders set troupe.orders.former-homes = %s"
+                .formatted(now, stored.get(), stored.get().lists()));
       }
       return Effect().persist(now).thenRun(settled -> fits.run());
     };

@@ -5,25 +5,33 @@ import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.settings.Keys;
 import dev.troupe.transactions.saga.Retry;
+import dev.troupe.transactions.saga.SagaHomes;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The settings of {@code troupe.orders}; each is explained in {@code reference.conf}.
  *
- * @param homes nodes with orchestrators of orders; none: this cluster has no shop
+ * @param lists of nodes with orchestrators of orders, the former ones first; an empty one: this
+ *     cluster has no shop
  * @param deadline after which an order that is not shipped turns back
  * @param retry how each service is asked again
  * @param choreographed whether services react to each other's events, and nobody tells them what to
  *     do
  */
 public record OrdersSettings(
-    List<NodeId> homes, Duration deadline, Retry retry, boolean choreographed) {
+    List<List<NodeId>> lists, Duration deadline, Retry retry, boolean choreographed) {
 
   private static final String PATH = "troupe.orders.";
 
   public OrdersSettings {
-    homes = List.copyOf(homes);
+    lists = List.copyOf(lists);
+  }
+
+  /** All that may have orders. */
+  public List<NodeId> homes() {
+    return lists.stream().flatMap(List::stream).distinct().toList();
   }
 
   /**
@@ -34,7 +42,7 @@ public record OrdersSettings(
     var millisecond = Duration.ofMillis(1);
     Duration first = keys.duration(PATH + "retry.first", millisecond);
     return new OrdersSettings(
-        homes(keys),
+        lists(config, keys),
         keys.duration(PATH + "deadline", millisecond),
         new Retry(
             keys.duration(PATH + "retry.patience", millisecond),
@@ -45,10 +53,23 @@ public record OrdersSettings(
         keys.flag(PATH + "choreographed"));
   }
 
-  private static List<NodeId> homes(Keys keys) {
-    String key = PATH + "homes";
+  private static List<List<NodeId>> lists(Config config, Keys keys) {
+    String key = PATH + "former-homes";
+    var now = homes(keys, PATH + "homes", keys.texts(PATH + "homes"));
+    if (!(config.getAnyRef(key) instanceof List<?> former)
+        || !former.stream().allMatch(it -> it instanceof List<?> list && !list.isEmpty())) {
+      throw keys.refuse(key, "give a list of lists of homes, as [[node-1], [node-1, node-2]]");
+    }
+    if (!former.isEmpty() && (now.isEmpty() || keys.flag(PATH + "choreographed"))) {
+      throw keys.refuse(key, "only a shop with homes that is not choreographed has any: use []");
+    }
+    var before = former.stream().map(list -> homes(keys, key, (List<?>) list));
+    return Stream.concat(before, Stream.of(now)).toList();
+  }
+
+  private static List<NodeId> homes(Keys keys, String key, List<?> names) {
     try {
-      var homes = keys.texts(key).stream().map(NodeId::new).toList();
+      var homes = names.stream().map(String::valueOf).map(NodeId::new).toList();
       if (homes.stream().distinct().count() == homes.size()) {
         return homes;
       }
@@ -59,14 +80,14 @@ public record OrdersSettings(
   }
 
   /**
-   * Where an order is, for good: all of a client's are at one home.
+   * Who is asked about an order, for good; it passes on what it does not have.
    *
    * @throws IllegalStateException if there is no home
    */
   public NodeId home(RequestKey order) {
-    if (homes.isEmpty()) {
+    if (lists.getLast().isEmpty()) {
       throw new IllegalStateException(PATH + "homes names no node: this cluster takes no orders");
     }
-    return homes.get(Math.floorMod(order.client().hashCode(), homes.size()));
+    return new SagaHomes(lists).first(order);
   }
 }

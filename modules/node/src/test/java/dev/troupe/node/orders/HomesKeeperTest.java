@@ -1,6 +1,7 @@
 package dev.troupe.node.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.StoredForms;
@@ -32,9 +33,14 @@ class HomesKeeperTest {
   }
 
   private static ShopSettings shop(String orders, String services) {
+    return shop("", orders, services);
+  }
+
+  private static ShopSettings shop(String former, String orders, String services) {
     return ShopSettings.from(
         ConfigFactory.parseString(
-                "troupe { orders.homes = [%s], saga.homes { %s } }".formatted(orders, services))
+                "troupe { orders { former-homes = [%s], homes = [%s] }, saga.homes { %s } }"
+                    .formatted(former, orders, services))
             .withFallback(ConfigFactory.load())
             .resolve());
   }
@@ -99,7 +105,33 @@ class HomesKeeperTest {
   void whatVersion1HasPersistedIsReadWithTheSameMeaning() {
     var services = new TreeMap<String, NodeId>();
     services.put("stock", new NodeId("n2"));
-    List<Object> expected = List.of(new HomesKeeper.Settled(List.of(SELF), services));
+    List<Object> expected = List.of(new HomesKeeper.Settled(List.of(SELF), services, List.of()));
     assertThat(StoredForms.read(getClass(), "homes-version-1.txt", expected)).isEqualTo(expected);
+  }
+
+  @Test
+  void formerHomesAreReadAsTheyWerePersisted() {
+    List<Object> expected = List.of(HomesKeeper.Settled.of(shop("[n1]", "n1, n2", STOCK)));
+    assertThat(StoredForms.read(getClass(), "homes-version-2.txt", expected)).isEqualTo(expected);
+  }
+
+  @Test
+  void ordersGoOnWithOtherHomesWhileAllFormerOnesAreNamed() {
+    assertThat(start(shop("n1", STOCK))).isEqualTo("orders go on");
+    assertThat(start(shop("[n1]", "n1, n2", STOCK))).isEqualTo("orders go on");
+    for (var forgetful :
+        List.of(shop("n1", STOCK), shop("n1, n2", STOCK), shop("[n1]", "n3", STOCK))) {
+      assertThat(start(forgetful)).asString().endsWith("former-homes = [[n1], [n1, n2]]");
+    }
+    assertThat(start(shop("[n1], [n1, n2]", "n1", STOCK))).isEqualTo("orders go on");
+  }
+
+  @Test
+  void formerHomesThatAreNoListsOfHomesAreRefused() {
+    for (String former : List.of("n1", "[]", "[n1, n1]", "[[n1]]")) {
+      assertThatThrownBy(() -> shop(former, "n1", STOCK))
+          .isInstanceOf(SettingsException.class)
+          .hasMessageContaining("troupe.orders.former-homes");
+    }
   }
 }

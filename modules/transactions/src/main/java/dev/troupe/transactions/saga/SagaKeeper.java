@@ -37,6 +37,9 @@ final class SagaKeeper extends EventSourcedBehavior<SagaKeeper.Message, Event, S
   /** From the node's orchestrator. */
   record Told(Saga.Command command) implements Message {}
 
+  /** For this keeper only if its saga began here. */
+  record Offered(Saga.OfOne command, Runnable otherwise) implements Message {}
+
   /** From a participant. */
   record Answered(Participant.Reply reply) implements Message {}
 
@@ -100,7 +103,7 @@ final class SagaKeeper extends EventSourcedBehavior<SagaKeeper.Message, Event, S
   }
 
   /** Of that shard's keeper. */
-  static PersistenceId id(NodeContext node, int shard) {
+  private static PersistenceId id(NodeContext node, int shard) {
     return PersistenceId.of("saga", node.id().name() + "-" + shard);
   }
 
@@ -157,6 +160,10 @@ final class SagaKeeper extends EventSourcedBehavior<SagaKeeper.Message, Event, S
     Instant now = now();
     return switch (message) {
       case Told(var command) -> obey(state, command, now);
+      case Offered(var command, var otherwise) ->
+          state.knows(command)
+              ? obey(state, command, now)
+              : Effect().none().thenRun(otherwise::run);
       case Answered(Participant.Overloaded(var key)) -> {
         Optional<RequestKey> saga = saga(state, key);
         yield carryOut(errands.overloaded(state, key, now)).thenRun(s -> over(saga));

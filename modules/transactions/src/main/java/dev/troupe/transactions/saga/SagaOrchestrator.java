@@ -2,14 +2,11 @@ package dev.troupe.transactions.saga;
 
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.core.settings.SettingsException;
 import dev.troupe.transactions.saga.Saga.Command;
 import dev.troupe.transactions.saga.Saga.ListSagas;
 import dev.troupe.transactions.saga.SagaKeeper.Message;
-import dev.troupe.transactions.saga.SagaKeeper.Told;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
@@ -17,56 +14,62 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * The sagas of a node: hands each command to the keeper of its saga. All that it remembers is how
- * many keepers there are. A keeper that fails takes it along.
+ * many keepers there are, and were. A keeper that fails takes it along.
  */
 public final class SagaOrchestrator {
 
   private SagaOrchestrator() {}
 
   /**
-   * The orchestrator of this node. It announces itself under {@link Saga#KEY}. It fails with a
-   * {@link SettingsException} when sagas on disk would not be found by this number of keepers.
+   * The orchestrator of this node. It announces itself under {@link Saga#KEY}.
    *
    * @throws dev.troupe.core.settings.SettingsException if a participant of a definition has no home
    */
   public static Behavior<Command> create(
       NodeContext node, SagaSettings settings, Definitions definitions) {
+    return create(node, settings, definitions, new SagaHomes(List.of(List.of(node.id()))));
+  }
+
+  /** The same as one of several, which were others before. With one list it passes nothing on. */
+  public static Behavior<Command> create(
+      NodeContext node, SagaSettings settings, Definitions definitions, SagaHomes homes) {
     definitions.participants().forEach(settings::home);
     return Behaviors.<Object>setup(
             context -> {
-              Consumer<Shards.Verdict> self = context.getSelf()::tell;
-              context.watch(
-                  context.spawn(Shards.create(node, settings, definitions, self), "shards"));
+              var shards = context.spawn(new Shards(node.id()), "shards");
+              context.watch(shards);
+              shards.tell(new Shards.Use(settings.shards(), context.getSelf().narrow()));
               return Behaviors.receive(Object.class)
-                  .onMessage(Shards.Fit.class, fit -> open(node, settings, definitions))
-                  .onMessage(Shards.Misfit.class, misfit -> refuse(misfit))
+                  .onMessage(
+                      Shards.Numbers.class,
+                      numbers -> open(node, settings, definitions, homes, numbers))
                   .build();
             })
         .narrow();
   }
 
-  private static Behavior<Object> refuse(Shards.Misfit misfit) {
-    throw new SettingsException(misfit.why());
-  }
-
   private static Behavior<Object> open(
-      NodeContext node, SagaSettings settings, Definitions definitions) {
+      NodeContext node,
+      SagaSettings settings,
+      Definitions definitions,
+      SagaHomes homes,
+      Shards.Numbers numbers) {
     return Behaviors.setup(
         context -> {
           List<ActorRef<Message>> keepers = new ArrayList<>();
-          for (int shard = 0; shard < settings.shards(); shard++) {
+          for (int shard = 0; shard < numbers.keepers(); shard++) {
             var keeper = SagaKeeper.create(node, settings, definitions, shard);
             keepers.add(context.spawn(keeper, "keeper-" + shard));
             context.watch(keepers.getLast());
           }
+          var router = new Router(context, node, homes, numbers, keepers);
           node.discovery().announce(Saga.KEY, context.getSelf().narrow());
           return Behaviors.receive(Object.class)
               .onMessage(
                   Command.class,
                   command -> {
                     switch (command) {
-                      case Saga.OfOne c ->
-                          keepers.get(shard(c.id(), settings.shards())).tell(new Told(c));
+                      case Saga.OfOne c -> router.route(c);
                       case ListSagas c -> context.spawnAnonymous(Listing.create(keepers, c));
                     }
                     return Behaviors.same();

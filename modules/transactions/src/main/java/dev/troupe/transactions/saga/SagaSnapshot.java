@@ -3,7 +3,6 @@ package dev.troupe.transactions.saga;
 import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.idempotent.Sessions;
-import java.time.Instant;
 import java.util.List;
 import org.apiguardian.api.API;
 
@@ -21,10 +20,4 @@ public record SagaSnapshot(
     List<RequestKey> ended,
     List<Sessions.Entry<Integer>> starts,
     List<RequestKey> startFloors)
-    implements Wire {
-
-  /** Sagas that were started later than this, as far as it is remembered. */
-  long startedAfter(Instant moment) {
-    return starts.stream().filter(start -> start.at().isAfter(moment)).count();
-  }
-}
+    implements Wire {}

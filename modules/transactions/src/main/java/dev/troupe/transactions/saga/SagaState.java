@@ -67,6 +67,13 @@ final class SagaState {
     return book;
   }
 
+  /** Whether its saga is here; for a start also whether it may have been. */
+  boolean knows(Saga.OfOne command) {
+    var start = starts.find(command.id());
+    boolean wasHere = start instanceof Sessions.Answered || start instanceof Sessions.Expired;
+    return book.find(command.id()).isPresent() || command instanceof Start && wasHere;
+  }
+
   Decision<StartReply> start(Start command, Instant now) {
     RequestKey id = command.id();
     Optional<Progress> known = book.find(id);

@@ -1,149 +1,71 @@
 package dev.troupe.transactions.saga;
 
-import dev.troupe.core.node.NodeContext;
-import dev.troupe.transactions.saga.Census.Count;
-import java.time.Instant;
-import java.util.function.Consumer;
+import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.core.node.NodeId;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 
 /**
- * Remembers over how many keepers the sagas of a node are spread. A saga is found by that number,
- * so it changes only when nothing is to be found: else a saga would stand still for ever, or one
- * whose start is repeated would be done twice.
+ * Remembers each number of keepers over which the sagas of a node were ever spread. A saga stays
+ * where it began, and is looked for by all of them: else it would stand still for ever, or be done
+ * twice when its start is repeated.
  */
-final class Shards extends EventSourcedBehavior<Shards.Command, ShardsSet, Integer> {
+final class Shards extends EventSourcedBehavior<Shards.Use, ShardsSet, Shards.Numbers> {
 
-  /** What the owner is told. */
-  sealed interface Verdict {}
-
-  /** The keepers may start. */
-  record Fit() implements Verdict {}
+  /** New sagas are spread over so many from now on; answered when that is on disk. */
+  record Use(int shards, ActorRef<Numbers> replyTo) {}
 
   /**
-   * They must not.
-   *
-   * @param why with both numbers, and the remedy
+   * @param all the one in use is the last
    */
-  record Misfit(String why) implements Verdict {}
+  record Numbers(List<Integer> all) {
 
-  sealed interface Command {}
+    Numbers with(ShardsSet next) {
+      var former = next.keepsFormer() ? all.stream() : Stream.<Integer>empty();
+      return new Numbers(Stream.concat(former, Stream.of(next.shards())).toList());
+    }
 
-  /** What was set is known now. */
-  record Look() implements Command {}
+    int keepers() {
+      return Collections.max(all);
+    }
 
-  /** A keeper of the number before was counted. */
-  record Counted(Count count) implements Command {}
-
-  private static final int NEVER_SET = 0;
-
-  private final NodeContext node;
-  private final SagaSettings settings;
-  private final Definitions definitions;
-  private final ActorContext<Command> context;
-  private final Consumer<Verdict> owner;
-  private Count found = new Count(0, 0);
-  private int counted;
-
-  static Behavior<Command> create(
-      NodeContext node, SagaSettings settings, Definitions definitions, Consumer<Verdict> owner) {
-    return Behaviors.setup(c -> new Shards(node, settings, definitions, c, owner));
+    /** The keepers that may have a saga; a new one is for the last. */
+    List<Integer> of(RequestKey saga) {
+      return all.reversed().stream()
+          .map(shards -> SagaOrchestrator.shard(saga, shards))
+          .distinct()
+          .toList()
+          .reversed();
+    }
   }
 
-  private Shards(
-      NodeContext node,
-      SagaSettings settings,
-      Definitions definitions,
-      ActorContext<Command> context,
-      Consumer<Verdict> owner) {
-    super(PersistenceId.of("saga-shards", node.id().name()));
-    this.node = node;
-    this.settings = settings;
-    this.definitions = definitions;
-    this.context = context;
-    this.owner = owner;
+  Shards(NodeId node) {
+    super(PersistenceId.of("saga-shards", node.name()));
   }
 
   @Override
-  public Integer emptyState() {
-    return NEVER_SET;
+  public Numbers emptyState() {
+    return new Numbers(List.of());
   }
 
   @Override
-  public EventHandler<Integer, ShardsSet> eventHandler() {
-    return (before, event) -> event.shards();
+  public EventHandler<Numbers, ShardsSet> eventHandler() {
+    return Numbers::with;
   }
 
   @Override
-  public SignalHandler<Integer> signalHandler() {
-    ActorRef<Command> self = context.getSelf();
-    return newSignalHandlerBuilder()
-        .onSignal(RecoveryCompleted.instance(), shards -> self.tell(new Look()))
-        .build();
-  }
-
-  @Override
-  public CommandHandler<Command, ShardsSet, Integer> commandHandler() {
-    return (before, command) ->
-        switch (command) {
-          case Look look -> look(before);
-          case Counted(var count) -> add(count, before);
-        };
-  }
-
-  private Effect<ShardsSet, Integer> look(int before) {
-    if (before == settings.shards()) {
-      return Effect().none().thenRun(now -> owner.accept(new Fit()));
-    }
-    if (before == NEVER_SET) {
-      return set();
-    }
-    ActorRef<Command> self = context.getSelf();
-    Instant youngest = node.wall().now().minus(settings.sessions().window());
-    for (int shard = 0; shard < before; shard++) {
-      PersistenceId keeper = SagaKeeper.id(node, shard);
-      var snapshots = new SagaSnapshots(settings, definitions, keeper);
-      context.spawnAnonymous(
-          Census.create(keeper, snapshots, youngest, count -> self.tell(new Counted(count))));
-    }
-    return Effect().none();
-  }
-
-  private Effect<ShardsSet, Integer> add(Count count, int before) {
-    found = found.and(count);
-    if (++counted < before) {
-      return Effect().none();
-    }
-    return found.isNothing()
-        ? set()
-        : Effect().none().thenRun(now -> owner.accept(new Misfit(why(before))));
-  }
-
-  private Effect<ShardsSet, Integer> set() {
-    return Effect()
-        .persist(new ShardsSet(settings.shards()))
-        .thenRun(now -> owner.accept(new Fit()));
-  }
-
-  private String why(int before) {
-    return """
-        troupe.saga.shards = %d, but the sagas on this disk are spread over %d: %d have not ended, and %d starts of the \
-        last %d s may be repeated. Use %d until all have ended (troupe saga list) and no start is repeated"""
-        .formatted(
-            settings.shards(),
-            before,
-            found.open(),
-            found.starts(),
-            settings.sessions().window().toSeconds(),
-            before);
+  public CommandHandler<Use, ShardsSet, Numbers> commandHandler() {
+    return (before, use) -> {
+      boolean isInUse = !before.all().isEmpty() && before.all().getLast() == use.shards();
+      return (isInUse ? Effect().none() : Effect().persist(new ShardsSet(use.shards(), true)))
+          .thenReply(use.replyTo(), now -> now);
+    };
   }
 }

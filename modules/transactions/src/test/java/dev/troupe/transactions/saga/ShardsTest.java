@@ -2,119 +2,166 @@ package dev.troupe.transactions.saga;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
-import dev.troupe.core.node.TestNode;
-import dev.troupe.transactions.saga.Participant.Perform;
-import dev.troupe.transactions.saga.Saga.StartReply;
-import dev.troupe.transactions.saga.Shards.Fit;
-import dev.troupe.transactions.saga.Shards.Misfit;
-import dev.troupe.transactions.saga.Shards.Verdict;
+import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.core.trace.TraceEvent;
+import dev.troupe.simulation.Simulation;
+import dev.troupe.simulation.junit.SimulationTest;
 import java.time.Duration;
-import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
-import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.persistence.testkit.javadsl.EventSourcedBehaviorTestKit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 
-/** The number of keepers is part of the data. */
+/** Keepers and homes become more and fewer while sagas are under way, and starts are repeated. */
 class ShardsTest {
 
-  private static final Duration LONG = Duration.ofSeconds(30);
-  private static final Definitions DEFINITIONS = Definitions.of(Plans.order(1));
+  private static final List<String> HOMES = List.of("a", "b", "c");
+  private static final int AT_A_TIME = 12;
 
-  private final ActorTestKit kit =
-      ActorTestKit.create(EventSourcedBehaviorTestKit.config().withFallback(ConfigFactory.load()));
-  private final TestNode node = new TestNode("n1", new TestNode.Directory(), 1);
-  private final TestProbe<Verdict> owner = kit.createTestProbe(Verdict.class);
-  private final TestProbe<Perform> service = kit.createTestProbe(Perform.class);
+  /** What each home starts with the next time. */
+  private final Map<String, Function<NodeContext, Behavior<?>>> next = new TreeMap<>();
 
-  @AfterEach
-  void stop() {
-    kit.shutdownTestKit();
+  private final List<TraceEvent> told = new ArrayList<>();
+  private final List<Object> answers = new ArrayList<>();
+  private final List<RequestKey> ids = new ArrayList<>();
+
+  /** A list is the letters of its homes. */
+  private void set(String home, int shards, String... lists) {
+    var settings =
+        Mind.settings(
+            "homes { stock = stock, payments = payments, shipping = shipping }, most-ended = 5, shards = "
+                + shards);
+    var homes =
+        new SagaHomes(
+            Stream.of(lists)
+                .map(list -> Stream.of(list.split("")).map(NodeId::new).toList())
+                .toList());
+    next.put(
+        home, node -> SagaOrchestrator.create(node, settings, Definitions.of(Shop.ORDER), homes));
   }
 
-  private static SagaSettings settings(int shards) {
-    return Mind.settings("homes { service = n1 }, shards = " + shards);
+  private Simulation world(long seed) {
+    var world = Simulation.seeded(seed).onEvent(told::add);
+    for (String home : HOMES) {
+      set(home, 4, "a");
+      world.node(home, node -> next.get(home).apply(node));
+    }
+    Shop.SERVICES.forEach(
+        name -> world.node(name, node -> Service.create(node, name, new Service.Troubles())));
+    var sim = world.start();
+    sim.runFor(Duration.ofSeconds(1));
+    return sim;
   }
 
-  private Verdict verdict(int shards) {
-    var keeper =
-        kit.spawn(Shards.create(node, settings(shards), DEFINITIONS, owner.getRef()::tell));
-    Verdict verdict = owner.receiveMessage(LONG);
-    kit.stop(keeper, LONG);
-    return verdict;
-  }
-
-  /** A life of the orchestrator in which a saga is started, and comes to this. */
-  private void live(int shards, ActorRef<Perform> asked, SagaStatus status) {
-    node.discovery().announce(Participant.key("service"), asked);
-    var sagas = kit.spawn(SagaOrchestrator.create(node, settings(shards), DEFINITIONS));
-    var answers = kit.createTestProbe(Object.class);
-    answers.awaitAssert(
-        LONG,
-        () -> {
-          sagas.tell(start(1, answers.getRef().narrow()));
-          sagas.tell(new Saga.Get(Mind.id(1), answers.getRef().narrow()));
-          Object answer = answers.receiveMessage(Duration.ofMillis(500)); // until it is open
-          assertThat(answer instanceof Saga.Standing saga && saga.status() == status)
-              .as("%s", answer)
-              .isTrue();
-          return null;
-        });
-    kit.stop(sagas, LONG);
-  }
-
-  private static Saga.Start start(long sequence, ActorRef<StartReply> replyTo) {
-    return new Saga.Start(Mind.id(sequence), "order", Facts.of("item", "book"), replyTo);
-  }
-
-  @Test
-  void theSameNumberFitsAgainAndAgain() {
-    assertThat(verdict(4)).isEqualTo(new Fit());
-    assertThat(verdict(4)).isEqualTo(new Fit());
-  }
-
-  @Test
-  void anotherNumberFitsWhileNothingIsToBeFound() {
-    assertThat(verdict(4)).isEqualTo(new Fit());
-    assertThat(verdict(2)).isEqualTo(new Fit());
-    assertThat(verdict(2)).isEqualTo(new Fit());
-  }
-
-  @Test
-  void anotherNumberIsRefusedWhileASagaIsOpenNamingBothAndTheRemedy() {
-    live(4, service.getRef(), SagaStatus.RUNNING);
-    var misfit = (Misfit) verdict(3);
-    assertThat(misfit.why())
-        .contains("troupe.saga.shards = 3", "spread over 4", "1 have not ended", "Use 4 until");
-    assertThat(verdict(4)).as("nothing was changed").isEqualTo(new Fit());
-  }
-
-  @Test
-  void anOrchestratorWithAnotherNumberFailsAndAnswersNobody() {
-    live(4, service.getRef(), SagaStatus.RUNNING);
-    var answers = kit.createTestProbe(StartReply.class);
-    var sagas = kit.spawn(SagaOrchestrator.create(node, settings(5), DEFINITIONS));
-    kit.createTestProbe().expectTerminated(sagas, LONG);
-    sagas.tell(start(2, answers.getRef()));
-    answers.expectNoMessage();
-    live(4, service.getRef(), SagaStatus.RUNNING); // and as before it goes on
-  }
-
-  /** It has ended; but by another number it would not be known, and be done once more. */
-  @Test
-  void anotherNumberIsRefusedWhileAStartMayBeRepeated() {
-    Behavior<Perform> soldOut =
+  private void ask(
+      Simulation sim, String home, Function<ActorRef<Object>, Stream<Saga.Command>> commands) {
+    Behavior<Object> noting =
         Behaviors.receiveMessage(
-            asked -> {
-              asked.replyTo().tell(new Participant.Refused(asked.key(), "out of stock"));
+            answer -> {
+              answers.add(answer);
               return Behaviors.same();
             });
-    live(4, kit.spawn(soldOut), SagaStatus.COMPENSATED);
-    assertThat(((Misfit) verdict(3)).why())
-        .contains("0 have not ended", "1 starts of the last 900 s");
+    sim.node(home)
+        .call(
+            "ask",
+            system ->
+                commands
+                    .apply(system.systemActorOf(noting, "asker-" + sim.steps(), Props.empty()))
+                    .forEach(system.unsafeUpcast()::tell));
+  }
+
+  /** Some new ones, and all others again. */
+  private void start(Simulation sim, String home) {
+    IntStream.range(0, AT_A_TIME).forEach(i -> ids.add(RequestKey.of("client-" + ids.size())));
+    ask(
+        sim,
+        home,
+        to ->
+            ids.stream()
+                .map(id -> new Saga.Start(id, "order", Facts.of("item", "book"), to.narrow())));
+  }
+
+  /** While its newest sagas wait for a service. */
+  private void restart(Simulation sim, String home, int shards, String... lists) {
+    sim.node("payments").pause();
+    start(sim, "a");
+    sim.runFor(Duration.ofMillis(100));
+    set(home, shards, lists);
+    sim.node(home).crash();
+    sim.node(home).restart();
+    sim.node("payments").resume();
+    sim.runFor(Duration.ofSeconds(2));
+  }
+
+  /** Returns where the last ones have begun. */
+  private List<String> assertEachIsDoneOnce(Simulation sim, String asked) {
+    start(sim, asked);
+    sim.runFor(Duration.ofSeconds(20));
+    var started = told.stream().filter(it -> it.what().equals("saga-started")).toList();
+    var names = ids.stream().map(RequestKey::toString).toList();
+    assertThat(started)
+        .extracting(it -> it.text("saga"))
+        .containsExactlyInAnyOrderElementsOf(names);
+    assertThat(told.stream().filter(it -> it.what().equals("saga-ended")))
+        .extracting(it -> it.text("saga"))
+        .containsExactlyInAnyOrderElementsOf(names);
+    answers.clear();
+    for (String home : HOMES) {
+      ask(
+          sim,
+          home,
+          to ->
+              Stream.of(new Saga.ListSagas(Optional.empty(), Optional.empty(), 100, to.narrow())));
+    }
+    sim.runFor(Duration.ofSeconds(1));
+    var listed = answers.stream().flatMap(page -> ((Saga.Page) page).sagas().stream()).toList();
+    answers.clear();
+    ask(sim, asked, to -> listed.stream().map(it -> new Saga.Get(it.id(), to.narrow())));
+    sim.runFor(Duration.ofSeconds(1));
+    assertThat(answers)
+        .isNotEmpty()
+        .hasSameSizeAs(listed)
+        .hasOnlyElementsOfType(Saga.Standing.class);
+    var last = names.reversed().subList(0, AT_A_TIME);
+    return started.stream()
+        .filter(it -> last.contains(it.text("saga")))
+        .map(TraceEvent::node)
+        .toList();
+  }
+
+  @SimulationTest(seeds = 5)
+  void eachSagaIsDoneOnceWhateverTheNumberOfKeepers(long seed) {
+    try (var sim = world(seed)) {
+      for (int shards : List.of(3, 7, 4, 1)) {
+        restart(sim, "a", shards, "a");
+      }
+      assertEachIsDoneOnce(sim, "a");
+    }
+  }
+
+  @SimulationTest(seeds = 5)
+  void eachSagaIsDoneOnceWhileHomesLearnOfOtherListsInAnyOrder(long seed) {
+    try (var sim = world(seed)) {
+      var order = new ArrayList<>(HOMES);
+      var random = new SplittableRandom(seed);
+      Collections.shuffle(order, random);
+      order.forEach(home -> restart(sim, home, 4, "a", "abc"));
+      assertThat(assertEachIsDoneOnce(sim, "b")).containsOnly("a", "b", "c");
+      Collections.shuffle(order, random);
+      order.forEach(home -> restart(sim, home, 2, "a", "abc", "ca"));
+      assertThat(assertEachIsDoneOnce(sim, "c")).containsOnly("a", "c");
+    }
   }
 }

@@ -71,7 +71,13 @@ class StoredFormTest {
                 List.of(),
                 List.of(new Sessions.Entry<>(ID, 1, AT)),
                 List.of(new RequestKey("web", 3))),
-            new ShardsSet(16));
+            new ShardsSet(16, false));
     assertThat(StoredForms.read(getClass(), "version-1.txt", expected)).isEqualTo(expected);
+  }
+
+  @Test
+  void aNumberOfKeepersBesideFormerOnesIsRead() {
+    List<Object> expected = List.of(new ShardsSet(8, true));
+    assertThat(StoredForms.read(getClass(), "version-2.txt", expected)).isEqualTo(expected);
   }
 }

@@ -1,0 +1,89 @@
+package dev.troupe.transactions.saga;
+
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.core.node.Peers;
+import dev.troupe.core.node.ProtocolKey;
+import dev.troupe.transactions.saga.Saga.Command;
+import dev.troupe.transactions.saga.Saga.OfOne;
+import dev.troupe.transactions.saga.SagaKeeper.Message;
+import dev.troupe.transactions.saga.SagaKeeper.Offered;
+import dev.troupe.transactions.saga.SagaKeeper.Told;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * Takes a command past all keepers and homes that may have its saga, to the one that would begin
+ * it. Never changes, so any actor may use it.
+ */
+final class Router {
+
+  private final NodeId self;
+  private final SagaHomes homes;
+  private final Shards.Numbers numbers;
+  private final List<ActorRef<Message>> keepers;
+
+  /** For each list, where its homes take what those of the lists before do not know. */
+  private final List<Peers<Command>> entrances = new ArrayList<>();
+
+  Router(
+      ActorContext<?> context,
+      NodeContext node,
+      SagaHomes homes,
+      Shards.Numbers numbers,
+      List<ActorRef<Message>> keepers) {
+    this.self = node.id();
+    this.homes = homes;
+    this.numbers = numbers;
+    this.keepers = keepers;
+    int lists = homes.lists().size() == 1 ? 0 : homes.lists().size();
+    for (int list = 0; list < lists; list++) {
+      entrances.add(node.discovery().peers(key(list)));
+      homes.lists().get(list).forEach(entrances.getLast()::find); // before the first command
+    }
+    for (int list = 0; list < lists; list++) {
+      node.discovery().announce(key(list), context.spawn(entrance(list), "list-" + list));
+    }
+  }
+
+  private static ProtocolKey<Command> key(int list) {
+    return new ProtocolKey<>("sagas-of-list-" + list, Command.class);
+  }
+
+  private Behavior<Command> entrance(int list) {
+    return Behaviors.receiveMessage(
+        command -> {
+          visit(list, (OfOne) command, numbers.of(((OfOne) command).id()));
+          return Behaviors.same();
+        });
+  }
+
+  void route(OfOne command) {
+    goTo(0, command);
+  }
+
+  private void goTo(int list, OfOne command) {
+    NodeId home = homes.home(list, command.id());
+    if (entrances.isEmpty() || home.equals(self)) {
+      visit(list, command, numbers.of(command.id()));
+    } else {
+      entrances.get(list).tell(home, command);
+    }
+  }
+
+  private void visit(int list, OfOne command, List<Integer> shards) {
+    if (shards.isEmpty()) {
+      goTo(list + 1, command);
+      return;
+    }
+    var rest = shards.subList(1, shards.size());
+    boolean isLast = rest.isEmpty() && list == homes.lists().size() - 1;
+    keepers
+        .get(shards.getFirst())
+        .tell(isLast ? new Told(command) : new Offered(command, () -> visit(list, command, rest)));
+  }
+}
