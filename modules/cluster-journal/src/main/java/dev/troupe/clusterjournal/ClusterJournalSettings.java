@@ -98,7 +98,8 @@ record ClusterJournalSettings(
     var own = new TreeMap<String, Object>();
     own.put("voters", membersOf(group).stream().map(NodeId::name).toList());
     own.put("snapshot-every-bytes", config.getBytes(PATH + ".snapshot-every"));
-    own.put("trailing-entries", 100);
+    // Who lags by more copies all files. Fewer groups have more memory each.
+    own.put("trailing-entries", Math.max(100, 400 / groups));
     var given = ConfigFactory.parseMap(own).atPath(LOG + ".groups." + group(group));
     return ReplicatedLogSettings.from(given.withFallback(config), group(group));
   }

@@ -61,7 +61,7 @@ final class JournalMachine implements StateMachine {
     /** Copies these files from other members; asked for again until they are there. */
     void fetch(List<String> files);
 
-    /** Has this written, and tells {@link #merged} when it is, or has failed. */
+    /** Has files deleted and merged, and tells {@link #merged} when that is done, or has failed. */
     void merge(LsmTree.Writing writing);
   }
 
@@ -322,17 +322,18 @@ final class JournalMachine implements StateMachine {
     try {
       var kept = new ArrayList<>(awaited);
       needed.forEach(kept::addAll);
-      tree.clean(kept);
+      tree.discard(kept);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     if (!isMerging) {
-      tree.merge()
-          .ifPresent(
-              writing -> {
-                isMerging = true;
-                helper.merge(writing);
-              });
+      isMerging = true;
+      Optional<LsmTree.Writing> merge = tree.merge();
+      helper.merge(
+          () -> {
+            tree.deleteDiscarded();
+            return merge.isPresent() ? merge.get().write() : named;
+          });
     }
   }
 

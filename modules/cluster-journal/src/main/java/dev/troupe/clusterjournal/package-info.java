@@ -44,10 +44,11 @@
  * actor stops, and finds out when it recovers. An event that is too large is rejected. When a
  * member's disk fails, its node must end: {@link dev.troupe.journal.JournalFailureSetup}.
  *
- * <p><b>Weaker than it could be.</b> A snapshot whose node died while it was saved leaves its first
- * parts behind. Fewer groups, or more nodes that keep them, take a backup and a new cluster. A node
- * that has just started finds a new group only while the old one answers. A backup has only the
- * newest snapshot of each actor.
+ * <p><b>Weaker than it could be.</b> Members write their files at different entries, so one that
+ * lags by more than the log holds copies nearly all. A snapshot whose node died while it was saved
+ * leaves its first parts behind. Fewer groups, or more nodes that keep them, take a backup and a
+ * new cluster. A node that has just started finds a new group only while the old one answers. A
+ * backup has only the newest snapshot of each actor.
  *
  * <p><b>Sources.</b> Ongaro, "Consensus: Bridging Theory and Practice", 2014, §5.2 (snapshots of a
  * state machine on disk); Joshi, "Patterns of Distributed Systems", Generation Clock and Replicated

@@ -26,6 +26,7 @@ import dev.troupe.clusterjournal.Journal.SavePart;
 import dev.troupe.clusterjournal.Journal.Snapshot;
 import dev.troupe.log.lsm.LsmTree;
 import dev.troupe.log.storage.FileStorage;
+import dev.troupe.log.storage.ForwardingStorage;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -48,6 +49,7 @@ class JournalMachineTest {
   private final List<String> fetched = new ArrayList<>();
   private JournalMachine machine;
   private long index;
+  private boolean isHelping;
 
   private final class Helping implements JournalMachine.Helper {
     @Override
@@ -58,7 +60,9 @@ class JournalMachineTest {
     @Override
     public void merge(LsmTree.Writing writing) {
       try {
+        isHelping = true;
         writing.write();
+        isHelping = false;
       } catch (IOException e) {
         throw new AssertionError(e);
       }
@@ -265,5 +269,25 @@ class JournalMachineTest {
     machine.restore(snapshot);
     assertThat(events()).containsExactly(1L, 2L, 3L);
     assertThat(change(append(7, 4))).isEqualTo(new Done());
+  }
+
+  /** To delete gigabytes takes seconds, in which a member would answer nobody. */
+  @Test
+  void filesAreDeletedByTheHelperAlone() throws IOException {
+    var deletions = new ArrayList<Boolean>();
+    var disk =
+        new ForwardingStorage(FileStorage.open(folder.resolve("watched"))) {
+          @Override
+          public void delete(String file) throws IOException {
+            deletions.add(isHelping);
+            super.delete(file);
+          }
+        };
+    machine = new JournalMachine(disk, new Helping(), Duration.ZERO);
+    for (int i = 1; i <= 10; i++) {
+      change(append(0, i));
+      saveLog(machine);
+    }
+    assertThat(deletions).containsOnly(true);
   }
 }

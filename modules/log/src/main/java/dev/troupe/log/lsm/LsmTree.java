@@ -32,6 +32,8 @@ public final class LsmTree implements Closeable {
   /** A file is merged with newer ones that have at least this share of its size together. */
   private static final int MOST_TIMES_LARGER = 2;
 
+  private static final String DISCARDED = ".gone";
+
   private static final NavigableMap<byte[], byte[]> NOTHING =
       Collections.unmodifiableNavigableMap(new TreeMap<>(Arrays::compareUnsigned));
 
@@ -334,7 +336,22 @@ public final class LsmTree implements Closeable {
    *
    * @param kept as {@link Writing#write} has named them
    */
-  public synchronized void clean(Collection<String> kept) throws IOException {
+  public void clean(Collection<String> kept) throws IOException {
+    discard(kept);
+    deleteDiscarded();
+  }
+
+  /** On whatever thread: to delete gigabytes takes seconds. */
+  public void deleteDiscarded() throws IOException {
+    for (String file : storage.list()) {
+      if (file.endsWith(DISCARDED)) {
+        storage.delete(file);
+      }
+    }
+  }
+
+  /** The quick half of {@link #clean}: the files are not found any more. */
+  public synchronized void discard(Collection<String> kept) throws IOException {
     for (TableFile file : merged) {
       file.close();
     }
@@ -345,7 +362,7 @@ public final class LsmTree implements Closeable {
     for (String file : storage.list()) {
       String table = file.replace(TableFile.UNFINISHED, "");
       if (table.endsWith(TableFile.SUFFIX) && !needed.contains(table)) {
-        storage.delete(file);
+        storage.rename(file, file + DISCARDED);
       }
     }
   }
