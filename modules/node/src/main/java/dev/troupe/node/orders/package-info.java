@@ -16,8 +16,8 @@
  *
  * <p><b>Homes.</b> Each service has one node, each client's orders one of {@code
  * troupe.orders.homes}; settings say which, never who is reachable. Any node takes requests of
- * clients and passes them on. Each node remembers the homes of its first start, and does not start
- * with others ({@link dev.troupe.node.orders.HomesKeeper}). With the role {@code shop} homes are
+ * clients and passes them on. Each node remembers all homes that there were, and does not start
+ * without one ({@link dev.troupe.node.orders.HomesKeeper}). With the role {@code shop} homes are
  * not bound to nodes, and move when theirs is gone ({@link dev.troupe.node.MovingShop}).
  *
  * <p><b>Not promised.</b> An order is known as long as its saga ({@code troupe.saga.most-ended});
