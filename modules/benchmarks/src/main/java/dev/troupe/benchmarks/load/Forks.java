@@ -30,13 +30,7 @@ public final class Forks {
    */
   public static List<String> lines(List<String> flags, Class<?> main, Object... arguments)
       throws IOException, InterruptedException {
-    var command = new ArrayList<String>();
-    command.add(ProcessHandle.current().info().command().orElseThrow());
-    command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-    command.addAll(flags);
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
-    Stream.of(arguments).map(Object::toString).forEach(command::add);
-    var process = new ProcessBuilder(command).redirectError(Redirect.INHERIT).start();
+    var process = start(flags, main, arguments);
     List<String> lines;
     try (var output = process.inputReader(StandardCharsets.UTF_8)) {
       lines = output.lines().toList();
@@ -46,5 +40,17 @@ public final class Forks {
           "%s %s failed: see above".formatted(main.getSimpleName(), List.of(arguments)));
     }
     return lines;
+  }
+
+  /** One that runs beside this JVM. */
+  public static Process start(List<String> flags, Class<?> main, Object... arguments)
+      throws IOException {
+    var command = new ArrayList<String>();
+    command.add(ProcessHandle.current().info().command().orElseThrow());
+    command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    command.addAll(flags);
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+    Stream.of(arguments).map(Object::toString).forEach(command::add);
+    return new ProcessBuilder(command).redirectError(Redirect.INHERIT).start();
   }
 }

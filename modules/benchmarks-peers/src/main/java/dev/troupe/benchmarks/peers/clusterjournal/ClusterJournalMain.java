@@ -1,44 +1,43 @@
 package dev.troupe.benchmarks.peers.clusterjournal;
 
-import dev.troupe.benchmarks.load.Forks;
-import dev.troupe.benchmarks.peers.journal.Large;
 import dev.troupe.benchmarks.peers.journal.Load;
 import dev.troupe.benchmarks.results.Results;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Measures the cluster's journal and PostgreSQL in turn; writes the table to the file given. */
+/**
+ * Measures the cluster's journal and PostgreSQL. They take short turns, so that a machine whose
+ * speed changes is the same to all.
+ */
 public final class ClusterJournalMain {
 
-  private static final int FORKS = 3;
-  private static final String MEMORY = "768m";
+  /** On two cores the compiler takes one of them for about so many. */
+  private static final int WARMING_ROUNDS = 8;
 
-  private enum Journal {
-    TROUPE("Troupe, three copies", "two disks"),
-    POSTGRES("PostgreSQL", "one disk"),
-    POSTGRES_COPIED("PostgreSQL with a synchronous standby", "two disks");
+  private static final int ROUNDS = 11;
+  private static final List<String> TURNS =
+      List.of("write 1", "write 16", "write 256", "create", "move");
+  private static final String RECOVER = "recover";
 
-    private final String title;
-    private final String durability;
+  /**
+   * @param figures of each turn, round by round
+   */
+  private record Journal(String title, Driven cluster, Map<String, List<Double>> figures) {
 
-    Journal(String title, String durability) {
-      this.title = title;
-      this.durability = durability;
+    Journal(String title, Driven cluster) {
+      this(title, cluster, new LinkedHashMap<>());
     }
 
-    private Map<String, Double> measure(Path folder, String what)
-        throws IOException, InterruptedException {
-      if (this == TROUPE) {
-        return figures(Forks.lines(ClusterFork.class, folder, what));
-      }
-      try (var server = new Postgres(this == POSTGRES_COPIED)) {
-        return figures(Forks.lines(ClusterFork.class, folder, what, server.url()));
-      }
+    void play(String turn) throws IOException {
+      figures.computeIfAbsent(turn, first -> new ArrayList<>()).add(cluster.ask(turn));
     }
   }
 
@@ -50,73 +49,114 @@ public final class ClusterJournalMain {
 
         Written by `scripts/benchmark cluster-journal` on %s. Machine: %s when this began.
 
-        Three nodes of a Pekko cluster in one JVM. Actors on all of them persist an event of 256 bytes, wait, and persist the next; events a
-        second, medians of %d JVMs, each warmed up. The last two columns: %d actors are started, 64 at a time, and write %d events
-        each; then all of them recover in a new cluster. PostgreSQL by `pekko-persistence-jdbc`, with 20 connections for each node, and Pekko's own choice of threads; the cluster's
-        journal with `troupe-few-threads.conf` and one group.
+        Each journal has three nodes of a Pekko cluster, in a JVM of its own; the journals take turns of a few seconds. Actors on all
+        nodes persist an event of 256 bytes, wait, and persist the next. *New*: %d actors are started, 64 at a time, and write %d events
+        each. *Moved*: they recover on another node. *Restarted*: all of them recover after the nodes were started again; once.
+
+        All nodes have `troupe-few-threads.conf`. Troupe has one group and three copies. PostgreSQL is used by `pekko-persistence-jdbc`,
+        with 20 connections for each node and no snapshot store to ask. With its synchronous standby a confirmed event is on two
+        disks, as with Troupe; alone it is on one.
         """;
 
     Table() {
-      super(HEAD, FORKS, ClusterFork.ENTITIES, Load.EVENTS);
+      super(HEAD, ClusterFork.ENTITIES, Load.EVENTS);
+    }
+
+    /** Medians; then the first journal's figures divided by the second's, round by round. */
+    void section(String title, List<Journal> journals) {
+      var ours = journals.getFirst().figures();
       line("");
-      table("| journal | a confirmed event is on | 1 actor | 16 | 256 | write all | recover all |");
+      line("## " + title);
+      line("");
+      table(
+          "| journal | events/s, 1 at a time | 16 | 256 | new | recoveries/s, moved |"
+              + (ours.containsKey(RECOVER) ? " restarted |" : ""));
+      for (Journal journal : journals) {
+        row(
+            journal.title(),
+            journal.figures().values().stream().map(all -> format("%,.0f", median(all))));
+      }
+      var theirs = journals.get(1).figures();
+      row(
+          "the first to the second (least–most)",
+          ours.keySet().stream().map(turn -> ratio(ours.get(turn), theirs.get(turn))));
+    }
+
+    private void row(String title, Stream<String> cells) {
+      line("| %s | %s |", title, cells.collect(Collectors.joining(" | ")));
+    }
+
+    private static String ratio(List<Double> ours, List<Double> theirs) {
+      var all =
+          IntStream.range(0, ours.size())
+              .mapToObj(i -> ours.get(i) / theirs.get(i))
+              .sorted()
+              .toList();
+      return format(
+          all.size() == 1 ? "%.2f" : "%.2f (%.2f–%.2f)",
+          median(all),
+          all.getFirst(),
+          all.getLast());
+    }
+
+    private static double median(List<Double> all) {
+      return all.stream().sorted().toList().get(all.size() / 2);
     }
   }
 
   private ClusterJournalMain() {}
 
-  private static Map<String, Double> figures(List<String> lines) {
-    var figures = new LinkedHashMap<String, Double>();
-    for (String line : lines) {
-      String[] words = line.split(" ");
-      if (words.length == 2 && words[1].matches("[0-9.E]+")) {
-        figures.put(words[0], Double.valueOf(words[1]));
-      }
-    }
-    return figures;
-  }
-
-  /** Of ours alone: what it has is in files. */
-  private static void large(Table table, Path runs) throws IOException, InterruptedException {
-    var memory = List.of("-Xms" + MEMORY, "-Xmx" + MEMORY);
-    var figures = figures(Forks.lines(memory, ClusterFork.class, runs.resolve("large"), "large"));
-    table.line("");
-    table.line(
-        """
-        **More than memory holds.** %d actors wrote %d bytes each, on three nodes with %s of memory for all of them together: written in
-        %.0f s; then %d of the actors were recovered in %.0f s. %.0f MB were in use after a collection.
-        """,
-        Large.ENTITIES,
-        Large.BYTES,
-        MEMORY,
-        figures.get("large-write"),
-        Large.RECOVERED,
-        figures.get("large-recover"),
-        figures.get("large-memory"));
-  }
-
+  /** The file of the table, and a folder. */
   public static void main(String[] arguments) throws Exception {
     var table = new Table();
-    Path runs = Path.of(arguments[1]);
-    var few = new TreeMap<Journal, List<Map<String, Double>>>();
-    for (int i = 0; i < FORKS; i++) {
-      for (Journal journal : Journal.values()) {
-        few.computeIfAbsent(journal, first -> new ArrayList<>())
-            .add(journal.measure(runs.resolve("%s-%d".formatted(journal, i)), "few"));
-      }
+    try (var copied = new Postgres(true);
+        var alone = new Postgres(false);
+        var ours = cluster(arguments[1], Nodes.OURS);
+        var onCopied = cluster(arguments[1], Nodes.database(copied.url()));
+        var onAlone = cluster(arguments[1], Nodes.database(alone.url()))) {
+      measure(
+          List.of(
+              new Journal("Troupe", ours),
+              new Journal("PostgreSQL with a standby", onCopied),
+              new Journal("PostgreSQL alone", onAlone)),
+          table);
     }
-    for (Journal journal : Journal.values()) {
-      var many = journal.measure(runs.resolve(journal + "-many"), "many");
-      var row = new StringBuilder("| %s | %s |".formatted(journal.title, journal.durability));
-      for (int count : Load.ACTORS) {
-        var all = few.get(journal).stream().map(it -> it.get("" + count)).sorted().toList();
-        row.append(Results.format(" %.0f/s |", all.get(all.size() / 2)));
-      }
-      row.append(Results.format(" %.1f s |", many.get("write")));
-      table.line(row.append(Results.format(" %.1f s |", many.get("recover"))).toString());
-    }
-    large(table, runs);
     table.loadInTheEnd();
     table.write(Path.of(arguments[0]));
+  }
+
+  private static Driven cluster(String folder, String journal) throws IOException {
+    return new Driven(List.of(), ClusterFork.class, folder, journal);
+  }
+
+  private static void measure(List<Journal> journals, Table table) throws IOException {
+    for (Journal journal : journals) {
+      journal.cluster().ask("start");
+    }
+    play("cold", 1, journals);
+    table.section("The first round of a new JVM", journals);
+    play("warming", WARMING_ROUNDS - 1, journals);
+    play("warm", ROUNDS, journals);
+    for (Journal journal : journals) {
+      journal.cluster().ask("start");
+      journal.play(RECOVER);
+    }
+    table.section(
+        "After %d rounds: medians of the next %d".formatted(WARMING_ROUNDS, ROUNDS), journals);
+  }
+
+  /** Each is the first in turn: what a journal puts off is done in the time of the next one. */
+  private static void play(String phase, int rounds, List<Journal> journals) throws IOException {
+    journals.forEach(journal -> journal.figures().clear());
+    var order = new ArrayList<>(journals);
+    for (int round = 1; round <= rounds; round++) {
+      System.err.printf("%s: round %d of %d%n", phase, round, rounds);
+      for (String turn : TURNS) {
+        for (Journal journal : order) {
+          journal.play(turn);
+        }
+      }
+      Collections.rotate(order, 1);
+    }
   }
 }

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 
 /** What is asked of each journal: prints a figure a line, each with its name. */
 public final class Load {
@@ -63,30 +64,49 @@ public final class Load {
    * @param systems on which they are, in turn
    */
   public static void few(List<? extends ActorSystem<?>> systems) {
-    var clients =
-        IntStream.range(0, ACTORS.getLast())
-            .<Client>mapToObj(
-                i -> {
-                  var system = systems.get(i % systems.size());
-                  var entity =
-                      system.systemActorOf(new Entity("few-" + i), "few-" + i, Props.empty());
-                  return () -> ask(system, entity, EVENT).toCompletableFuture().get() > 0;
-                })
-            .toList();
+    var clients = clients(systems);
     ClosedLoop.run(clients, WARM);
     for (int count : ACTORS) {
-      Measured round = ClosedLoop.run(clients.subList(0, count), ROUND);
-      if (round.failed() > 0) {
-        throw new IllegalStateException(round.failed() + " events failed");
-      }
-      System.out.println(count + " " + round.perSecond());
+      System.out.println(count + " " + perSecond(clients.subList(0, count), ROUND));
     }
   }
 
-  /** Sixty-four at a time: each starts, writes its events one after the other, and stays. */
+  /** Each has an entity write an event; these are on the systems in turn. */
+  public static List<Client> clients(List<? extends ActorSystem<?>> systems) {
+    return IntStream.range(0, ACTORS.getLast())
+        .<Client>mapToObj(
+            i -> {
+              var system = systems.get(i % systems.size());
+              var entity = system.systemActorOf(new Entity("few-" + i), "few-" + i, Props.empty());
+              return () -> ask(system, entity, EVENT).toCompletableFuture().get() > 0;
+            })
+        .toList();
+  }
+
+  /** Events that they write. */
+  public static double perSecond(List<Client> clients, Duration time) {
+    Measured round = ClosedLoop.run(clients, time);
+    if (round.failed() > 0) {
+      throw new IllegalStateException(round.failed() + " events failed");
+    }
+    return round.perSecond();
+  }
+
+  /** Each starts, writes its events one after the other, and stays. */
   public static void all(
       List<? extends ActorSystem<?>> systems, String what, int entities, int events)
       throws Exception {
+    double seconds = each(entities, i -> use(systems.get(i % systems.size()), "many-" + i, events));
+    System.out.println(what + " " + seconds);
+  }
+
+  /** One of many, by its number. */
+  public interface Task {
+    void run(int number) throws Exception;
+  }
+
+  /** So many tasks, sixty-four at a time; returns the seconds that all have taken. */
+  public static double each(int count, Task task) throws Exception {
     long begin = System.nanoTime();
     int threads = 64;
     try (ExecutorService workers = Executors.newFixedThreadPool(threads)) {
@@ -96,8 +116,8 @@ public final class Load {
                   thread ->
                       workers.submit(
                           () -> {
-                            for (int i = thread; i < entities; i += threads) {
-                              use(systems.get(i % systems.size()), "many-" + i, events);
+                            for (int i = thread; i < count; i += threads) {
+                              task.run(i);
                             }
                             return null;
                           }))
@@ -106,10 +126,25 @@ public final class Load {
         loop.get();
       }
     }
-    System.out.println(what + " " + (System.nanoTime() - begin) / 1e9);
+    return (System.nanoTime() - begin) / 1e9;
   }
 
-  private static void use(ActorSystem<?> system, String id, int events) throws Exception {
+  /** Starts an entity, which writes the event unless it is empty, must have one then, and stops. */
+  public static void once(ActorSystem<?> system, String id, String event) throws Exception {
+    var entity = system.systemActorOf(new Entity(id), id, Props.empty());
+    int count = ask(system, entity, event).toCompletableFuture().get();
+    stop(system, entity);
+    if (count != 1) {
+      throw new IllegalStateException("%s has %d events".formatted(id, count));
+    }
+  }
+
+  public static void stop(ActorSystem<?> system, ActorRef<?> entity) {
+    Adapter.toClassic(system).stop(Adapter.toClassic(entity));
+  }
+
+  /** Starts an entity, which writes so many events and must have all of them then. */
+  public static ActorRef<?> use(ActorSystem<?> system, String id, int events) throws Exception {
     var entity = system.systemActorOf(new Entity(id), id, Props.empty());
     for (int i = 0; i < events; i++) {
       ask(system, entity, EVENT).toCompletableFuture().get();
@@ -118,5 +153,6 @@ public final class Load {
     if (count != EVENTS) {
       throw new IllegalStateException("%s has %d events".formatted(id, count));
     }
+    return entity;
   }
 }

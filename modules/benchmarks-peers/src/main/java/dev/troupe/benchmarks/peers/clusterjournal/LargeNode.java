@@ -1,0 +1,58 @@
+package dev.troupe.benchmarks.peers.clusterjournal;
+
+import dev.troupe.benchmarks.peers.journal.Load;
+import dev.troupe.clusterjournal.JournalNodes;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** One node in a {@link Driven} JVM. Its entities have a large event each, and stop at once. */
+public final class LargeNode {
+
+  static final int BYTES = 10_000;
+
+  private LargeNode() {}
+
+  /** A folder, the node's name, those of all, its port and that of the first node. */
+  public static void main(String[] arguments) {
+    var system =
+        Nodes.start(
+            Nodes.OURS + "troupe.cluster-journal.nodes = [%s]".formatted(arguments[2]),
+            Path.of(arguments[0]),
+            arguments[1],
+            Integer.parseInt(arguments[3]),
+            Integer.parseInt(arguments[4]));
+    Driven.serve(words -> run(system, words));
+  }
+
+  private static double run(ActorSystem<?> system, String[] words) throws Exception {
+    return switch (words[0]) {
+      case "ready" -> Load.each(1, once -> Load.ready(List.of(system)));
+      case "write" -> visit(system, words, "x".repeat(BYTES));
+      case "recover" -> visit(system, words, "");
+      case "replace" ->
+          Load.each(
+              1,
+              once ->
+                  JournalNodes.replace(system, words[1], words[2], Duration.ofMinutes(30))
+                      .toCompletableFuture()
+                      .get());
+      case "memory" -> {
+        System.gc();
+        yield ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20;
+      }
+      default -> throw new IllegalArgumentException(words[0]);
+    };
+  }
+
+  /** The words say the first entity, the one behind the last, and the step. Returns seconds. */
+  private static double visit(ActorSystem<?> system, String[] words, String event)
+      throws Exception {
+    int first = Integer.parseInt(words[1]);
+    int step = Integer.parseInt(words[3]);
+    int count = Math.ceilDiv(Integer.parseInt(words[2]) - first, step);
+    return Load.each(count, i -> Load.once(system, "large-" + (first + i * step), event));
+  }
+}
