@@ -56,12 +56,6 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- Its public classes are listed, its arrows checked. -->
-      <groupId>dev.troupe</groupId>
-      <artifactId>troupe-cluster-journal</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
