@@ -88,6 +88,16 @@ class InstalledTest {
     }
   }
 
+  /** Of a plugin that only settings name, no compiler notices that it lacks. */
+  @Test
+  void everyLibraryIsInIt() throws IOException {
+    String bom = Files.readString(ProjectCopy.HOME.resolve("modules/bom/pom.xml"));
+    var libraries = Pattern.compile("<artifactId>(troupe-(?!bom<).*)<").matcher(bom).results();
+    assertThat(libraries)
+        .isNotEmpty()
+        .allSatisfy(library -> only(unpacked.resolve("lib"), library.group(1) + "-\\d.*\\.jar"));
+  }
+
   @Test
   void aFileWithUmlautsIsJudged() throws Exception {
     Path samples = ProjectCopy.HOME.resolve("modules/checkers/samples");
@@ -119,6 +129,20 @@ class InstalledTest {
             "pattern  ✓ holds",
             "no class-data archive, so nodes start slower");
     assertThat(work.resolve("played/report.html")).isNotEmptyFile();
+  }
+
+  @Test
+  void cartsOutliveTheirNodeOnThreeJvms() throws Exception {
+    Files.writeString(
+        work.resolve("carts.conf"),
+        """
+        name = carts, pattern = [replicatedlog], story = "A node with carts is killed.", nodes = 3
+        workload { kind = filling }
+        faults = [{ when = signed, nth = 60, crash = there, for = 1s }]
+        settle = 120s, expect = [counts-rise], reached = [cart-moved]
+        """);
+    var played = run("run", "carts.conf", "--start-limit", "4m");
+    assertThat(played.code()).as(played.out() + played.err()).isZero();
   }
 
   @Test

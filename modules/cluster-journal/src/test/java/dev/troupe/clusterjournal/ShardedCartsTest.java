@@ -23,9 +23,10 @@ class ShardedCartsTest {
     }
   }
 
+  /** On three nodes, of which each has all groups, and on five, in turn. */
   @SimulationTest(seeds = 3)
   void noPieceIsLostThatSomebodyWasToldOf(long seed) {
-    var world = carts.world(seed, 5).onExit((node, why) -> node.restart());
+    var world = carts.world(seed, seed % 2 == 0 ? 3 : 5).onExit((node, why) -> node.restart());
     try (var sim = world.start()) {
       sim.runFor(Duration.ofSeconds(30));
       sim.nemesis(

@@ -104,7 +104,7 @@ public final class Clustering {
         .twin("journal", "each node has a journal of its own", carts("troupe.journal"))
         .judges(new CountsRise())
         .reached("cart-moved", run -> Moves.of(run).moved())
-        .tracePoints("member-up")
+        .tracePoints("member-up", "signed")
         .marks(Marks.GENERAL.line("counted", "signed").untold("counted"))
         .figures(run -> Moves.of(run).figures());
   }
