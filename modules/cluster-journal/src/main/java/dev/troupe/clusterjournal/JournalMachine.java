@@ -332,7 +332,9 @@ final class JournalMachine implements StateMachine {
       helper.merge(
           () -> {
             tree.deleteDiscarded();
-            return merge.isPresent() ? merge.get().write() : named;
+            List<String> files = merge.isPresent() ? merge.get().write() : named;
+            tree.deleteDiscarded(); // by the snapshots that were saved meanwhile
+            return files;
           });
     }
   }

@@ -290,4 +290,26 @@ class JournalMachineTest {
     }
     assertThat(deletions).containsOnly(true);
   }
+
+  /** A group that is idle afterwards saves no other snapshot. */
+  @Test
+  void whatIsDiscardedDuringAMergeGoesWhenThatEnds() throws IOException {
+    var discarded = new ArrayList<Path>();
+    var disk =
+        new ForwardingStorage(FileStorage.open(folder.resolve("busy"))) {
+          @Override
+          public void rename(String from, String to) throws IOException {
+            if (isHelping) {
+              discarded.add(Files.createTempFile(folder.resolve("busy"), "table", ".gone"));
+            }
+            super.rename(from, to);
+          }
+        };
+    machine = new JournalMachine(disk, new Helping(), Duration.ZERO);
+    for (int i = 1; i <= 10 && discarded.isEmpty(); i++) {
+      change(append(0, i));
+      saveLog(machine);
+    }
+    assertThat(discarded).isNotEmpty().noneMatch(Files::exists);
+  }
 }
