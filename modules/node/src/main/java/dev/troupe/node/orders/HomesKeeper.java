@@ -130,7 +130,7 @@ public final class HomesKeeper
       }
       if (stored.filter(before -> !now.finds(before)).isPresent()) {
         throw new SettingsException(
-            "%s, but the orders and books of this shop were begun with %s, and they do not move: set the homes back to those, or for other homes of orders set troupe.orders.former-homes = %s"
+            "%s, but the orders and books of this shop were begun with %s, and they do not move: set the homes back to those, or for other homes of orchestrated orders set troupe.orders.former-homes = %s"
                 .formatted(now, stored.get(), stored.get().lists()));
       }
       return Effect().persist(now).thenRun(settled -> fits.run());

@@ -40,12 +40,13 @@ final class Router {
     this.homes = homes;
     this.numbers = numbers;
     this.keepers = keepers;
-    int lists = homes.lists().size() == 1 ? 0 : homes.lists().size();
+    int lists = homes.lists().size();
     for (int list = 0; list < lists; list++) {
       entrances.add(node.discovery().peers(key(list)));
       homes.lists().get(list).forEach(entrances.getLast()::find); // before the first command
     }
-    for (int list = 0; list < lists; list++) {
+    // Also for the next list, of which other homes may learn sooner.
+    for (int list = 0; list <= lists; list++) {
       node.discovery().announce(key(list), context.spawn(entrance(list), "list-" + list));
     }
   }
@@ -68,7 +69,7 @@ final class Router {
 
   private void goTo(int list, OfOne command) {
     NodeId home = homes.home(list, command.id());
-    if (entrances.isEmpty() || home.equals(self)) {
+    if (entrances.size() == 1 || home.equals(self)) {
       visit(list, command, numbers.of(command.id()));
     } else {
       entrances.get(list).tell(home, command);
@@ -81,7 +82,7 @@ final class Router {
       return;
     }
     var rest = shards.subList(1, shards.size());
-    boolean isLast = rest.isEmpty() && list == homes.lists().size() - 1;
+    boolean isLast = rest.isEmpty() && list >= homes.lists().size() - 1;
     keepers
         .get(shards.getFirst())
         .tell(isLast ? new Told(command) : new Offered(command, () -> visit(list, command, rest)));

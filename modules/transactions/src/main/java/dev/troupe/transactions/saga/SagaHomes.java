@@ -24,7 +24,10 @@ public record SagaHomes(List<List<NodeId>> lists) {
     }
   }
 
-  /** The best one to ask about a saga: any other passes it on to this one. */
+  /**
+   * The one to ask about a saga. With several lists any other passes it on to this one; with one
+   * list another begins it itself, where no later list finds it.
+   */
   public NodeId first(RequestKey saga) {
     return home(0, saga);
   }

@@ -14,7 +14,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * The sagas of a node: hands each command to the keeper of its saga. All that it remembers is how
- * many keepers there are, and were. A keeper that fails takes it along.
+ * many keepers and which homes there are, and were. A keeper that fails takes it along.
  */
 public final class SagaOrchestrator {
 
@@ -30,7 +30,10 @@ public final class SagaOrchestrator {
     return create(node, settings, definitions, new SagaHomes(List.of(List.of(node.id()))));
   }
 
-  /** The same as one of several, which were others before. With one list it passes nothing on. */
+  /**
+   * The same as one of several, which were others before. With one list it passes nothing on. It
+   * fails where lists are missing by which it has passed commands on.
+   */
   public static Behavior<Command> create(
       NodeContext node, SagaSettings settings, Definitions definitions, SagaHomes homes) {
     definitions.participants().forEach(settings::home);
@@ -38,11 +41,12 @@ public final class SagaOrchestrator {
             context -> {
               var shards = context.spawn(new Shards(node.id()), "shards");
               context.watch(shards);
-              shards.tell(new Shards.Use(settings.shards(), context.getSelf().narrow()));
+              shards.tell(new Shards.Use(settings.shards(), homes, context.getSelf().narrow()));
               return Behaviors.receive(Object.class)
                   .onMessage(
                       Shards.Numbers.class,
                       numbers -> open(node, settings, definitions, homes, numbers))
+                  .onSignal(ChildFailed.class, SagaOrchestrator::fail)
                   .build();
             })
         .narrow();

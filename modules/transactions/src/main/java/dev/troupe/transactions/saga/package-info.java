@@ -50,7 +50,8 @@
  *
  * <p><b>Persisted.</b> Every decision with the request's key and content, every answer, every
  * retry; each before anything of it is sent. Snapshots of a keeper's sagas; older events go. And
- * each number of keepers that there was, since a saga is found by the one at its start.
+ * each number of keepers and list of homes that there was, since a saga is found by those at its
+ * start.
  *
  * <p><b>Coming back.</b> After a restart so many sagas of a keeper ask again at a time, and the
  * others wait for their turn, with their deadlines: thousands at once would be a storm.

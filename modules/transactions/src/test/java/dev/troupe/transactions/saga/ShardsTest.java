@@ -1,6 +1,7 @@
 package dev.troupe.transactions.saga;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
@@ -23,6 +24,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keepers and homes become more and fewer while sagas are under way, and starts are repeated. */
 class ShardsTest {
@@ -53,9 +56,13 @@ class ShardsTest {
   }
 
   private Simulation world(long seed) {
+    return world(seed, "a");
+  }
+
+  private Simulation world(long seed, String list) {
     var world = Simulation.seeded(seed).onEvent(told::add);
     for (String home : HOMES) {
-      set(home, 4, "a");
+      set(home, 4, list);
       world.node(home, node -> next.get(home).apply(node));
     }
     Shop.SERVICES.forEach(
@@ -163,5 +170,36 @@ class ShardsTest {
       order.forEach(home -> restart(sim, home, 2, "a", "abc", "ca"));
       assertThat(assertEachIsDoneOnce(sim, "c")).containsOnly("a", "c");
     }
+  }
+
+  @SimulationTest(seeds = 5)
+  void eachStartIsAnsweredWhileSomeHomesKnowNothingOfTheNewList(long seed) {
+    try (var sim = world(seed, "ab")) {
+      for (String home : List.of("c", "a", "b")) {
+        set(home, 4, "ab", "abc");
+        sim.node(home).crash();
+        sim.node(home).restart();
+        sim.runFor(Duration.ofSeconds(2));
+        answers.clear();
+        start(sim, "c");
+        sim.runFor(Duration.ofSeconds(1));
+        assertThat(answers).hasSameSizeAs(ids);
+      }
+      assertEachIsDoneOnce(sim, "b");
+    }
+  }
+
+  /** It would begin what it has passed on before. */
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "ab", "a ba", "a abc", "b a ab"})
+  void aHomeDoesNotStartWithoutAListThatItHasUsed(String lists) {
+    assertThatThrownBy(
+            () -> {
+              try (var sim = world(1)) {
+                restart(sim, "a", 4, "a", "ab");
+                restart(sim, "a", 4, lists.split(" "));
+              }
+            })
+        .hasStackTraceContaining("begin with [[a], [a, b]]");
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.core.StoredForms;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.idempotent.Sessions;
+import dev.troupe.core.node.NodeId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -71,13 +72,21 @@ class StoredFormTest {
                 List.of(),
                 List.of(new Sessions.Entry<>(ID, 1, AT)),
                 List.of(new RequestKey("web", 3))),
-            new ShardsSet(16, false));
+            new ShardsSet(16, false, List.of()));
     assertThat(StoredForms.read(getClass(), "version-1.txt", expected)).isEqualTo(expected);
   }
 
   @Test
   void aNumberOfKeepersBesideFormerOnesIsRead() {
-    List<Object> expected = List.of(new ShardsSet(8, true));
+    List<Object> expected = List.of(new ShardsSet(8, true, List.of()));
     assertThat(StoredForms.read(getClass(), "version-2.txt", expected)).isEqualTo(expected);
+  }
+
+  @Test
+  void listsOfHomesAreRead() {
+    var homes = List.of(new NodeId("a"), new NodeId("b"));
+    List<Object> expected =
+        List.of(new ShardsSet(8, true, List.of(List.of(homes.getFirst()), homes)));
+    assertThat(StoredForms.read(getClass(), "version-3.txt", expected)).isEqualTo(expected);
   }
 }
