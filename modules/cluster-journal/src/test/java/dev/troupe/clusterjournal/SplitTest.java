@@ -178,4 +178,15 @@ class SplitTest {
     assertThat(first.ask(new ReadOrder(Kind.EVENTS, 0, Wanted.ALL))).isInstanceOf(Moved.class);
     assertThat(first.ask(ReadEntities.FIRST)).isInstanceOf(Moved.class);
   }
+
+  @Test
+  void aLeaderWithTheFormerSettingsEndsASplitThatHasBegun() throws IOException {
+    begin(1);
+    var ofTheUpperHalf = new ReadHighest(IDS.getLast());
+    new Splitter(split, 0, 2, Splitting.PARCEL_BYTES).begin();
+    split.settle();
+    assertThat(split.groups.getFirst().ask(ofTheUpperHalf)).isInstanceOf(Highest.class);
+    split.lead(1);
+    assertThat(split.groups.get(1).ask(ofTheUpperHalf)).isEqualTo(whole.ask(ofTheUpperHalf));
+  }
 }

@@ -76,6 +76,20 @@ final class Splitting implements Splitter.Groups {
     step.thenAccept(taking -> taking.ifPresent(it -> goOn(splitter, splitter.step(it))));
   }
 
+  /** The first group's leader does all that is due by its settings, undisturbed. */
+  void lead(int wanted) {
+    var splitter = new Splitter(this, 0, wanted, PARCEL_BYTES);
+    goOn(splitter, splitter.begin());
+    settle();
+  }
+
+  /** All that was asked is answered. */
+  void settle() {
+    while (!underWay.isEmpty()) {
+      underWay.removeFirst().run();
+    }
+  }
+
   boolean hasEnded() {
     return groups.stream()
             .mapToInt(it -> ((Standing) it.ask(new ReadStanding())).given().size())
