@@ -52,6 +52,12 @@ class ClusterDiscoveryTest {
         });
     talker.stop();
     awaitListing(list, false);
-    list.expectNoMessage();
+    // Its announcer may see the list before it hears of the end, and register it once more.
+    list.awaitAssert(
+        () -> {
+          list.expectNoMessage();
+          assertThat(peers.find(NODE)).isEmpty();
+          return null;
+        });
   }
 }
