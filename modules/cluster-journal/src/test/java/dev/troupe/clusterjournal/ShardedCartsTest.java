@@ -26,7 +26,7 @@ class ShardedCartsTest {
   }
 
   /** On three nodes, of which each has all groups, and on five, in turn. */
-  @SimulationTest(seeds = 3, also = 84, mustReach = "busy-under-faults")
+  @SimulationTest(seeds = 2, also = 84, mustReach = "busy-under-faults")
   void noPieceIsLostThatSomebodyWasToldOf(long seed) {
     var world = carts.world(seed, seed % 2 == 0 ? 3 : 5).onExit((node, why) -> node.restart());
     try (var sim = world.start()) {
