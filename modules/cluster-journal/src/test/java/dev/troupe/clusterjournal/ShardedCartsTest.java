@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.simulation.Fault;
 import dev.troupe.simulation.Nemesis;
-import dev.troupe.simulation.SimulatedNode;
-import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.junit.SimulationTest;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -26,7 +24,7 @@ class ShardedCartsTest {
   }
 
   /** On three nodes, of which each has all groups, and on five, in turn. */
-  @SimulationTest(seeds = 2, also = 84, mustReach = "busy-under-faults")
+  @SimulationTest(seeds = 3)
   void noPieceIsLostThatSomebodyWasToldOf(long seed) {
     var world = carts.world(seed, seed % 2 == 0 ? 3 : 5).onExit((node, why) -> node.restart());
     try (var sim = world.start()) {
@@ -39,20 +37,9 @@ class ShardedCartsTest {
               .until(Duration.ofSeconds(150)));
       carts.fill(sim, Duration.ofSeconds(150));
       sim.runFor(Duration.ofSeconds(240));
-      if (carts.answers > 200) {
-        sim.reached("busy-under-faults");
-      }
-      if (sim.cluster().singleton("cartCoordinator").isEmpty()) {
-        restartAll(sim.reached("no-coordinator"));
-      }
+      int underFaults = carts.answers;
       carts.assertAllGoOn(sim);
+      assertThat(underFaults).as("answers under faults").isGreaterThan(200);
     }
-  }
-
-  /** As an operator must when Pekko's oldest member has handed its singletons over, and stays. */
-  private static void restartAll(Simulation sim) {
-    sim.nodes().forEach(SimulatedNode::crash);
-    sim.nodes().forEach(SimulatedNode::restart);
-    sim.runFor(Duration.ofSeconds(60));
   }
 }

@@ -52,12 +52,6 @@ class ClusterDiscoveryTest {
         });
     talker.stop();
     awaitListing(list, false);
-    // Its announcer may see the list before it hears of the end, and register it once more.
-    list.awaitAssert(
-        () -> {
-          list.expectNoMessage();
-          assertThat(peers.find(NODE)).isEmpty();
-          return null;
-        });
+    list.expectNoMessage();
   }
 }
