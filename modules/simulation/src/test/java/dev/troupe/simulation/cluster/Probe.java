@@ -2,6 +2,7 @@ package dev.troupe.simulation.cluster;
 
 import dev.troupe.core.trace.Trace;
 import java.time.Duration;
+import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Terminated;
@@ -10,6 +11,7 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.ddata.DistributedData;
+import org.apache.pekko.cluster.sharding.ClusterSharding;
 import org.apache.pekko.cluster.typed.Cluster;
 
 /**
@@ -20,6 +22,8 @@ import org.apache.pekko.cluster.typed.Cluster;
  *       acts on members that are unreachable, and these are gone, or never were members.
  *   <li>One whose Distributed Data has ended. It takes the removal of this node's former life for
  *       its own, and then whoever needs it waits for ever, as the coordinator of shards does.
+ *   <li>The oldest member, when it has had no coordinator of shards for half a minute. It has
+ *       handed it over to a member of a former cluster, and never begins another.
  * </ul>
  */
 public final class Probe {
@@ -52,13 +56,14 @@ public final class Probe {
         .onMessage(
             Look.class,
             look -> {
-              if (up(context.getSystem()) >= quorum) {
+              boolean hasQuorum = up(context.getSystem()) >= quorum;
+              if (hasQuorum && !lacksCoordinator(context.getSystem())) {
                 return looking(context, quorum, trace, 0);
               }
               if (inVain < MOST_IN_VAIN) {
                 return looking(context, quorum, trace, inVain + 1);
               }
-              return end(context, trace, "no-quorum");
+              return end(context, trace, hasQuorum ? "no-coordinator" : "no-quorum");
             })
         .onSignal(Terminated.class, data -> end(context, trace, "no-data"))
         .build();
@@ -68,6 +73,18 @@ public final class Probe {
     trace.emit(why);
     context.getSystem().terminate();
     return Behaviors.stopped();
+  }
+
+  private static boolean lacksCoordinator(ActorSystem<?> system) {
+    var cluster = Cluster.get(system);
+    return !cluster.state().members().exists(other -> other.isOlderThan(cluster.selfMember()))
+        && ClusterSharding.get(Adapter.toClassic(system)).getShardTypeNames().stream()
+            .anyMatch(type -> !runs(system, "/system/sharding/" + type + "Coordinator/singleton"));
+  }
+
+  /** What stands in for an actor that is not there has no uid. */
+  private static boolean runs(ActorSystem<?> system, String path) {
+    return ActorRefResolver.get(system).resolveActorRef(system.address() + path).path().uid() != 0;
   }
 
   private static int up(ActorSystem<?> system) {

@@ -110,7 +110,7 @@ public final class Shop {
   boolean confirmsTooEarly;
 
   /** Whether a node ends that is left with fewer than a {@link #QUORUM}. */
-  private boolean isProbed;
+  boolean isProbed;
 
   /** What becomes of a node that has ended by itself. */
   Consumer<SimulatedNode> startAgain = node -> {};

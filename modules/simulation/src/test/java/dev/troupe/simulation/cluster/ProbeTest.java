@@ -1,0 +1,58 @@
+package dev.troupe.simulation.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.simulation.SimulatedNode;
+import dev.troupe.simulation.Simulation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.cluster.singleton.ClusterSingletonManager$Internal$HandOverToMe$;
+import org.junit.jupiter.api.Test;
+
+class ProbeTest {
+
+  private final Shop shop = new Shop();
+  private final List<SimulatedNode> ended = new ArrayList<>();
+
+  private Simulation start() {
+    shop.isProbed = true;
+    shop.startAgain = ended::add;
+    var sim = shop.nodes(1, 4).start();
+    Shop.untilWhole(sim);
+    sim.runFor(Duration.ofSeconds(5));
+    return sim;
+  }
+
+  /** As a member of a former cluster does, which takes this node for its former life. */
+  private static void askToHandOver(ActorSystem<?> system) {
+    Adapter.toClassic(system)
+        .actorSelection("/system/sharding/cartCoordinator")
+        .tell(ClusterSingletonManager$Internal$HandOverToMe$.MODULE$, ActorRef.noSender());
+  }
+
+  @Test
+  void anOldestMemberThatHasHandedItsCoordinatorOverMakesWay() {
+    try (var sim = start()) {
+      sim.node("n1").call("hand over", ProbeTest::askToHandOver);
+      sim.runFor(Duration.ofSeconds(1));
+      shop.serve(sim, 10);
+      sim.eventually(Duration.ofMinutes(2), "carts are served", () -> shop.carts() > 0);
+      sim.runFor(Duration.ofSeconds(10));
+      assertThat(ended).containsExactly(sim.node("n1"));
+    }
+  }
+
+  @Test
+  void oneThatOnlyWaitsForItsTurnStays() {
+    try (var sim = start()) {
+      sim.node("n1").kill();
+      sim.runFor(Duration.ofMinutes(2));
+      assertThat(sim.cluster().singleton("cartCoordinator")).hasSize(1);
+      assertThat(ended).isEmpty();
+    }
+  }
+}
