@@ -50,6 +50,7 @@ final class ReceiverActor<C, E, S> extends EventSourcedBehavior<C, Object, S> {
 
   private final EventSourcedBehavior<C, E, S> receiver;
   private final CommandHandler<C, E, S> commands;
+  private final S empty;
   private final EventHandler<S, E> events;
   private final ActorContext<C> context;
   private final WallClock clock;
@@ -71,11 +72,24 @@ final class ReceiverActor<C, E, S> extends EventSourcedBehavior<C, Object, S> {
     super(receiver.persistenceId(), onPersistFailure(receiver));
     this.receiver = receiver;
     this.commands = receiver.commandHandler();
-    this.events = receiver.eventHandler();
+    this.empty = receiver.emptyState();
+    this.events = sparing(empty, receiver);
     this.context = context;
     this.clock = clock;
     this.settings = settings;
     this.sessions = new Sessions<>(settings);
+  }
+
+  /**
+   * After a back-off Pekko replays all events onto the empty state that it was given at first. So
+   * that one, which may be mutable, gets none of them.
+   */
+  private static <E, S> EventHandler<S, E> sparing(
+      S empty, EventSourcedBehavior<?, E, S> receiver) {
+    var own = receiver.eventHandler();
+    return onPersistFailure(receiver).isEmpty()
+        ? own
+        : (state, event) -> own.apply(state == empty ? receiver.emptyState() : state, event);
   }
 
   private static Optional<BackoffSupervisorStrategy> onPersistFailure(
@@ -251,7 +265,7 @@ final class ReceiverActor<C, E, S> extends EventSourcedBehavior<C, Object, S> {
 
   @Override
   public S emptyState() {
-    return receiver.emptyState();
+    return empty;
   }
 
   @Override

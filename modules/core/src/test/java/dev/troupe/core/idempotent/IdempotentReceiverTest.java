@@ -261,6 +261,29 @@ class IdempotentReceiverTest {
     assertThat(EVENTS.persistedInStorage(ID)).hasSize(3);
   }
 
+  /** The first write fails, and two later ones: after each Pekko begins with the same object. */
+  @Test
+  void failedWritesLeaveNothingInAMutableState() {
+    var till = till();
+    failToPay(till, "a");
+    assertThat(count(till)).isZero();
+    assertThat(pay(till, "a", 5, How.BY_THEN_REPLY)).isEqualTo("paid [5, 0]");
+    failToPay(till, "b");
+    failToPay(till, "b");
+    assertThat(pay(till, "b", 5, How.BY_THEN_REPLY)).isEqualTo("paid [5, 0, 5, 0]");
+  }
+
+  private void failToPay(ActorRef<Object> till, String key) {
+    EVENTS.failNextPersisted(ID);
+    till.tell(new Pay(RequestKey.of(key), 5, How.BY_THEN_REPLY, client.getRef()));
+    var recovered = KIT.<Integer>createTestProbe();
+    recovered.awaitAssert( // Pekko may drop what comes while a write fails
+        () -> {
+          till.tell(new Count(recovered.getRef()));
+          return recovered.receiveMessage(Duration.ofMillis(100));
+        });
+  }
+
   @Test
   void answersThatComeInOtherWaysAreKeptToo() {
     var till = till();
