@@ -23,6 +23,7 @@ public final class ClusterJournalMain {
   private static final int WARMING_ROUNDS = 8;
 
   private static final int ROUNDS = 11;
+  private static final int RESTARTS = 5;
   private static final List<String> TURNS =
       List.of("write 1", "write 16", "write 256", "create", "move");
   private static final String RECOVER = "recover";
@@ -51,7 +52,7 @@ public final class ClusterJournalMain {
 
         Each journal has three nodes of a Pekko cluster, in a JVM of its own; the journals take turns of a few seconds. Actors on all
         nodes persist an event of 256 bytes, wait, and persist the next. *New*: %d actors are started, 64 at a time, and write %d events
-        each. *Moved*: they recover on another node. *Restarted*: all of them recover after the nodes were started again; once.
+        each. *Moved*: they recover on another node. *Restarted*: all of them recover after the nodes were started again; %d times.
 
         All nodes have `troupe-few-threads.conf`. Troupe has one group and three copies. PostgreSQL is used by `pekko-persistence-jdbc`,
         with 20 connections for each node and no snapshot store to ask. With its synchronous standby a confirmed event is on two
@@ -59,7 +60,7 @@ public final class ClusterJournalMain {
         """;
 
     Table() {
-      super(HEAD, ClusterFork.ENTITIES, Load.EVENTS);
+      super(HEAD, ClusterFork.ENTITIES, Load.EVENTS, RESTARTS);
     }
 
     /** Medians; then the first journal's figures divided by the second's, round by round. */
@@ -137,9 +138,12 @@ public final class ClusterJournalMain {
     table.section("The first round of a new JVM", journals);
     play("warming", WARMING_ROUNDS - 1, journals);
     play("warm", ROUNDS, journals);
-    for (Journal journal : journals) {
-      journal.cluster().ask("start");
-      journal.play(RECOVER);
+    for (int restart = 1; restart <= RESTARTS; restart++) {
+      System.err.printf("restart %d of %d%n", restart, RESTARTS);
+      for (Journal journal : journals) {
+        journal.cluster().ask("start");
+        journal.play(RECOVER);
+      }
     }
     table.section(
         "After %d rounds: medians of the next %d".formatted(WARMING_ROUNDS, ROUNDS), journals);
