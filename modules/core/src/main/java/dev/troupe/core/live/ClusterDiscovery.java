@@ -16,6 +16,7 @@ import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.receptionist.Receptionist;
 import org.apache.pekko.actor.typed.receptionist.ServiceKey;
@@ -64,7 +65,7 @@ public final class ClusterDiscovery implements Discovery {
               .onMessage(
                   Receptionist.Listing.class,
                   listing -> {
-                    if (!listing.getAllServiceInstances(key).contains(actor)) {
+                    if (!listing.getAllServiceInstances(key).contains(actor) && !hasEnded(actor)) {
                       receptionist.tell(registration);
                     }
                     return Behaviors.same();
@@ -77,6 +78,12 @@ public final class ClusterDiscovery implements Discovery {
                   })
               .build();
         });
+  }
+
+  /** True before any watcher is told, while a list without it may overtake its Terminated. */
+  @SuppressWarnings("deprecation") // in favor of watching, which is too late here
+  private static boolean hasEnded(ActorRef<?> local) {
+    return Adapter.toClassic(local).isTerminated();
   }
 
   @Override

@@ -54,4 +54,21 @@ class ClusterDiscoveryTest {
     awaitListing(list, false);
     list.expectNoMessage();
   }
+
+  /** The list may lose an actor before its announcer hears of the end: among many it happens. */
+  @Test
+  void whoeverHasEndedIsNotListedAgain() {
+    var discovery = new ClusterDiscovery(KIT.system(), new NodeId("node-2"));
+    var key = ServiceKey.create(String.class, "talk@node-2");
+    TestProbe<Receptionist.Listing> list = KIT.createTestProbe();
+    KIT.system().receptionist().tell(Receptionist.subscribe(key, list.getRef()));
+    assertThat(list.receiveMessage().getAllServiceInstances(key)).isEmpty();
+    for (int i = 0; i < 300; i++) {
+      TestProbe<String> talker = KIT.createTestProbe();
+      discovery.announce(new ProtocolKey<>("talk", String.class), talker.getRef());
+      assertThat(list.receiveMessage().getAllServiceInstances(key)).containsOnly(talker.getRef());
+      talker.stop();
+      assertThat(list.receiveMessage().getAllServiceInstances(key)).isEmpty();
+    }
+  }
 }
