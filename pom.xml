@@ -19,25 +19,25 @@
 
   <modules>
     <module>modules/bom</module>
-    <module>modules/log</module>
-    <module>modules/time</module>
-    <module>modules/text</module>
-    <module>modules/checkers</module>
-    <module>modules/core</module>
-    <module>modules/journal</module>
-    <module>modules/simulation</module>
-    <module>modules/resilience</module>
-    <module>modules/membership</module>
-    <module>modules/consensus</module>
-    <module>modules/coordination</module>
-    <module>modules/cluster-journal</module>
-    <module>modules/transactions</module>
-    <module>modules/replication</module>
-    <module>modules/node</module>
-    <module>modules/harness</module>
-    <module>modules/scenarios</module>
+    <module>modules/patterns/log</module>
+    <module>modules/patterns/time</module>
+    <module>modules/runtime/text</module>
+    <module>modules/testing/checkers</module>
+    <module>modules/runtime/core</module>
+    <module>modules/runtime/journal</module>
+    <module>modules/testing/simulation</module>
+    <module>modules/patterns/resilience</module>
+    <module>modules/patterns/membership</module>
+    <module>modules/patterns/consensus</module>
+    <module>modules/patterns/coordination</module>
+    <module>modules/runtime/cluster-journal</module>
+    <module>modules/patterns/transactions</module>
+    <module>modules/patterns/replication</module>
+    <module>modules/runtime/node</module>
+    <module>modules/testing/harness</module>
+    <module>modules/demos/scenarios</module>
     <module>modules/cli</module>
-    <module>modules/benchmarks</module>
+    <module>modules/testing/benchmarks</module>
   </modules>
 
   <properties>
@@ -547,7 +547,7 @@
       <!-- Other people's logs, to be measured beside ours (scripts/benchmark log); nobody else needs to fetch them. -->
       <id>peers</id>
       <modules>
-        <module>modules/benchmarks-peers</module>
+        <module>modules/testing/benchmarks-peers</module>
       </modules>
     </profile>
     <profile>

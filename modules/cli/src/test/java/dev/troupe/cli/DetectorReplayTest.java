@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DetectorReplayTest {
 
-  private static final Path SAMPLE = Path.of("../membership/samples/jittery.txt");
+  private static final Path SAMPLE = Path.of("../patterns/membership/samples/jittery.txt");
 
   @TempDir Path folder;
 

@@ -100,7 +100,7 @@ class InstalledTest {
 
   @Test
   void aFileWithUmlautsIsChecked() throws Exception {
-    Path samples = ProjectCopy.HOME.resolve("modules/checkers/samples");
+    Path samples = ProjectCopy.HOME.resolve("modules/testing/checkers/samples");
     Files.copy(samples.resolve("register-broken.log"), work.resolve("größe.log"));
     var judged = run("check", "größe.log", "--model", "register");
     assertThat(judged.code()).as(judged.err()).isEqualTo(1);

@@ -289,14 +289,14 @@ class ManualTest {
 
   @Test
   void everyScenarioIsInTheTable() {
-    String page = read(HOME.resolve("modules/scenarios/README.md"));
+    String page = read(HOME.resolve("modules/demos/scenarios/README.md"));
     assertThat(Scripts.names(HOME.resolve("conf/scenarios")))
         .allSatisfy(name -> assertThat(page).contains("| [`" + name + "`]"));
   }
 
   @Test
   void everyEndpointIsExplained() {
-    String page = read(HOME.resolve("modules/node/API.md"));
+    String page = read(HOME.resolve("modules/runtime/node/API.md"));
     assertThat(Api.listed())
         .isNotEmpty()
         .allSatisfy(

@@ -4,10 +4,11 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
+import dev.troupe.cli.mutants.Modules;
+import dev.troupe.cli.mutants.ProjectCopy;
 import dev.troupe.node.http.Api;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -28,14 +29,12 @@ final class PublicApi {
     return lines;
   }
 
-  private static void settings(SortedSet<String> lines) throws IOException {
-    try (Stream<Path> modules = Files.list(Path.of(".."))) {
-      modules
-          .map(module -> module.resolve("src/main/resources/reference.conf"))
-          .filter(Files::exists)
-          .map(file -> ConfigFactory.parseFile(file.toFile()).resolve().root().get("troupe"))
-          .forEach(settings -> setting("setting troupe", settings, lines));
-    }
+  private static void settings(SortedSet<String> lines) {
+    Modules.of(ProjectCopy.HOME).values().stream()
+        .map(module -> module.resolve("src/main/resources/reference.conf"))
+        .filter(Files::exists)
+        .map(file -> ConfigFactory.parseFile(file.toFile()).resolve().root().get("troupe"))
+        .forEach(settings -> setting("setting troupe", settings, lines));
   }
 
   private static void setting(String path, ConfigValue value, SortedSet<String> lines) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What {@code troupe check} says of the repository's sample histories, in a table. */
 class SampleHistoriesTest {
 
-  private static final Path SAMPLES = Path.of("../checkers/samples");
+  private static final Path SAMPLES = Path.of("../testing/checkers/samples");
 
   private record Row(String file, String model, int code, List<String> flags) {}
 

@@ -1,5 +1,7 @@
 package dev.troupe.cli;
 
+import dev.troupe.cli.mutants.Modules;
+import dev.troupe.cli.mutants.ProjectCopy;
 import java.io.IOException;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Constructor;
@@ -12,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -26,25 +29,20 @@ final class Signatures {
 
   private static final List<String> OF_ANY_ENUM = List.of("values", "valueOf");
 
+  private static final Map<String, Path> MODULES = Modules.of(ProjectCopy.HOME);
+
   private Signatures() {}
 
-  /** Their names, which are those of their folders. */
-  static List<String> libraries() throws IOException {
-    try (Stream<Path> modules = Files.list(Path.of(".."))) {
-      return modules
-          .filter(Files::isDirectory)
-          .map(module -> module.getFileName().toString())
-          .filter(module -> !APPLICATION.contains(module))
-          .sorted()
-          .toList();
-    }
+  /** Returns the names of the library modules. */
+  static List<String> libraries() {
+    return MODULES.keySet().stream().filter(module -> !APPLICATION.contains(module)).toList();
   }
 
   /** The classes that programs may use, with those within them. */
   static List<Class<?>> types() throws IOException {
     List<Class<?>> types = new ArrayList<>();
     for (String module : libraries()) {
-      Path sources = Path.of("..", module, "src/main/java");
+      Path sources = MODULES.get(module).resolve("src/main/java");
       try (Stream<Path> files = Files.walk(sources)) {
         for (Path file : files.sorted().toList()) {
           String name =

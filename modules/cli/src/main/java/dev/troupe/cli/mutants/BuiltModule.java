@@ -26,7 +26,7 @@ record BuiltModule(Path home, String name) {
   private static final Pattern OURS = Pattern.compile("troupe-([a-z-]+)-\\d[^/]*?(-tests)?\\.jar");
 
   Path folder() {
-    return home.resolve("modules").resolve(name);
+    return Modules.of(home).getOrDefault(name, home.resolve("modules").resolve(name));
   }
 
   Path sources() {
@@ -93,8 +93,8 @@ record BuiltModule(Path home, String name) {
   private Path newest(Path entry) {
     Matcher ours = OURS.matcher(entry.getFileName().toString());
     return ours.matches()
-        ? home.resolve("modules")
-            .resolve(ours.group(1))
+        ? new BuiltModule(home, ours.group(1))
+            .folder()
             .resolve(ours.group(2) == null ? "target/classes" : "target/test-classes")
         : entry;
   }

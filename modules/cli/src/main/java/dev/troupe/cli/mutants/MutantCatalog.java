@@ -1,7 +1,5 @@
 package dev.troupe.cli.mutants;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,7 +7,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.Stream;
 
 /** All mutants of the project, by pattern. */
 public final class MutantCatalog {
@@ -23,38 +20,29 @@ public final class MutantCatalog {
   }
 
   /**
-   * Reads {@code modules/X/src/test/mutants/PATTERN/NAME.patch} of all modules.
+   * Reads {@code src/test/mutants/PATTERN/NAME.patch} of all modules.
    *
    * @param home the project's root directory
    * @throws MutantException for the first patch that cannot be read
    */
   public static MutantCatalog of(Path home) {
     var found = new ArrayList<Mutant>();
-    for (Path module : list(home.resolve("modules"))) {
+    for (Path module : Modules.of(home).values()) {
       Path folder = module.resolve("src/test/mutants");
       if (Files.isDirectory(folder)) {
-        for (Path pattern : list(folder)) {
-          for (Path file : list(pattern)) {
-            found.add(MutantFile.read(file, module.getFileName().toString()));
+        for (Path pattern : Modules.list(folder)) {
+          for (Path file : Modules.list(pattern)) {
+            found.add(MutantFile.read(file, home.relativize(module)));
           }
         }
       }
     }
     if (found.isEmpty()) {
       throw new MutantException(
-          "there are no patches in %s: mutants need the project's sources"
-              .formatted(home.resolve("modules/*/src/test/mutants")));
+          "there are no patches in src/test/mutants of any module in %s: mutants need the project's sources"
+              .formatted(home.resolve("modules")));
     }
     return new MutantCatalog(found);
-  }
-
-  private static List<Path> list(Path folder) {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.sorted().toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(
-          "%s cannot be listed: %s; mutants need the project's sources".formatted(folder, e), e);
-    }
   }
 
   /** Returns all mutants, sorted by pattern and name. */

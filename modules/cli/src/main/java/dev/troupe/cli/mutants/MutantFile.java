@@ -47,14 +47,14 @@ final class MutantFile {
 
   /**
    * @param file {@code .../PATTERN/NAME.patch}
-   * @param module whose sources it may change
+   * @param module the directory of the module whose sources it may change, relative to the project
    * @throws MutantException naming the file and what is wrong with it
    */
-  static Mutant read(Path file, String module) {
+  static Mutant read(Path file, Path module) {
     return new MutantFile(file).read(module);
   }
 
-  private Mutant read(String module) {
+  private Mutant read(Path module) {
     readHeader();
     String pattern = value("pattern");
     String folder = file.getParent().getFileName().toString();
@@ -72,7 +72,7 @@ final class MutantFile {
         breaks,
         killer(value("killer")),
         Optional.ofNullable(header.get("hangs")).map(this::seconds),
-        module,
+        module.getFileName().toString(),
         file,
         changes(module));
   }
@@ -129,14 +129,14 @@ final class MutantFile {
     return Duration.ofSeconds(Long.parseLong(text.substring(0, text.indexOf(' '))));
   }
 
-  private List<Mutant.Change> changes(String module) {
+  private List<Mutant.Change> changes(Path module) {
     var changes = new ArrayList<Mutant.Change>();
     for (UnifiedDiffFile changed : diff().getFiles()) {
       String source = plain(changed.getFromFile());
       if (!source.equals(plain(changed.getToFile()))
-          || !source.startsWith("modules/" + module + "/src/main/java/")) {
+          || !Path.of(source).startsWith(module.resolve("src/main/java"))) {
         throw bad(
-            "it changes '%s': a mutant changes files below modules/%s/src/main/java, and must not add, move or remove any"
+            "it changes '%s': a mutant changes files below %s/src/main/java, and must not add, move or remove any"
                 .formatted(source, module));
       }
       if (changed.getPatch().getDeltas().isEmpty()) {

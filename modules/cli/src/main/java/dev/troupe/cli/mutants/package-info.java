@@ -11,8 +11,8 @@
  * <ul>
  *   <li>{@link dev.troupe.cli.mutants.Mutant} is a patch with its header. {@link
  *       dev.troupe.cli.mutants.MutantCatalog} finds the patches in {@code
- *       modules/X/src/test/mutants/PATTERN/}, and {@link dev.troupe.cli.mutants.MutantFile} parses
- *       them.
+ *       src/test/mutants/PATTERN/} of each module, and {@link dev.troupe.cli.mutants.MutantFile}
+ *       parses them.
  *   <li>{@link dev.troupe.cli.mutants.Mutagen} compiles a mutant into a scratch directory; the
  *       modules are never modified.
  *   <li>{@link dev.troupe.cli.mutants.TestKilling} and {@link dev.troupe.cli.mutants.SweepKilling}

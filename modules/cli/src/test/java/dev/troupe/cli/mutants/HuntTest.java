@@ -22,7 +22,7 @@ class HuntTest {
   }
 
   private Tried hunt(String patch, Duration limit) {
-    Mutant mutant = MutantFile.read(ProjectCopy.patch(patch), "time");
+    Mutant mutant = MutantFile.read(ProjectCopy.patch(patch), Path.of("modules/patterns/time"));
     return new Hunt(ProjectCopy.HOME, output, limit).hunt(mutant);
   }
 

@@ -22,10 +22,10 @@ class MutantFileTest {
       killer: LedgerStateTest#nobodysTokenOpensNothing in coordination
       hangs: 30 s
 
-      diff --git a/modules/coordination/src/main/java/A.java b/modules/coordination/src/main/java/A.java
+      diff --git a/modules/patterns/coordination/src/main/java/A.java b/modules/patterns/coordination/src/main/java/A.java
       index 1234567..89abcde 100644
-      --- a/modules/coordination/src/main/java/A.java
-      +++ b/modules/coordination/src/main/java/A.java
+      --- a/modules/patterns/coordination/src/main/java/A.java
+      +++ b/modules/patterns/coordination/src/main/java/A.java
       @@ -10,3 +10,3 @@ class A {
          int a() {
       -    return 1;
@@ -51,7 +51,7 @@ class MutantFileTest {
         .satisfies(
             change -> {
               assertThat(change.source())
-                  .isEqualTo(Path.of("modules/coordination/src/main/java/A.java"));
+                  .isEqualTo(Path.of("modules/patterns/coordination/src/main/java/A.java"));
               assertThat(change.patch().getDeltas().getFirst().getSource().getLines())
                   .containsExactly("  int a() {", "    return 1;", "  }");
             });
@@ -89,15 +89,17 @@ class MutantFileTest {
   @Test
   void diffOfAnythingButTheModulesSourcesIsRefused() {
     refused(
-        GOOD.replace("src/main", "src/test"), "changes files below modules/coordination/src/main");
+        GOOD.replace("src/main", "src/test"),
+        "changes files below modules/patterns/coordination/src/main");
     refused(
-        GOOD.replace("modules/coordination", "modules/log"), "modules/log/src/main/java/A.java");
+        GOOD.replace("modules/patterns/coordination", "modules/patterns/log"),
+        "modules/patterns/log/src/main/java/A.java");
     refused(GOOD.replaceAll("(?s)diff --git.*", ""), "there is no diff in it");
   }
 
   private Mutant read(String text) throws IOException {
     Path file = Files.createDirectories(folder.resolve("fencing-token")).resolve("forgotten.patch");
-    return MutantFile.read(Files.writeString(file, text), "coordination");
+    return MutantFile.read(Files.writeString(file, text), Path.of("modules/patterns/coordination"));
   }
 
   private void refused(String text, String why) {

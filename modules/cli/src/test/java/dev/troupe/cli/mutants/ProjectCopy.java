@@ -17,9 +17,9 @@ public final class ProjectCopy {
 
   private static final List<String> LINKED =
       List.of(
-          "modules/time/src/main",
-          "modules/time/src/test/java",
-          "modules/time/target",
+          "modules/patterns/time/src/main",
+          "modules/patterns/time/src/test/java",
+          "modules/patterns/time/target",
           "modules/cli/target/classes",
           "modules/cli/target/tests.properties");
 
@@ -35,7 +35,7 @@ public final class ProjectCopy {
       Files.createDirectories(link.getParent());
       Files.createSymbolicLink(link, HOME.resolve(linked));
     }
-    Path patches = folder.resolve("modules/time/src/test/mutants/sample");
+    Path patches = folder.resolve("modules/patterns/time/src/test/mutants/sample");
     Files.createDirectories(patches);
     for (String name : names) {
       Files.copy(patch(name), patches.resolve(name + ".patch"));

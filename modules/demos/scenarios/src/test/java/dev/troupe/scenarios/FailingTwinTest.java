@@ -1,0 +1,19 @@
+package dev.troupe.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.scenarios.stage.SimulatedStage;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+class FailingTwinTest {
+
+  /** With two leaders, the log's own check ends a member: that is the twin's story. */
+  @Test
+  void anActorOfANaiveTwinMayFailAndTheRunGoesOn() {
+    var written = Scripts.named("two-bosses", Path.of("../../../conf/scenarios"));
+    var twin = Player.twin(Words.swarmed(written, 2), SimulatedStage.fast(), 2);
+    assertThat(twin.result().recording().events())
+        .anyMatch(event -> event.toString().contains("cannot be replaced"));
+  }
+}

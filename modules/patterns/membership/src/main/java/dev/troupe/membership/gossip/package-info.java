@@ -1,0 +1,99 @@
+/**
+ * <b>Gossip Dissemination</b> and gossip-based membership (Demers et al., "Epidemic algorithms for
+ * replicated database maintenance", PODC 1987; van Renesse et al., "Efficient reconciliation and
+ * flow control for anti-entropy protocols", LADIS 2008, the Scuttlebutt of Cassandra; Das, Gupta
+ * and Motivala, "SWIM", DSN 2002; Joshi, <i>Gossip Dissemination</i>).
+ *
+ * <p><b>The problem.</b> Every member must learn the member list and each member's metadata, with
+ * ten nodes or ten thousand, over a network with loss and partitions, without a coordinator, and
+ * with bounded bandwidth.
+ *
+ * <p><b>Guarantees.</b>
+ *
+ * <ul>
+ *   <li>A member's update reaches all connected members in a number of periods that is logarithmic
+ *       in the cluster size. After a partition, both sides converge again if the partition was
+ *       shorter than {@code tombstone-time} or each side has a contact.
+ *   <li>Each member's {@link dev.troupe.membership.gossip.Entry} has a single writer, so merging
+ *       keeps the newer entry, and views converge in any message order. Stale gossip cannot
+ *       resurrect a departed member; it can only return by itself, with a newer incarnation.
+ *   <li>A member is marked as failed only when several others accuse it at the same time, each
+ *       having failed to reach it directly and through proxies, and it does not refute within
+ *       {@code suspicion-time}. An isolated group of fewer than {@code accusers} members fails no
+ *       member.
+ *   <li>{@code signatures} selects the trust model. With a shared key, outsiders can neither forge
+ *       nor replay a message. With per-member Ed25519 keys, no member can change, fail or remove
+ *       another's entry by forging, omitting or replaying gossip, unless {@code accusers} members
+ *       collude. Rejections are counted by {@link dev.troupe.membership.gossip.Refusal}.
+ *   <li>A node sends at most ten times its {@code budget} in any ten seconds, and no message larger
+ *       than {@code message-limit}.
+ * </ul>
+ *
+ * <p><b>Not guaranteed.</b> Agreement at any given moment; use a quorum for that ({@code
+ * dev.troupe.consensus}). Detecting a failure when fewer than {@code accusers} members are left to
+ * accuse, as when most members vanish at once. A live member that was marked as failed finds out
+ * and rejoins by itself.
+ *
+ * <p>By default nothing is signed, and any sender can write any entry. Gossip is never encrypted.
+ * With per-member keys, a malicious member can still lie about itself (even differently to
+ * different peers), accuse others repeatedly (they refute it), withhold gossip, and send more than
+ * can be verified. Accusations that {@code accusers} honest members made at about the same time
+ * fail a member even if some were withdrawn and a malicious member replays them; the victim then
+ * rejoins. A message that was delayed but not replayed is accepted as current. A member that
+ * restarts with a clock behind its previous incarnation's is ignored until it has been marked as
+ * failed and learns of that. Clocks that differ by more than {@code clock-tolerance} keep new
+ * members from accepting each other, and accusations from adding up.
+ *
+ * <p><b>How it works.</b> In every period, a node opens an exchange with {@code fan-out} random
+ * members, sending the fingerprint of its view and its recent updates (rumours). If the peer's view
+ * then has the same fingerprint, the exchange ends. Otherwise the peer replies with its own
+ * rumours. If the views still differ, the two compare ranges of hashed ids, sixteen subranges at a
+ * time, down to small ranges whose versions they list. Steps are stateless, so a lost message costs
+ * one exchange. When many ranges differ, only a few are split per exchange, and openings leave half
+ * of the budget for replies, so that exchanges can finish. Results of a comparison are not spread
+ * as rumours, and neither are accusations beyond those needed to fail a member. Tombstones are not
+ * compared. They are sent to peers that still list the member, so nodes can expire them at
+ * different times.
+ *
+ * <p><b>Why ranges.</b> {@code modules/testing/benchmarks/results/rumour.md} compares them with a
+ * list of all versions and with ten-bit Bloom filters that are salted per exchange. With 10,000
+ * members and ten differences, ranges take a sixteenth of the list's bytes and a quarter of the
+ * filters', in seven messages instead of three. With no differences they take one message of 130
+ * bytes, and filters take 25 KB. When at least one entry in ten differs, or among 100 members,
+ * filters are up to a third cheaper (a few hundred bytes), but may need another exchange. Rumours
+ * usually leave no differences, which favors ranges.
+ *
+ * <p><b>Signatures</b> travel with what they sign, so relays need not be trusted. An entry is
+ * signed by its origin, and an accusation by its accuser. A DOWN entry has no signature; it is
+ * valid if it contains enough accusations from distinct accusers, made at about the same time. A
+ * signature covers the whole statement ({@code Statement}), a timestamp and the key's name. Entries
+ * that would change nothing are not verified, and nothing is verified twice. A stale entry is
+ * recognized by its version or, once its tombstone has expired, by its timestamp: every member
+ * signs its entry again within a quarter of {@code tombstone-time}, and entries older than a
+ * tombstone's lifetime are rejected. Each message is also authenticated, for one receiver and with
+ * an increasing sequence number, so only members can cause verification work. A probe reply that a
+ * proxy forwards is signed by the target, over an unpredictable probe number. An Ed25519 signature
+ * adds about 80 bytes to an entry or accusation, and the envelope adds up to 120 bytes to a
+ * message.
+ *
+ * <p><b>Protocol.</b> {@link dev.troupe.membership.gossip.Gossip}: {@code Subscribe} delivers the
+ * {@code Membership} and every {@code Changed} entry, and {@code GetMembership} replies once.
+ * {@code GetTraffic} returns counters. {@code Describe} and {@code Leave} update this node's entry,
+ * and {@code UseKeys} changes its keys at run time. Members exchange {@code Exchange}, {@code
+ * Probe}, {@code ProbeFor} and {@code Alive}. Lost, duplicated and delayed messages are harmless.
+ *
+ * <p><b>Trace.</b> {@code member-suspected} on the accuser; {@code member-failed} on each member
+ * that concludes a failure itself; {@code refuted} on the accused; {@code gossip-traffic} every ten
+ * seconds, with messages and bytes sent, messages withheld, and rejections by reason; {@code
+ * gossip-refused} with reason, sender and origin, for the first eight rejections in every ten
+ * seconds.
+ *
+ * <p><b>Persisted.</b> Nothing. A starting member uses the wall-clock time in milliseconds as its
+ * incarnation. If the clock went back, the member finds its old entry in other views and raises its
+ * incarnation above it.
+ *
+ * <p><b>Settings.</b> {@code troupe.gossip} in {@code reference.conf}.
+ *
+ * <p><b>Scenarios.</b> {@code rumour}, {@code churn}, {@code poison}.
+ */
+package dev.troupe.membership.gossip;
