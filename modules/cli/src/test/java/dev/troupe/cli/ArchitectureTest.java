@@ -187,7 +187,10 @@ class ArchitectureTest {
         .should(
             ArchCondition.from(
                 DescribedPredicate.<JavaClass>describe(
-                    "override stashCapacity", c -> c.tryGetMethod("stashCapacity").isPresent())))
+                    "override stashCapacity",
+                    c ->
+                        c.isAssignableTo("dev.troupe.core.retention.PersistentActor")
+                            || c.tryGetMethod("stashCapacity").isPresent())))
         .check(TROUPE);
   }
 

@@ -9,6 +9,7 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,10 +90,19 @@ final class Signatures {
     var lines = new TreeSet<String>();
     String name = shortened(type.getName());
     lines.add(name + " " + kind(type));
-    supertypes(type)
-        .forEach(parent -> lines.add(name + " is a " + shortened(parent.getTypeName())));
+    supertypes(type).forEach(parent -> lines.add(name + " is a " + shortened(visibleName(parent))));
     members(type).forEach(member -> lines.add(name + ": " + text(type, member)));
     return lines;
+  }
+
+  /** An internal base class passes its type arguments on, so it is listed as its own superclass. */
+  private static String visibleName(Type parent) {
+    return parent instanceof ParameterizedType generic
+            && generic.getRawType() instanceof Class<?> base
+            && !base.isInterface()
+            && isInternal(base.getAnnotation(API.class))
+        ? parent.getTypeName().replace(base.getName(), base.getSuperclass().getName())
+        : parent.getTypeName();
   }
 
   private static String kind(Class<?> type) {

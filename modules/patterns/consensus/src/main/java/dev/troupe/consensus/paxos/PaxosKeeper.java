@@ -14,9 +14,8 @@ import dev.troupe.consensus.paxos.Paxos.VoterMessage;
 import dev.troupe.consensus.paxos.Paxos.Wakeup;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.Peers;
-import dev.troupe.core.retention.Retention;
+import dev.troupe.core.retention.PersistentActor;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -31,11 +30,10 @@ import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
 
 /** The event-sourced actor that runs Paxos for all decrees on one node. */
-public final class PaxosKeeper extends EventSourcedBehavior<Command, Event, Acceptors> {
+public final class PaxosKeeper extends PersistentActor<Command, Event, Acceptors> {
 
   private final NodeContext node;
   private final PaxosSettings settings;
@@ -44,7 +42,6 @@ public final class PaxosKeeper extends EventSourcedBehavior<Command, Event, Acce
   private final RandomGenerator random;
   private final Peers<Command> peers;
   private final Clients clients;
-  private final Retention retention;
 
   /** The decrees with an attempt in progress. All others have only durable state. */
   private final SortedMap<String, PaxosState> open = new TreeMap<>();
@@ -66,7 +63,7 @@ public final class PaxosKeeper extends EventSourcedBehavior<Command, Event, Acce
       PaxosSettings settings,
       ActorContext<Command> context,
       TimerScheduler<Command> timers) {
-    super(PersistenceId.of("paxos", node.id().name()));
+    super(PersistenceId.of("paxos", node.id().name()), context, settings.snapshotEvery());
     this.node = node;
     this.settings = settings;
     this.context = context;
@@ -74,7 +71,6 @@ public final class PaxosKeeper extends EventSourcedBehavior<Command, Event, Acce
     this.random = node.random("paxos");
     this.peers = node.discovery().peers(Paxos.KEY);
     this.clients = new Clients(settings);
-    this.retention = new Retention(persistenceId(), context);
   }
 
   @Override
@@ -83,16 +79,13 @@ public final class PaxosKeeper extends EventSourcedBehavior<Command, Event, Acce
   }
 
   @Override
-  public EventHandler<Acceptors, Event> eventHandler() {
-    return retention.counting(Acceptors::apply);
+  protected EventHandler<Acceptors, Event> applyEvent() {
+    return Acceptors::apply;
   }
 
   @Override
-  public SignalHandler<Acceptors> signalHandler() {
-    return retention
-        .on(newSignalHandlerBuilder(), snapshotAdapter())
-        .onSignal(RecoveryCompleted.instance(), this::start)
-        .build();
+  protected SignalHandlerBuilder<Acceptors> onSignals(SignalHandlerBuilder<Acceptors> signals) {
+    return signals.onSignal(RecoveryCompleted.instance(), this::start);
   }
 
   private void start(Acceptors remembered) {
@@ -105,16 +98,6 @@ public final class PaxosKeeper extends EventSourcedBehavior<Command, Event, Acce
   @Override
   public CommandHandler<Command, Event, Acceptors> commandHandler() {
     return this::handle;
-  }
-
-  /**
-   * The default stash drops messages beyond 4,096 during a write. A decree whose timer message is
-   * lost would never be retried, and its clients would get no reply. {@code max-waiting} bounds the
-   * clients instead.
-   */
-  @Override
-  public Optional<Integer> stashCapacity() {
-    return Optional.of(Integer.MAX_VALUE);
   }
 
   private Effect<Event, Acceptors> handle(Acceptors remembered, Command command) {
@@ -207,21 +190,9 @@ public final class PaxosKeeper extends EventSourcedBehavior<Command, Event, Acce
 
   @Override
   public SnapshotAdapter<Acceptors> snapshotAdapter() {
-    return new SnapshotAdapter<>() {
-      @Override
-      public Object toJournal(Acceptors acceptors) {
-        return acceptors.snapshot();
-      }
-
-      @Override
-      public Acceptors fromJournal(Object snapshot) {
-        return Acceptors.restore(((PaxosSnapshot) snapshot).decrees());
-      }
-    };
-  }
-
-  @Override
-  public boolean shouldSnapshot(Acceptors acceptors, Event event, long sequenceNr) {
-    return sequenceNr % settings.snapshotEvery() == 0;
+    return snapshotsAs(
+        PaxosSnapshot.class,
+        Acceptors::snapshot,
+        snapshot -> Acceptors.restore(snapshot.decrees()));
   }
 }

@@ -5,7 +5,7 @@ import dev.troupe.consensus.replicatedlog.Internal.SnapshotFailed;
 import dev.troupe.consensus.replicatedlog.Internal.SnapshotSaved;
 import dev.troupe.consensus.replicatedlog.Internal.Stored;
 import dev.troupe.consensus.replicatedlog.Replicator.Plugins;
-import dev.troupe.core.retention.Retention;
+import dev.troupe.core.retention.PersistentActor;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -21,8 +21,7 @@ import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
 
 /**
  * Persists a member's events. It writes each batch with one fsync and acknowledges it, and makes no
@@ -32,7 +31,7 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
  * before the <em>previous</em> snapshot are deleted. If the newest snapshot is damaged, the
  * previous one and the later events therefore give the same state.
  */
-final class LogStore extends EventSourcedBehavior<LogStore.Message, Event, StoredLog> {
+final class LogStore extends PersistentActor<LogStore.Message, Event, StoredLog> {
 
   sealed interface Message {}
 
@@ -52,7 +51,6 @@ final class LogStore extends EventSourcedBehavior<LogStore.Message, Event, Store
   private final Plugins plugins;
   private final ActorContext<Message> context;
   private final ActorRef<ReplicatedLog.Command> replicator;
-  private final Retention retention;
 
   static Behavior<Store> create(
       String group, String node, Plugins plugins, ActorRef<ReplicatedLog.Command> replicator) {
@@ -67,12 +65,10 @@ final class LogStore extends EventSourcedBehavior<LogStore.Message, Event, Store
       String node,
       Plugins plugins,
       ActorRef<ReplicatedLog.Command> replicator) {
-    super(PersistenceId.of("replicated-log-" + group, node));
+    super(PersistenceId.of("replicated-log-" + group, node), context, NO_SNAPSHOTS);
     this.plugins = plugins;
     this.context = context;
     this.replicator = replicator;
-    this.retention =
-        new Retention(persistenceId(), context, plugins.journal(), plugins.snapshots());
   }
 
   @Override
@@ -91,8 +87,8 @@ final class LogStore extends EventSourcedBehavior<LogStore.Message, Event, Store
   }
 
   @Override
-  public EventHandler<StoredLog, Event> eventHandler() {
-    return retention.counting(StoredLog::apply);
+  protected EventHandler<StoredLog, Event> applyEvent() {
+    return StoredLog::apply;
   }
 
   @Override
@@ -102,7 +98,7 @@ final class LogStore extends EventSourcedBehavior<LogStore.Message, Event, Store
           case Store batch -> store(batch);
           case Saved(long sequenceNr, Snapshot snapshot) -> {
             cut(log, snapshot);
-            retention.saved(sequenceNr, lastSequenceNumber(context));
+            retention().saved(sequenceNr, lastSequenceNumber(context));
             replicator.tell(new SnapshotSaved(snapshot.index()));
             yield Effect().none();
           }
@@ -153,35 +149,18 @@ final class LogStore extends EventSourcedBehavior<LogStore.Message, Event, Store
     return log;
   }
 
-  /** The default stash drops messages when it is full, and a later batch would acknowledge them. */
   @Override
-  public Optional<Integer> stashCapacity() {
-    return Optional.of(Integer.MAX_VALUE);
-  }
-
-  @Override
-  public SignalHandler<StoredLog> signalHandler() {
-    return newSignalHandlerBuilder()
+  protected SignalHandlerBuilder<StoredLog> onSignals(SignalHandlerBuilder<StoredLog> signals) {
+    return signals
         .onSignal(RecoveryCompleted.instance(), log -> replicator.tell(new Recovered(log.image())))
         .onSignal(
             ChildFailed.class,
             (log, saving) -> replicator.tell(new SnapshotFailed(saving.cause().toString())))
-        .onSignal(Terminated.class, (log, saving) -> {}) // it has reported its result
-        .build();
+        .onSignal(Terminated.class, (log, saving) -> {}); // it has reported its result
   }
 
   @Override
   public SnapshotAdapter<StoredLog> snapshotAdapter() {
-    return new SnapshotAdapter<>() {
-      @Override
-      public Object toJournal(StoredLog log) {
-        return log.image();
-      }
-
-      @Override
-      public StoredLog fromJournal(Object image) {
-        return StoredLog.of((StoredLog.Image) image);
-      }
-    };
+    return snapshotsAs(StoredLog.Image.class, StoredLog::image, StoredLog::of);
   }
 }

@@ -1,11 +1,10 @@
 package dev.troupe.replication.hints;
 
-import dev.troupe.core.retention.Retention;
+import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.replication.hints.Hints.HintsKept;
 import dev.troupe.replication.hints.Hints.PageEvent;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -19,14 +18,13 @@ import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
 
 /**
  * One page of hints. The actor runs only while the page is written or read. It takes no snapshots,
  * because a page is deleted as a whole.
  */
-final class PageKeeper extends EventSourcedBehavior<PageKeeper.Command, PageEvent, PageContent> {
+final class PageKeeper extends PersistentActor<PageKeeper.Command, PageEvent, PageContent> {
 
   sealed interface Command {}
 
@@ -44,7 +42,6 @@ final class PageKeeper extends EventSourcedBehavior<PageKeeper.Command, PageEven
   private final ActorContext<Command> context;
   private final ActorRef<Target.Command> owner;
   private final Consumer<PageContent> loaded;
-  private final Retention retention;
 
   static Behavior<Command> writing(String id, int slot, ActorRef<Target.Command> owner) {
     return Behaviors.setup(c -> new PageKeeper(id, slot, c, owner, page -> {}));
@@ -68,12 +65,11 @@ final class PageKeeper extends EventSourcedBehavior<PageKeeper.Command, PageEven
       ActorContext<Command> context,
       ActorRef<Target.Command> owner,
       Consumer<PageContent> loaded) {
-    super(PersistenceId.of("hint-page", id + "/" + slot));
+    super(PersistenceId.of("hint-page", id + "/" + slot), context, NO_SNAPSHOTS);
     this.slot = slot;
     this.context = context;
     this.owner = owner;
     this.loaded = loaded;
-    this.retention = new Retention(persistenceId(), context);
   }
 
   @Override
@@ -82,7 +78,7 @@ final class PageKeeper extends EventSourcedBehavior<PageKeeper.Command, PageEven
   }
 
   @Override
-  public EventHandler<PageContent, PageEvent> eventHandler() {
+  protected EventHandler<PageContent, PageEvent> applyEvent() {
     return PageContent::apply;
   }
 
@@ -95,15 +91,9 @@ final class PageKeeper extends EventSourcedBehavior<PageKeeper.Command, PageEven
                   .persist(new HintsKept(hints))
                   .thenRun(p -> owner.tell(new Target.Appended(slot)));
           case Erase erase ->
-              Effect().none().thenRun(p -> retention.deleteSnapshots(Long.MAX_VALUE));
+              Effect().none().thenRun(p -> retention().deleteSnapshots(Long.MAX_VALUE));
           case Close close -> Effect().stop();
         };
-  }
-
-  /** Pekko's default stash would drop hints when it overflows. */
-  @Override
-  public Optional<Integer> stashCapacity() {
-    return Optional.of(Integer.MAX_VALUE);
   }
 
   /**
@@ -111,17 +101,16 @@ final class PageKeeper extends EventSourcedBehavior<PageKeeper.Command, PageEven
    * leave a snapshot that refills the page.
    */
   @Override
-  public SignalHandler<PageContent> signalHandler() {
-    return newSignalHandlerBuilder()
+  protected SignalHandlerBuilder<PageContent> onSignals(SignalHandlerBuilder<PageContent> signals) {
+    return signals
         .onSignal(RecoveryCompleted.instance(), loaded)
         .onSignal(
             DeleteSnapshotsCompleted.class,
-            (page, signal) -> retention.deleteEvents(lastSequenceNumber(context)))
+            (page, signal) -> retention().deleteEvents(lastSequenceNumber(context)))
         .onSignal(
             DeleteEventsCompleted.class, (page, signal) -> owner.tell(new Target.Erased(slot)))
         .onSignal(DeleteSnapshotsFailed.class, (page, signal) -> eraseLater())
-        .onSignal(DeleteEventsFailed.class, (page, signal) -> eraseLater())
-        .build();
+        .onSignal(DeleteEventsFailed.class, (page, signal) -> eraseLater());
   }
 
   private void eraseLater() {

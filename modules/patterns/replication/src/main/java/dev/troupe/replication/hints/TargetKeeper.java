@@ -3,7 +3,7 @@ package dev.troupe.replication.hints;
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.core.retention.Retention;
+import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.replication.antientropy.MarkedRepair;
 import dev.troupe.replication.hints.Hints.Event;
 import dev.troupe.replication.hints.Hints.KeysLeftOver;
@@ -30,15 +30,14 @@ import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
 
 /**
  * Stores and replays the hints for one target. New hints go to the open page, and the oldest page
  * is replayed. This actor persists only the list of pages and the marks, which takes three events
  * per page.
  */
-final class TargetKeeper extends EventSourcedBehavior<Command, Wire, TargetState> {
+final class TargetKeeper extends PersistentActor<Command, Wire, TargetState> {
 
   private static final Duration TICK = Duration.ofMillis(100);
   private static final int SNAPSHOT_EVERY = 200;
@@ -54,7 +53,6 @@ final class TargetKeeper extends EventSourcedBehavior<Command, Wire, TargetState
   private final Delivery delivery;
   private final Intake intake;
   private final ReplayRateLimiter pace;
-  private final Retention retention;
   private Optional<PageReading> reading = Optional.empty();
   private boolean away;
   private boolean departed;
@@ -87,7 +85,7 @@ final class TargetKeeper extends EventSourcedBehavior<Command, Wire, TargetState
       Consumer<MarkedRepair> antiEntropy,
       ActorContext<Command> context,
       TimerScheduler<Command> timers) {
-    super(PersistenceId.of("hints", node.id() + "/" + target));
+    super(PersistenceId.of("hints", node.id() + "/" + target), context, SNAPSHOT_EVERY);
     this.node = node;
     this.target = target;
     this.settings = settings;
@@ -99,7 +97,6 @@ final class TargetKeeper extends EventSourcedBehavior<Command, Wire, TargetState
     this.pace = new ReplayRateLimiter(settings.bytesPerSecond());
     this.id = node.id() + "/" + target;
     this.delivery = new Delivery(node, target, ring, context);
-    this.retention = new Retention(persistenceId(), context);
   }
 
   @Override
@@ -108,8 +105,8 @@ final class TargetKeeper extends EventSourcedBehavior<Command, Wire, TargetState
   }
 
   @Override
-  public EventHandler<TargetState, Wire> eventHandler() {
-    return retention.counting(TargetState::apply);
+  protected EventHandler<TargetState, Wire> applyEvent() {
+    return TargetState::apply;
   }
 
   @Override
@@ -119,16 +116,14 @@ final class TargetKeeper extends EventSourcedBehavior<Command, Wire, TargetState
 
   /** A page fails only if the disk does. That fails this actor, and with it the node. */
   @Override
-  public SignalHandler<TargetState> signalHandler() {
-    return retention
-        .on(newSignalHandlerBuilder(), snapshotAdapter())
+  protected SignalHandlerBuilder<TargetState> onSignals(SignalHandlerBuilder<TargetState> signals) {
+    return signals
         .onSignal(
             ChildFailed.class,
             (state, failed) -> {
               throw new IllegalStateException(failed.getRef().path() + " failed", failed.cause());
             })
-        .onSignal(Terminated.class, (state, closed) -> {})
-        .build();
+        .onSignal(Terminated.class, (state, closed) -> {});
   }
 
   private Effect<Wire, TargetState> handle(TargetState state, Command command) {
@@ -316,33 +311,9 @@ final class TargetKeeper extends EventSourcedBehavior<Command, Wire, TargetState
     return node.monotonic().nanos();
   }
 
-  /**
-   * Pekko's default stash drops messages when it overflows, which would lose hints or a page's
-   * reply. The stash is bounded anyway by the coordinator's requests in flight, and {@code
-   * gather-bytes} applies as each hint is taken from it.
-   */
-  @Override
-  public Optional<Integer> stashCapacity() {
-    return Optional.of(Integer.MAX_VALUE);
-  }
-
-  @Override
-  public boolean shouldSnapshot(TargetState state, Wire event, long sequenceNr) {
-    return sequenceNr % SNAPSHOT_EVERY == 0;
-  }
-
   @Override
   public SnapshotAdapter<TargetState> snapshotAdapter() {
-    return new SnapshotAdapter<>() {
-      @Override
-      public Object toJournal(TargetState state) {
-        return state.snapshot();
-      }
-
-      @Override
-      public TargetState fromJournal(Object snapshot) {
-        return emptyState().restore((TargetSnapshot) snapshot);
-      }
-    };
+    return snapshotsAs(
+        TargetSnapshot.class, TargetState::snapshot, snapshot -> emptyState().restore(snapshot));
   }
 }

@@ -2,7 +2,7 @@ package dev.troupe.replication.store;
 
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.core.retention.Retention;
+import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.replication.partition.Directory;
 import dev.troupe.replication.store.Replica.Begin;
 import dev.troupe.replication.store.Replica.Command;
@@ -41,15 +41,13 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
-import org.apache.pekko.persistence.typed.SnapshotCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
 
 /** One replica of one partition. It stops if its disk fails. */
-final class ReplicaKeeper extends EventSourcedBehavior<Command, Event, ReplicaState> {
+final class ReplicaKeeper extends PersistentActor<Command, Event, ReplicaState> {
 
   /** How long the actor stays after leaving, to finish deleting its data. */
   private static final Duration DELETION_TIME = Duration.ofSeconds(5);
@@ -64,7 +62,6 @@ final class ReplicaKeeper extends EventSourcedBehavior<Command, Event, ReplicaSt
   private final Consumer<CopiesFrom> copying;
   private final ActorContext<Command> context;
   private final RandomGenerator random;
-  private final Retention retention;
   private final DotRecovery dotRecovery;
 
   /** Whether commands have to wait until the nodes to copy from are persisted. */
@@ -110,7 +107,8 @@ final class ReplicaKeeper extends EventSourcedBehavior<Command, Event, ReplicaSt
       Optional<List<NodeId>> from,
       Consumer<CopiesFrom> copying,
       ActorContext<Command> context) {
-    super(PersistenceId.of("store", node.id() + "/" + partition));
+    super(
+        PersistenceId.of("store", node.id() + "/" + partition), context, settings.snapshotEvery());
     this.node = node;
     this.settings = settings;
     this.directory = directory;
@@ -120,7 +118,6 @@ final class ReplicaKeeper extends EventSourcedBehavior<Command, Event, ReplicaSt
     this.copying = copying;
     this.context = context;
     this.random = node.random("store-names");
-    this.retention = new Retention(persistenceId(), context);
     this.dotRecovery = new DotRecovery(node, settings, partition, context);
   }
 
@@ -136,16 +133,12 @@ final class ReplicaKeeper extends EventSourcedBehavior<Command, Event, ReplicaSt
 
   /** If the copier fails, so does this actor. Otherwise the replica would never serve reads. */
   @Override
-  public SignalHandler<ReplicaState> signalHandler() {
-    var signals =
-        newSignalHandlerBuilder()
-            .onSignal(RecoveryCompleted.class, (state, done) -> open(state))
-            .onSignal(
-                SnapshotCompleted.class,
-                (state, saved) -> saved(saved.metadata().sequenceNr(), state))
-            .onSignal(ChildFailed.class, (state, failed) -> ReplicaHost.fail(failed))
-            .onSignal(Terminated.class, (state, copier) -> copy(state));
-    return signals.build();
+  protected SignalHandlerBuilder<ReplicaState> onSignals(
+      SignalHandlerBuilder<ReplicaState> signals) {
+    return signals
+        .onSignal(RecoveryCompleted.class, (state, done) -> open(state))
+        .onSignal(ChildFailed.class, (state, failed) -> ReplicaHost.fail(failed))
+        .onSignal(Terminated.class, (state, copier) -> copy(state));
   }
 
   /**
@@ -169,14 +162,11 @@ final class ReplicaKeeper extends EventSourcedBehavior<Command, Event, ReplicaSt
   }
 
   /** A partition that was handed over needs no older snapshot to fall back to. */
-  private void saved(long snapshot, ReplicaState state) {
-    if (!retention.verify(snapshot, state, snapshotAdapter())) {
-      return;
-    }
-    retention.saved(snapshot, snapshot);
+  @Override
+  protected void snapshotVerified(long snapshot) {
     if (isLeaving) {
-      retention.deleteSnapshots(snapshot - 1);
-      retention.deleteEvents(snapshot);
+      retention().deleteSnapshots(snapshot - 1);
+      retention().deleteEvents(snapshot);
     }
   }
 
@@ -193,8 +183,8 @@ final class ReplicaKeeper extends EventSourcedBehavior<Command, Event, ReplicaSt
   }
 
   @Override
-  public EventHandler<ReplicaState, Event> eventHandler() {
-    return retention.counting(ReplicaState::apply);
+  protected EventHandler<ReplicaState, Event> applyEvent() {
+    return ReplicaState::apply;
   }
 
   @Override
@@ -242,12 +232,6 @@ final class ReplicaKeeper extends EventSourcedBehavior<Command, Event, ReplicaSt
         : Effect()
             .persist((Event) new Left())
             .thenRun(now -> context.scheduleOnce(DELETION_TIME, context.getSelf(), c));
-  }
-
-  /** Pekko's default stash drops messages when it overflows, which would look like a timeout. */
-  @Override
-  public Optional<Integer> stashCapacity() {
-    return Optional.of(Integer.MAX_VALUE);
   }
 
   /** Persists the events, and only then replies. */
@@ -303,21 +287,12 @@ final class ReplicaKeeper extends EventSourcedBehavior<Command, Event, ReplicaSt
 
   @Override
   public boolean shouldSnapshot(ReplicaState state, Event event, long sequenceNr) {
-    return sequenceNr % settings.snapshotEvery() == 0 || event instanceof Left;
+    return super.shouldSnapshot(state, event, sequenceNr) || event instanceof Left;
   }
 
   @Override
   public SnapshotAdapter<ReplicaState> snapshotAdapter() {
-    return new SnapshotAdapter<>() {
-      @Override
-      public Object toJournal(ReplicaState state) {
-        return state.snapshot();
-      }
-
-      @Override
-      public ReplicaState fromJournal(Object snapshot) {
-        return emptyState().restore((ReplicaSnapshot) snapshot);
-      }
-    };
+    return snapshotsAs(
+        ReplicaSnapshot.class, ReplicaState::snapshot, snapshot -> emptyState().restore(snapshot));
   }
 }

@@ -32,7 +32,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apiguardian.api.API;
 
 /**
@@ -276,8 +275,7 @@ public final class Ensemble {
     };
   }
 
-  RetentionCriteria retention() {
-    return RetentionCriteria.snapshotEvery(settings.snapshotEvery(), 2)
-        .withDeleteEventsOnSnapshot();
+  long snapshotEvery() {
+    return settings.snapshotEvery();
   }
 }

@@ -2,6 +2,7 @@ package dev.troupe.transactions.choreography;
 
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.transactions.choreography.Participation.Begun;
 import dev.troupe.transactions.choreography.Participation.Event;
 import dev.troupe.transactions.choreography.Participation.Noted;
@@ -28,15 +29,13 @@ import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EffectBuilder;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
-import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
 
 /**
  * The actor that runs next to a participant. It receives the events of all sagas, sends the
  * participant its requests, and persists each reply as a tagged event for the outbox.
  */
-final class ParticipationActor extends EventSourcedBehavior<Object, Event, Participation> {
+final class ParticipationActor extends PersistentActor<Object, Event, Participation> {
 
   /** Time to resend the requests that have timed out. */
   record RetryTick() {}
@@ -58,7 +57,10 @@ final class ParticipationActor extends EventSourcedBehavior<Object, Event, Parti
 
   ParticipationActor(
       Ensemble ensemble, NodeContext node, String participant, ActorContext<Object> context) {
-    super(PersistenceId.of("choreography", ensemble.tag(participant)));
+    super(
+        PersistenceId.of("choreography", ensemble.tag(participant)),
+        context,
+        ensemble.snapshotEvery());
     this.ensemble = ensemble;
     this.node = node;
     this.participant = participant;
@@ -73,7 +75,7 @@ final class ParticipationActor extends EventSourcedBehavior<Object, Event, Parti
   }
 
   @Override
-  public EventHandler<Participation, Event> eventHandler() {
+  protected EventHandler<Participation, Event> applyEvent() {
     return Participation::apply;
   }
 
@@ -154,15 +156,14 @@ final class ParticipationActor extends EventSourcedBehavior<Object, Event, Parti
   }
 
   @Override
-  public SignalHandler<Participation> signalHandler() {
-    return newSignalHandlerBuilder()
-        .onSignal(
-            RecoveryCompleted.instance(),
-            state -> {
-              state.pending().forEach(request -> send(state, request));
-              state.unfinished().forEach(saga -> self.tell(new CatchUp(saga)));
-            })
-        .build();
+  protected SignalHandlerBuilder<Participation> onSignals(
+      SignalHandlerBuilder<Participation> signals) {
+    return signals.onSignal(
+        RecoveryCompleted.instance(),
+        state -> {
+          state.pending().forEach(request -> send(state, request));
+          state.unfinished().forEach(saga -> self.tell(new CatchUp(saga)));
+        });
   }
 
   @Override
@@ -174,26 +175,7 @@ final class ParticipationActor extends EventSourcedBehavior<Object, Event, Parti
 
   @Override
   public SnapshotAdapter<Participation> snapshotAdapter() {
-    return new SnapshotAdapter<>() {
-      @Override
-      public Object toJournal(Participation state) {
-        return state.snapshot();
-      }
-
-      @Override
-      public Participation fromJournal(Object saved) {
-        return emptyState().restore((Snapshot) saved);
-      }
-    };
-  }
-
-  @Override
-  public RetentionCriteria retentionCriteria() {
-    return ensemble.retention();
-  }
-
-  @Override
-  public Optional<Integer> stashCapacity() {
-    return Optional.of(Integer.MAX_VALUE);
+    return snapshotsAs(
+        Snapshot.class, Participation::snapshot, saved -> emptyState().restore(saved));
   }
 }

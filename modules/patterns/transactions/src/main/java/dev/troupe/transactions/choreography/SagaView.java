@@ -4,6 +4,7 @@ import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.Keyed;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.transactions.choreography.Happened.Publishable;
 import dev.troupe.transactions.outbox.Receipt.Taken;
 import dev.troupe.transactions.outbox.Sink.Delivery;
@@ -47,9 +48,7 @@ import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EffectBuilder;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
-import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
 
 /**
  * The actor of an owner node. It publishes the first event of each saga and then only observes: it
@@ -57,7 +56,7 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
  *
  * <p>The names of the nested events and of the snapshot are a stored format.
  */
-final class SagaView extends EventSourcedBehavior<Object, SagaView.Event, SagaIndex> {
+final class SagaView extends PersistentActor<Object, SagaView.Event, SagaIndex> {
 
   /** A saga without a new event for this long may be abandoned. */
   private static final Duration STALLED_AFTER = Duration.ofMinutes(15);
@@ -138,7 +137,10 @@ final class SagaView extends EventSourcedBehavior<Object, SagaView.Event, SagaIn
       NodeContext node,
       ActorContext<Object> context,
       ActorRef<String> startOutbox) {
-    super(PersistenceId.of("choreography", ensemble.tag(Ensemble.OWNER) + "-" + node.id()));
+    super(
+        PersistenceId.of("choreography", ensemble.tag(Ensemble.OWNER) + "-" + node.id()),
+        context,
+        ensemble.snapshotEvery());
     this.ensemble = ensemble;
     this.current = ensemble.versions().current();
     this.node = node;
@@ -158,21 +160,19 @@ final class SagaView extends EventSourcedBehavior<Object, SagaView.Event, SagaIn
   }
 
   @Override
-  public EventHandler<SagaIndex, Event> eventHandler() {
+  protected EventHandler<SagaIndex, Event> applyEvent() {
     return SagaIndex::apply;
   }
 
   @Override
-  public SignalHandler<SagaIndex> signalHandler() {
-    return newSignalHandlerBuilder()
-        .onSignal(
-            RecoveryCompleted.instance(),
-            sagas -> {
-              tag = ensemble.ownerTag(context.getSystem(), node.id(), sagas.predatesEpochs());
-              startOutbox.tell(tag);
-              sagas.unfinished().forEach(saga -> context.getSelf().tell(new CatchUp(saga)));
-            })
-        .build();
+  protected SignalHandlerBuilder<SagaIndex> onSignals(SignalHandlerBuilder<SagaIndex> signals) {
+    return signals.onSignal(
+        RecoveryCompleted.instance(),
+        sagas -> {
+          tag = ensemble.ownerTag(context.getSystem(), node.id(), sagas.predatesEpochs());
+          startOutbox.tell(tag);
+          sagas.unfinished().forEach(saga -> context.getSelf().tell(new CatchUp(saga)));
+        });
   }
 
   @Override
@@ -346,26 +346,6 @@ final class SagaView extends EventSourcedBehavior<Object, SagaView.Event, SagaIn
 
   @Override
   public SnapshotAdapter<SagaIndex> snapshotAdapter() {
-    return new SnapshotAdapter<>() {
-      @Override
-      public Object toJournal(SagaIndex sagas) {
-        return sagas.snapshot();
-      }
-
-      @Override
-      public SagaIndex fromJournal(Object saved) {
-        return emptyState().restore((Snapshot) saved);
-      }
-    };
-  }
-
-  @Override
-  public RetentionCriteria retentionCriteria() {
-    return ensemble.retention();
-  }
-
-  @Override
-  public Optional<Integer> stashCapacity() {
-    return Optional.of(Integer.MAX_VALUE);
+    return snapshotsAs(Snapshot.class, SagaIndex::snapshot, saved -> emptyState().restore(saved));
   }
 }

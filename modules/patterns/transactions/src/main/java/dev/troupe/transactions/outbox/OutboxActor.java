@@ -1,7 +1,7 @@
 package dev.troupe.transactions.outbox;
 
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.core.retention.Retention;
+import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.resilience.Guard;
 import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.resilience.deadline.TimeLimiter;
@@ -42,15 +42,14 @@ import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
 import org.apache.pekko.stream.Materializer;
 
 /**
  * The outbox actor. It reads, sends, and only then persists its progress, so a crash duplicates
  * messages but loses none. A dead letter is persisted before the offset moves past it.
  */
-final class OutboxActor extends EventSourcedBehavior<OutboxActor.Command, Event, OutboxState> {
+final class OutboxActor extends PersistentActor<OutboxActor.Command, Event, OutboxState> {
 
   private static final Duration RESTART_DELAY = Duration.ofSeconds(1);
   private static final Duration MAX_RESTART_DELAY = Duration.ofSeconds(30);
@@ -100,7 +99,6 @@ final class OutboxActor extends EventSourcedBehavior<OutboxActor.Command, Event,
   private final Sink sink;
   private final TimeLimiter limiter;
   private final RandomGenerator random;
-  private final Retention retention;
   private final JournalReader reader;
   private final Backlog backlog = new Backlog();
 
@@ -139,7 +137,7 @@ final class OutboxActor extends EventSourcedBehavior<OutboxActor.Command, Event,
       TaggedEvents events,
       MessageMapper mapper,
       Sink sink) {
-    super(PersistenceId.of("outbox", name));
+    super(PersistenceId.of("outbox", name), context, settings.snapshotEvery());
     this.context = context;
     this.timers = timers;
     this.node = node;
@@ -149,7 +147,6 @@ final class OutboxActor extends EventSourcedBehavior<OutboxActor.Command, Event,
     this.sink = sink;
     this.limiter = new TimeLimiter(context.getSystem(), settings.patience(), 0);
     this.random = node.random("outbox-" + name);
-    this.retention = new Retention(persistenceId(), context);
     this.reader =
         new JournalReader(
             events,
@@ -163,26 +160,13 @@ final class OutboxActor extends EventSourcedBehavior<OutboxActor.Command, Event,
   }
 
   @Override
-  public EventHandler<OutboxState, Event> eventHandler() {
-    return retention.counting(OutboxState::apply);
+  protected EventHandler<OutboxState, Event> applyEvent() {
+    return OutboxState::apply;
   }
 
   @Override
-  public SignalHandler<OutboxState> signalHandler() {
-    return retention
-        .on(newSignalHandlerBuilder(), snapshotAdapter())
-        .onSignal(RecoveryCompleted.instance(), this::recovered)
-        .build();
-  }
-
-  @Override
-  public Optional<Integer> stashCapacity() {
-    return Optional.of(Integer.MAX_VALUE);
-  }
-
-  @Override
-  public boolean shouldSnapshot(OutboxState state, Event event, long sequenceNr) {
-    return sequenceNr % settings.snapshotEvery() == 0;
+  protected SignalHandlerBuilder<OutboxState> onSignals(SignalHandlerBuilder<OutboxState> signals) {
+    return signals.onSignal(RecoveryCompleted.instance(), this::recovered);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.troupe.transactions.outbox;
 
 import dev.troupe.core.Wire;
-import dev.troupe.core.retention.Retention;
+import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.transactions.outbox.Receipt.Taken;
 import dev.troupe.transactions.outbox.Sink.Delivery;
 import java.time.Instant;
@@ -22,8 +22,6 @@ import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 
 /**
  * A durable log that contains each delivered message once, in order per key. Consumers read its
@@ -111,18 +109,22 @@ public final class Topic {
 
   /** Persists, as one batch, all deliveries that arrived during the previous write. */
   private static final class Writer
-      extends EventSourcedBehavior<Object, Message, SortedMap<String, Position>> {
+      extends PersistentActor<Object, Message, SortedMap<String, Position>> {
 
     private final String name;
     private final ActorRef<Object> self;
     private final List<Delivery> waiting = new ArrayList<>();
-    private final Retention retention;
 
     Writer(ActorContext<Object> context, String name) {
-      super(PersistenceId.of("topic", name));
+      super(PersistenceId.of("topic", name), context, SNAPSHOT_EVERY);
       this.name = name;
       this.self = context.getSelf();
-      this.retention = Retention.ofSnapshots(persistenceId(), context);
+    }
+
+    /** Subscribers read the events. */
+    @Override
+    protected boolean keepsEvents() {
+      return true;
     }
 
     @Override
@@ -166,26 +168,12 @@ public final class Topic {
     }
 
     @Override
-    public EventHandler<SortedMap<String, Position>, Message> eventHandler() {
-      return retention.counting(
-          (positions, message) -> {
-            Position before = positions.getOrDefault(message.key(), Position.START);
-            positions.put(message.key(), before.after(message));
-            return positions;
-          });
-    }
-
-    @Override
-    public SignalHandler<SortedMap<String, Position>> signalHandler() {
-      return retention
-          .<SortedMap<String, Position>>on(newSignalHandlerBuilder(), snapshotAdapter())
-          .build();
-    }
-
-    @Override
-    public boolean shouldSnapshot(
-        SortedMap<String, Position> positions, Message message, long sequenceNr) {
-      return sequenceNr % SNAPSHOT_EVERY == 0;
+    protected EventHandler<SortedMap<String, Position>, Message> applyEvent() {
+      return (positions, message) -> {
+        Position before = positions.getOrDefault(message.key(), Position.START);
+        positions.put(message.key(), before.after(message));
+        return positions;
+      };
     }
 
     @Override
@@ -196,11 +184,6 @@ public final class Topic {
     @Override
     public Set<String> tagsFor(Message message) {
       return Collections.singleton(name);
-    }
-
-    @Override
-    public Optional<Integer> stashCapacity() {
-      return Optional.of(Integer.MAX_VALUE);
     }
   }
 }

@@ -2,7 +2,7 @@ package dev.troupe.transactions.saga;
 
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.core.retention.Retention;
+import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.transactions.saga.Saga.Abandon;
 import dev.troupe.transactions.saga.Saga.AwaitEnd;
 import dev.troupe.transactions.saga.Saga.Event;
@@ -26,14 +26,13 @@ import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EffectBuilder;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
 
 /**
  * One shard of an orchestrator: an event-sourced actor that holds many sagas. {@link SagaState}
  * decides, this actor persists, and {@link SagaEffects} sends.
  */
-final class SagaShard extends EventSourcedBehavior<SagaShard.Message, Event, SagaState> {
+final class SagaShard extends PersistentActor<SagaShard.Message, Event, SagaState> {
 
   sealed interface Message {}
 
@@ -65,7 +64,6 @@ final class SagaShard extends EventSourcedBehavior<SagaShard.Message, Event, Sag
   private final NodeContext node;
   private final SagaSettings settings;
   private final SagaSnapshots snapshots;
-  private final Retention retention;
   private final Recovery recovery;
   private final ActorRef<Message> self;
   private final SagaEffects effects;
@@ -112,7 +110,7 @@ final class SagaShard extends EventSourcedBehavior<SagaShard.Message, Event, Sag
       Duration permitTimeout,
       ActorContext<Message> context,
       SagaTimers timers) {
-    super(id(node, shard));
+    super(id(node, shard), context, settings.snapshotEvery());
     this.node = node;
     this.settings = settings;
     this.timers = timers;
@@ -122,7 +120,6 @@ final class SagaShard extends EventSourcedBehavior<SagaShard.Message, Event, Sag
     String client =
         "%s@%016x".formatted(persistenceId().id(), node.random("saga-client-" + shard).nextLong());
     this.snapshots = new SagaSnapshots(settings, definitions, client);
-    this.retention = new Retention(persistenceId(), context);
     this.recovery = new Recovery(settings.mostRecovering());
     this.self = context.getSelf();
     this.effects =
@@ -152,33 +149,19 @@ final class SagaShard extends EventSourcedBehavior<SagaShard.Message, Event, Sag
   }
 
   @Override
-  public EventHandler<SagaState, Event> eventHandler() {
-    return retention.counting(SagaState::apply);
+  protected EventHandler<SagaState, Event> applyEvent() {
+    return SagaState::apply;
   }
 
   @Override
-  public SignalHandler<SagaState> signalHandler() {
-    return retention
-        .on(newSignalHandlerBuilder(), snapshotAdapter())
-        .onSignal(
-            RecoveryCompleted.instance(),
-            state -> {
-              effects.awaitFutureDeadlines(state, now());
-              recovery.found(state.table().live());
-              goOn();
-            })
-        .build();
-  }
-
-  /** The default stash drops its overflow, and a saga whose timer is dropped would stall. */
-  @Override
-  public Optional<Integer> stashCapacity() {
-    return Optional.of(Integer.MAX_VALUE);
-  }
-
-  @Override
-  public boolean shouldSnapshot(SagaState state, Event event, long sequenceNr) {
-    return sequenceNr % settings.snapshotEvery() == 0;
+  protected SignalHandlerBuilder<SagaState> onSignals(SignalHandlerBuilder<SagaState> signals) {
+    return signals.onSignal(
+        RecoveryCompleted.instance(),
+        state -> {
+          effects.awaitFutureDeadlines(state, now());
+          recovery.found(state.table().live());
+          goOn();
+        });
   }
 
   @Override

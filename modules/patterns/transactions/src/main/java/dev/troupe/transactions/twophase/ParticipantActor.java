@@ -5,7 +5,7 @@ import dev.troupe.consensus.state.StateClient;
 import dev.troupe.consensus.state.StateClient.Asked;
 import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.core.retention.Retention;
+import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.resilience.Guard;
 import dev.troupe.text.Texts;
 import dev.troupe.transactions.twophase.Decision.Acknowledge;
@@ -46,14 +46,13 @@ import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
 
 /**
  * The participant actor of a node. It persists a vote to commit before it sends it. After that it
  * never decides by itself: it follows the coordinator or, when in doubt, asks the group.
  */
-final class ParticipantActor extends EventSourcedBehavior<Message, Event, ParticipantState> {
+final class ParticipantActor extends PersistentActor<Message, Event, ParticipantState> {
 
   /** This many acknowledgements fit into one log entry. */
   private static final int MAX_ACKNOWLEDGED = 100;
@@ -85,7 +84,6 @@ final class ParticipantActor extends EventSourcedBehavior<Message, Event, Partic
   private final ActorRef<StateClient.Message> group;
   private final ActorRef<Message> self;
   private final ActorRef<Outcome<Reply>> replies;
-  private final Retention retention;
 
   /** The messages that arrived during the previous write. They share the next one. */
   private final List<Message> batch = new ArrayList<>();
@@ -122,7 +120,7 @@ final class ParticipantActor extends EventSourcedBehavior<Message, Event, Partic
       Work work,
       Optional<Resource> resource,
       ActorRef<StateClient.Message> group) {
-    super(PersistenceId.of("two-phase", node.id().name()));
+    super(PersistenceId.of("two-phase", node.id().name()), context, settings.snapshotEvery());
     this.node = node;
     this.settings = settings;
     this.work = work;
@@ -134,7 +132,6 @@ final class ParticipantActor extends EventSourcedBehavior<Message, Event, Partic
     this.group = group;
     this.self = context.getSelf();
     this.replies = StateGroup.answers(context, GroupReplied::new);
-    this.retention = new Retention(persistenceId(), context);
   }
 
   @Override
@@ -143,32 +140,20 @@ final class ParticipantActor extends EventSourcedBehavior<Message, Event, Partic
   }
 
   @Override
-  public EventHandler<ParticipantState, Event> eventHandler() {
-    return retention.counting(ParticipantState::apply);
+  protected EventHandler<ParticipantState, Event> applyEvent() {
+    return ParticipantState::apply;
   }
 
   @Override
-  public SignalHandler<ParticipantState> signalHandler() {
-    return retention
-        .on(newSignalHandlerBuilder(), snapshotAdapter())
-        .onSignal(
-            RecoveryCompleted.instance(),
-            state -> {
-              // What was prepared before a restart is in doubt at once.
-              state.prepared().values().forEach(branch -> ticksPrepared.put(branch.attempt(), 1));
-              self.tell(new Tick());
-            })
-        .build();
-  }
-
-  @Override
-  public Optional<Integer> stashCapacity() {
-    return Optional.of(Integer.MAX_VALUE);
-  }
-
-  @Override
-  public boolean shouldSnapshot(ParticipantState state, Event event, long sequenceNr) {
-    return sequenceNr % settings.snapshotEvery() == 0;
+  protected SignalHandlerBuilder<ParticipantState> onSignals(
+      SignalHandlerBuilder<ParticipantState> signals) {
+    return signals.onSignal(
+        RecoveryCompleted.instance(),
+        state -> {
+          // What was prepared before a restart is in doubt at once.
+          state.prepared().values().forEach(branch -> ticksPrepared.put(branch.attempt(), 1));
+          self.tell(new Tick());
+        });
   }
 
   @Override

@@ -2,13 +2,14 @@ package dev.troupe.core.clock;
 
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.time.hybrid.HybridTime;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.StashBuffer;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -16,18 +17,17 @@ import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
-import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
 
 /** Persists an upper bound of the node's hybrid clock, and signals when the clock may be used. */
-final class ClockKeeper extends EventSourcedBehavior<ClockKeeper.Tick, ClockKeeper.Bound, Long> {
+final class ClockKeeper extends PersistentActor<ClockKeeper.Tick, ClockKeeper.Bound, Long> {
 
   /** How far ahead of the clock the bound is. It is advanced once per {@code PACE}. */
   private static final Duration AHEAD = Duration.ofSeconds(2);
 
   private static final Duration PACE = Duration.ofSeconds(1);
   private static final int MOST_WAITING = 10_000;
+  private static final int SNAPSHOT_EVERY = 100;
 
   enum Tick {
     NOW
@@ -83,12 +83,18 @@ final class ClockKeeper extends EventSourcedBehavior<ClockKeeper.Tick, ClockKeep
 
   private static Behavior<Tick> create(
       NodeContext node, HybridClock clock, ActorRef<Object> waiting) {
-    return Behaviors.withTimers(timers -> new ClockKeeper(node, clock, timers, waiting));
+    return Behaviors.setup(
+        context ->
+            Behaviors.withTimers(timers -> new ClockKeeper(context, node, clock, timers, waiting)));
   }
 
   private ClockKeeper(
-      NodeContext node, HybridClock clock, TimerScheduler<Tick> timers, ActorRef<Object> waiting) {
-    super(PersistenceId.of("clock", node.id().name()));
+      ActorContext<Tick> context,
+      NodeContext node,
+      HybridClock clock,
+      TimerScheduler<Tick> timers,
+      ActorRef<Object> waiting) {
+    super(PersistenceId.of("clock", node.id().name()), context, SNAPSHOT_EVERY);
     this.node = node;
     this.clock = clock;
     this.timers = timers;
@@ -101,7 +107,7 @@ final class ClockKeeper extends EventSourcedBehavior<ClockKeeper.Tick, ClockKeep
   }
 
   @Override
-  public EventHandler<Long, Bound> eventHandler() {
+  protected EventHandler<Long, Bound> applyEvent() {
     return (before, bound) -> bound.packed();
   }
 
@@ -127,11 +133,10 @@ final class ClockKeeper extends EventSourcedBehavior<ClockKeeper.Tick, ClockKeep
   }
 
   @Override
-  public SignalHandler<Long> signalHandler() {
-    return newSignalHandlerBuilder()
+  protected SignalHandlerBuilder<Long> onSignals(SignalHandlerBuilder<Long> signals) {
+    return signals
         .onSignal(RecoveryCompleted.instance(), this::recovered)
-        .onSignal(PostStop.instance(), state -> clock.end())
-        .build();
+        .onSignal(PostStop.instance(), state -> clock.end());
   }
 
   /**
@@ -143,16 +148,5 @@ final class ClockKeeper extends EventSourcedBehavior<ClockKeeper.Tick, ClockKeep
     long left = new HybridTime(bound).millis() - node.wall().now().toEpochMilli();
     var wait = Duration.ofMillis(Math.clamp(left, 0, AHEAD.toMillis() + clock.maxOffset()));
     timers.startTimerWithFixedDelay(Tick.NOW, wait, PACE);
-  }
-
-  /** One tick per second is stashed while the disk stalls. */
-  @Override
-  public Optional<Integer> stashCapacity() {
-    return Optional.of(Integer.MAX_VALUE);
-  }
-
-  @Override
-  public RetentionCriteria retentionCriteria() {
-    return RetentionCriteria.snapshotEvery(100, 1).withDeleteEventsOnSnapshot();
   }
 }

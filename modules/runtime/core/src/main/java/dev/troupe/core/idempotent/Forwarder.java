@@ -1,22 +1,24 @@
 package dev.troupe.core.idempotent;
 
-import java.util.Optional;
+import dev.troupe.core.retention.PersistentActor;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 
 /**
  * Lets {@link ReceiverActor} wrap an actor that is not event-sourced, by forwarding commands to it.
  */
-final class Forwarder<C> extends EventSourcedBehavior<C, Void, String> {
+final class Forwarder<C> extends PersistentActor<C, Void, String> {
+
+  /** The only events are the cached replies. */
+  private static final int SNAPSHOT_EVERY = 1_000;
 
   private final ActorRef<C> receiver;
 
-  Forwarder(PersistenceId id, ActorRef<C> receiver) {
-    super(id);
+  Forwarder(PersistenceId id, ActorContext<C> context, ActorRef<C> receiver) {
+    super(id, context, SNAPSHOT_EVERY);
     this.receiver = receiver;
   }
 
@@ -31,19 +33,7 @@ final class Forwarder<C> extends EventSourcedBehavior<C, Void, String> {
   }
 
   @Override
-  public EventHandler<String, Void> eventHandler() {
+  protected EventHandler<String, Void> applyEvent() {
     return (state, event) -> state;
-  }
-
-  /** The only state is the cached replies. */
-  @Override
-  public RetentionCriteria retentionCriteria() {
-    return RetentionCriteria.snapshotEvery(1_000, 2).withDeleteEventsOnSnapshot();
-  }
-
-  /** Pekko's default stash drops messages when it overflows. */
-  @Override
-  public Optional<Integer> stashCapacity() {
-    return Optional.of(Integer.MAX_VALUE);
   }
 }

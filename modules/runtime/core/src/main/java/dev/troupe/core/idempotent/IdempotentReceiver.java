@@ -44,7 +44,7 @@ public final class IdempotentReceiver {
         context -> {
           var child = context.spawn(receiver, "receiver");
           context.watch(child);
-          return around(new Forwarder<>(id, child), clock, settings);
+          return around(new Forwarder<>(id, context, child), clock, settings);
         });
   }
 }

@@ -4,6 +4,8 @@ import com.typesafe.config.Config;
 import dev.troupe.core.idempotent.FirstAnswer.Stored;
 import dev.troupe.core.idempotent.Keyed.Refusal;
 import dev.troupe.core.node.WallClock;
+import dev.troupe.core.retention.PersistentActor;
+import dev.troupe.core.retention.Retention;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.BackoffSupervisorStrategy;
@@ -74,6 +77,13 @@ final class ReceiverActor<C, E, S> extends EventSourcedBehavior<C, Object, S> {
   private final ActorContext<C> context;
   private final WallClock clock;
   private final SessionSettings settings;
+
+  /**
+   * Replaces the retention of a {@link PersistentActor}, which sees neither the cached replies nor
+   * their snapshot. Other actors keep their own {@code RetentionCriteria}.
+   */
+  private final Optional<Retention> retention;
+
   private Sessions<FirstAnswer> sessions;
   private final SequencedMap<RequestKey, Waiting> waiting = new LinkedHashMap<>();
 
@@ -103,6 +113,10 @@ final class ReceiverActor<C, E, S> extends EventSourcedBehavior<C, Object, S> {
     this.clock = clock;
     this.settings = settings;
     this.sessions = new Sessions<>(settings);
+    this.retention =
+        receiver instanceof PersistentActor<C, E, S> own
+            ? Optional.of(own.newRetention())
+            : Optional.empty();
   }
 
   /**
@@ -277,8 +291,12 @@ final class ReceiverActor<C, E, S> extends EventSourcedBehavior<C, Object, S> {
   }
 
   @Override
-  @SuppressWarnings("unchecked") // every other event is the wrapped actor's
   public EventHandler<S, Object> eventHandler() {
+    return retention.map(own -> own.counting(applyEvent())).orElseGet(this::applyEvent);
+  }
+
+  @SuppressWarnings("unchecked") // every other event is the wrapped actor's
+  private EventHandler<S, Object> applyEvent() {
     return (state, event) -> {
       if (event instanceof FirstAnswer first) {
         sessions.answered(first.key(), first, first.at());
@@ -296,6 +314,10 @@ final class ReceiverActor<C, E, S> extends EventSourcedBehavior<C, Object, S> {
 
   @Override
   public SnapshotAdapter<S> snapshotAdapter() {
+    return snapshotAdapter(restored -> sessions = restored);
+  }
+
+  private SnapshotAdapter<S> snapshotAdapter(Consumer<Sessions<FirstAnswer>> onRestored) {
     var own = receiver.snapshotAdapter();
     return new SnapshotAdapter<>() {
       @Override
@@ -311,7 +333,7 @@ final class ReceiverActor<C, E, S> extends EventSourcedBehavior<C, Object, S> {
         if (saved instanceof FirstAnswer.Snapshot(var state, var answers, var floors)) {
           var entries =
               answers.stream().map(it -> new Sessions.Entry<>(it.key(), it, it.at())).toList();
-          sessions = Sessions.restore(settings, entries, floors);
+          onRestored.accept(Sessions.restore(settings, entries, floors));
           return own.fromJournal(state.value(system()));
         }
         return own.fromJournal(saved); // It was written before the actor was wrapped.
@@ -355,7 +377,8 @@ final class ReceiverActor<C, E, S> extends EventSourcedBehavior<C, Object, S> {
    */
   @Override
   public boolean shouldSnapshot(S state, Object event, long sequenceNr) {
-    return newest != null && receiver.shouldSnapshot(state, newest, sequenceNr);
+    return (newest != null || retention.isPresent())
+        && receiver.shouldSnapshot(state, newest, sequenceNr);
   }
 
   /** After a failed write Pekko may recover with this same instance, so its state is reset. */
@@ -369,8 +392,10 @@ final class ReceiverActor<C, E, S> extends EventSourcedBehavior<C, Object, S> {
             own.apply(both);
           }
         };
+    var signals = newSignalHandlerBuilder();
+    retention.ifPresent(it -> it.on(signals, snapshotAdapter(readBack -> {}), verified -> {}));
     return new SignalHandler<>(
-        newSignalHandlerBuilder()
+        signals
             .onSignal(
                 PreRestart.instance(),
                 state -> {

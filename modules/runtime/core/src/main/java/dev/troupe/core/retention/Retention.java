@@ -1,6 +1,7 @@
 package dev.troupe.core.retention;
 
 import com.typesafe.config.ConfigFactory;
+import java.util.function.LongConsumer;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -18,10 +19,8 @@ import org.apache.pekko.serialization.Serializers;
 import org.apiguardian.api.API;
 
 /**
- * Keeps the last two snapshots of an event-sourced actor, and the events since the older one. The
- * actor triggers snapshots with {@code shouldSnapshot} and must not define {@code
- * RetentionCriteria}. It wraps its event handler with {@link #counting} and its signal handler with
- * {@link #on}.
+ * Keeps the last two snapshots of an event-sourced actor, and the events since the older one. Most
+ * actors get it from {@link PersistentActor}. The actor must not define {@code RetentionCriteria}.
  */
 @API(status = API.Status.INTERNAL)
 public final class Retention {
@@ -37,30 +36,11 @@ public final class Retention {
   private long events;
 
   /**
-   * For an actor that uses the default journal and snapshot store.
-   *
-   * @param id the actor's persistence id
-   */
-  public Retention(PersistenceId id, ActorContext<?> context) {
-    this(id, context, "", "", false);
-  }
-
-  /**
-   * For an actor that uses other plugins.
-   *
    * @param journal the actor's {@code journalPluginId}; empty for the default
    * @param snapshots the actor's {@code snapshotPluginId}; empty for the default
+   * @param keepsEvents whether only snapshots are deleted
    */
-  public Retention(PersistenceId id, ActorContext<?> context, String journal, String snapshots) {
-    this(id, context, journal, snapshots, false);
-  }
-
-  /** For an actor that keeps two snapshots and never deletes events. */
-  public static Retention ofSnapshots(PersistenceId id, ActorContext<?> context) {
-    return new Retention(id, context, "", "", true);
-  }
-
-  private Retention(
+  public Retention(
       PersistenceId id,
       ActorContext<?> context,
       String journal,
@@ -84,18 +64,20 @@ public final class Retention {
   }
 
   /**
-   * Adds the handler for completed snapshots, which calls {@link #verify} and {@link #saved}.
+   * Adds the handler for completed snapshots, which reads each one back before it deletes anything.
    *
    * @param adapter the actor's {@code snapshotAdapter()}
+   * @param verified receives the sequence number of each snapshot that was read back
    */
   public <S> SignalHandlerBuilder<S> on(
-      SignalHandlerBuilder<S> signals, SnapshotAdapter<S> adapter) {
+      SignalHandlerBuilder<S> signals, SnapshotAdapter<S> adapter, LongConsumer verified) {
     return signals.onSignal(
         SnapshotCompleted.class,
         (state, completed) -> {
           long snapshot = completed.metadata().sequenceNr();
           if (verify(snapshot, state, adapter)) {
             saved(snapshot, snapshot);
+            verified.accept(snapshot);
           }
         });
   }
@@ -107,7 +89,7 @@ public final class Retention {
    *
    * @param snapshot the sequence number of the snapshot that was just saved
    */
-  public <S> boolean verify(long snapshot, S state, SnapshotAdapter<S> adapter) {
+  private <S> boolean verify(long snapshot, S state, SnapshotAdapter<S> adapter) {
     try {
       var serialization = SerializationExtension.get(context.getSystem());
       Object written = adapter.toJournal(state);

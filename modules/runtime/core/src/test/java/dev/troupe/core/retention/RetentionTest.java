@@ -3,7 +3,10 @@ package dev.troupe.core.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.core.idempotent.IdempotentReceiver;
+import dev.troupe.core.idempotent.SessionSettings;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -18,8 +21,6 @@ import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,21 +41,16 @@ class RetentionTest {
   private static final List<Long> UNREADABLE = List.of(14L, 21L);
 
   /** Adds what it is sent, and answers with the sum. */
-  private static final class Counter extends EventSourcedBehavior<Counter.Add, String, Long> {
+  private static final class Counter extends PersistentActor<Counter.Add, String, Long> {
 
     record Add(ActorRef<Long> replyTo) {}
-
-    private final Retention retention;
-    private final int every;
 
     static Behavior<Add> create(int every) {
       return Behaviors.setup(context -> new Counter(context, every));
     }
 
     private Counter(ActorContext<Add> context, int every) {
-      super(PersistenceId.ofUniqueId(ID));
-      this.retention = new Retention(persistenceId(), context);
-      this.every = every;
+      super(PersistenceId.ofUniqueId(ID), context, every);
     }
 
     @Override
@@ -63,23 +59,13 @@ class RetentionTest {
     }
 
     @Override
-    public EventHandler<Long, String> eventHandler() {
-      return retention.counting((sum, event) -> sum + 1);
+    protected EventHandler<Long, String> applyEvent() {
+      return (sum, event) -> sum + 1;
     }
 
     @Override
     public CommandHandler<Add, String, Long> commandHandler() {
       return (sum, add) -> Effect().persist("one").thenReply(add.replyTo(), now -> now);
-    }
-
-    @Override
-    public boolean shouldSnapshot(Long sum, String event, long sequenceNr) {
-      return sequenceNr % every == 0;
-    }
-
-    @Override
-    public SignalHandler<Long> signalHandler() {
-      return retention.on(newSignalHandlerBuilder(), snapshotAdapter()).build();
     }
 
     @Override
@@ -116,7 +102,11 @@ class RetentionTest {
    * Runs one incarnation of the counter, which takes a snapshot at each multiple of {@code every}.
    */
   private static void count(int events, int every) {
-    var counter = KIT.spawn(Counter.create(every));
+    count(events, Counter.create(every));
+  }
+
+  private static void count(int events, Behavior<Counter.Add> behavior) {
+    var counter = KIT.spawn(behavior);
     var sum = KIT.<Long>createTestProbe();
     for (int i = 0; i < events; i++) {
       counter.tell(new Counter.Add(sum.getRef()));
@@ -149,6 +139,21 @@ class RetentionTest {
     count(22, 7);
     onDisk(List.of(7L), 22);
     count(7, 7);
+    onDisk(List.of(7L, 28L), 22);
+  }
+
+  @Test
+  void snapshotsOfAnIdempotentReceiverAreReadBackToo() {
+    Behavior<Counter.Add> wrapped =
+        Behaviors.setup(
+            context ->
+                IdempotentReceiver.around(
+                    new Counter(context, 7),
+                    () -> Instant.EPOCH,
+                    new SessionSettings(Duration.ofMinutes(1), 1)));
+    count(22, wrapped);
+    onDisk(List.of(7L), 22);
+    count(7, wrapped);
     onDisk(List.of(7L, 28L), 22);
   }
 

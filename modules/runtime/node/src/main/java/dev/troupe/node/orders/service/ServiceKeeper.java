@@ -2,7 +2,7 @@ package dev.troupe.node.orders.service;
 
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.core.retention.Retention;
+import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.node.orders.service.Service.Asked;
 import dev.troupe.node.orders.service.Service.Command;
 import dev.troupe.node.orders.service.Service.Confirmed;
@@ -21,7 +21,6 @@ import dev.troupe.transactions.saga.Participant.Reply;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -35,18 +34,16 @@ import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
 
 /** The event-sourced actor of a service, on its owner node. */
-public final class ServiceKeeper extends EventSourcedBehavior<Command, Event, ServiceState> {
+public final class ServiceKeeper extends PersistentActor<Command, Event, ServiceState> {
 
   private final NodeContext node;
   private final ServiceSettings settings;
   private final Supplier<Business> business;
   private final TimerScheduler<Command> timers;
   private final RandomGenerator random;
-  private final Retention retention;
 
   /** The callers that await an action in progress, by step and request key. */
   private final Map<Step, Map<RequestKey, ActorRef<Reply>>> waiting = new LinkedHashMap<>();
@@ -79,13 +76,18 @@ public final class ServiceKeeper extends EventSourcedBehavior<Command, Event, Se
       Supplier<Business> business,
       ActorContext<Command> context,
       TimerScheduler<Command> timers) {
-    super(PersistenceId.of(name, node.id().name()));
+    super(PersistenceId.of(name, node.id().name()), context, settings.snapshotEvery());
     this.node = node;
     this.settings = settings;
     this.business = business;
     this.timers = timers;
     this.random = node.random(name);
-    this.retention = Retention.ofSnapshots(persistenceId(), context); // the events are the ledger
+  }
+
+  /** The events are the ledger. */
+  @Override
+  protected boolean keepsEvents() {
+    return true;
   }
 
   @Override
@@ -94,8 +96,8 @@ public final class ServiceKeeper extends EventSourcedBehavior<Command, Event, Se
   }
 
   @Override
-  public EventHandler<ServiceState, Event> eventHandler() {
-    return retention.counting(ServiceState::apply);
+  protected EventHandler<ServiceState, Event> applyEvent() {
+    return ServiceState::apply;
   }
 
   @Override
@@ -103,39 +105,20 @@ public final class ServiceKeeper extends EventSourcedBehavior<Command, Event, Se
     return this::handle;
   }
 
-  /** The default stash drops its overflow, which could include the timer of a parcel. */
-  @Override
-  public Optional<Integer> stashCapacity() {
-    return Optional.of(Integer.MAX_VALUE);
-  }
-
-  @Override
-  public boolean shouldSnapshot(ServiceState state, Event event, long sequenceNr) {
-    return sequenceNr % settings.snapshotEvery() == 0;
-  }
-
   @Override
   public SnapshotAdapter<ServiceState> snapshotAdapter() {
-    return new SnapshotAdapter<>() {
-      @Override
-      public Object toJournal(ServiceState state) {
-        return state.snapshot();
-      }
-
-      @Override
-      public ServiceState fromJournal(Object snapshot) {
-        return ServiceState.restore(settings, business.get(), (ServiceSnapshot) snapshot);
-      }
-    };
+    return snapshotsAs(
+        ServiceSnapshot.class,
+        ServiceState::snapshot,
+        snapshot -> ServiceState.restore(settings, business.get(), snapshot));
   }
 
   /** Continues the actions in progress. Those that became due during the downtime finish now. */
   @Override
-  public SignalHandler<ServiceState> signalHandler() {
-    return retention
-        .on(newSignalHandlerBuilder(), snapshotAdapter())
-        .onSignal(RecoveryCompleted.instance(), state -> state.underWay().forEach(this::await))
-        .build();
+  protected SignalHandlerBuilder<ServiceState> onSignals(
+      SignalHandlerBuilder<ServiceState> signals) {
+    return signals.onSignal(
+        RecoveryCompleted.instance(), state -> state.underWay().forEach(this::await));
   }
 
   private Effect<Event, ServiceState> handle(ServiceState state, Command command) {

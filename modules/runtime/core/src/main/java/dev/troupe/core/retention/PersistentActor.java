@@ -1,0 +1,111 @@
+package dev.troupe.core.retention;
+
+import java.util.Optional;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.SnapshotAdapter;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
+import org.apiguardian.api.API;
+
+/**
+ * The base of Troupe's event-sourced actors. It takes a snapshot at a fixed interval, reads it
+ * back, and only then lets {@link Retention} delete older events and snapshots. It drops no message
+ * while it writes.
+ */
+@API(status = API.Status.INTERNAL)
+public abstract class PersistentActor<C, E, S> extends EventSourcedBehavior<C, E, S> {
+
+  /** The snapshot interval of an actor that takes no snapshots. */
+  protected static final long NO_SNAPSHOTS = Long.MAX_VALUE;
+
+  private final ActorContext<?> context;
+  private final long snapshotEvery;
+  private Retention retention;
+
+  /**
+   * @param snapshotEvery the number of events between two snapshots
+   */
+  protected PersistentActor(PersistenceId id, ActorContext<?> context, long snapshotEvery) {
+    super(id);
+    this.context = context;
+    this.snapshotEvery = snapshotEvery;
+  }
+
+  /** Returns the function that applies an event to the state. */
+  protected abstract EventHandler<S, E> applyEvent();
+
+  /** Adds this actor's signal handlers. {@code SnapshotCompleted} is already handled. */
+  protected SignalHandlerBuilder<S> onSignals(SignalHandlerBuilder<S> signals) {
+    return signals;
+  }
+
+  /** Whether the events stay after a snapshot, because others read them. */
+  protected boolean keepsEvents() {
+    return false;
+  }
+
+  /** Called when a snapshot has been saved and read back. */
+  protected void snapshotVerified(long sequenceNr) {
+    // Most actors need only the deletions of Retention.
+  }
+
+  /** Returns this actor's retention, for deletions beyond the regular ones. */
+  protected final Retention retention() {
+    if (retention == null) { // not in the constructor, since subclasses choose the plugins
+      retention = newRetention();
+    }
+    return retention;
+  }
+
+  /** Returns a retention with this actor's settings, for a behavior that wraps it. */
+  public final Retention newRetention() {
+    return new Retention(
+        persistenceId(), context, journalPluginId(), snapshotPluginId(), keepsEvents());
+  }
+
+  /** Returns an adapter for a state whose snapshot is an object of another type. */
+  protected final <T> SnapshotAdapter<S> snapshotsAs(
+      Class<T> type, Function<S, T> write, Function<T, S> read) {
+    return new SnapshotAdapter<>() {
+      @Override
+      public Object toJournal(S state) {
+        return write.apply(state);
+      }
+
+      @Override
+      public S fromJournal(Object snapshot) {
+        return read.apply(type.cast(snapshot));
+      }
+    };
+  }
+
+  @Override
+  public final EventHandler<S, E> eventHandler() {
+    return retention().counting(applyEvent());
+  }
+
+  @Override
+  public final SignalHandler<S> signalHandler() {
+    return onSignals(
+            retention().on(newSignalHandlerBuilder(), snapshotAdapter(), this::snapshotVerified))
+        .build();
+  }
+
+  @Override
+  public boolean shouldSnapshot(S state, E event, long sequenceNr) {
+    return sequenceNr % snapshotEvery == 0;
+  }
+
+  /**
+   * Pekko's default stash drops messages beyond 4,096 during a write, including the actor's own
+   * timer messages. Each actor bounds its requests in flight instead.
+   */
+  @Override
+  public Optional<Integer> stashCapacity() {
+    return Optional.of(Integer.MAX_VALUE);
+  }
+}
