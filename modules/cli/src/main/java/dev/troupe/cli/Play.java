@@ -75,7 +75,7 @@ enum Play {
       "paused-holder",
       () ->
           Coordinating.locking()
-              .nodeSetting("troupe.coordination.patience", "10s")
+              .nodeSetting("troupe.coordination.timeout", "10s")
               // These fit the nodes' heap of 128 MiB.
               .nodeSetting("troupe.coordination.max-bytes", "5000000")
               .nodeSetting("troupe.coordination.history-bytes", "2000000")

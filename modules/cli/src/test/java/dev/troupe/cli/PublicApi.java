@@ -1,5 +1,6 @@
 package dev.troupe.cli;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
@@ -30,11 +31,13 @@ final class PublicApi {
   }
 
   private static void settings(SortedSet<String> lines) {
-    Modules.of(ProjectCopy.HOME).values().stream()
-        .map(module -> module.resolve("src/main/resources/reference.conf"))
-        .filter(Files::exists)
-        .map(file -> ConfigFactory.parseFile(file.toFile()).resolve().root().get("troupe"))
-        .forEach(settings -> setting("setting troupe", settings, lines));
+    Config all =
+        Modules.of(ProjectCopy.HOME).values().stream()
+            .map(module -> module.resolve("src/main/resources/reference.conf"))
+            .filter(Files::exists)
+            .map(file -> ConfigFactory.parseFile(file.toFile()))
+            .reduce(ConfigFactory.empty(), Config::withFallback);
+    setting("setting troupe", all.withOnlyPath("troupe").resolve().getValue("troupe"), lines);
   }
 
   private static void setting(String path, ConfigValue value, SortedSet<String> lines) {

@@ -42,8 +42,8 @@ public record CoordinationSettings(
     return new CoordinationSettings(
         keys.integer(PATH + "max-entries", 1, 100_000_000),
         keys.integer(PATH + "history", 1, 10_000_000),
-        keys.duration(PATH + "lease", Duration.ofSeconds(1)),
-        keys.duration(PATH + "patience", Duration.ofMillis(1)),
+        keys.duration(PATH + "lease-ttl", Duration.ofSeconds(1)),
+        keys.duration(PATH + "timeout", Duration.ofMillis(1)),
         keys.integer(PATH + "max-bytes", 1024, Integer.MAX_VALUE),
         keys.integer(PATH + "history-bytes", 1, Integer.MAX_VALUE),
         keys.duration(PATH + "job-timeout", Duration.ofMillis(1)));

@@ -3,6 +3,7 @@ package dev.troupe.resilience;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import dev.troupe.core.settings.Keys;
+import dev.troupe.core.settings.RenamedSettings;
 import dev.troupe.resilience.breaker.BreakerSettings;
 import dev.troupe.resilience.bulkhead.BulkheadSettings;
 import dev.troupe.resilience.retry.RetrySettings;
@@ -22,6 +23,7 @@ public record ResilienceSettings(
     BulkheadSettings bulkhead) {
 
   private static final String PATH = "troupe.resilience";
+  private static final String DEFAULT = PATH + ".default";
 
   /**
    * Reads the settings of the named dependency, falling back to {@code default}.
@@ -30,8 +32,8 @@ public record ResilienceSettings(
    */
   public static ResilienceSettings from(Config config, String name) {
     String own = PATH + "." + ConfigUtil.joinPath(name);
-    Config usual = config.getConfig(PATH + ".default").atPath(own);
-    Config all = config.withFallback(usual);
+    Config defaults = RenamedSettings.apply(config).getConfig(DEFAULT).atPath(own);
+    Config all = RenamedSettings.apply(config, own, DEFAULT).withFallback(defaults);
     var keys = new Keys(all);
     return new ResilienceSettings(
         RetrySettings.from(all, own + ".retry"),

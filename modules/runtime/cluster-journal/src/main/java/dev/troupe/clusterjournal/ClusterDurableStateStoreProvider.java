@@ -16,7 +16,7 @@ public final class ClusterDurableStateStoreProvider implements DurableStateStore
   public ClusterDurableStateStoreProvider(ExtendedActorSystem system) {
     var pollEvery =
         new Keys(system.settings().config())
-            .duration(ClusterDurableStateStore.IDENTIFIER + ".poll-every", Duration.ofMillis(1));
+            .duration(ClusterDurableStateStore.IDENTIFIER + ".poll-interval", Duration.ofMillis(1));
     this.java = new ClusterDurableStateStore<>(system, pollEvery);
     this.scala = new ScalaLogDurableStateStore<>(java, java.persistence());
   }

@@ -56,10 +56,11 @@ record ClusterJournalSettings(
   static ClusterJournalSettings from(Config config) {
     var keys = new Keys(config);
     var nodes = keys.texts(PATH + ".nodes").stream().map(NodeId::new).toList();
-    int copies = keys.integer(PATH + ".copies", 1, 9);
+    int copies = keys.integer(PATH + ".replication-factor", 1, 9);
     if (!nodes.isEmpty() && new TreeSet<>(nodes).size() < Math.max(copies, nodes.size())) {
       throw keys.refuse(
-          PATH + ".nodes", "list at least copies = %d distinct nodes".formatted(copies));
+          PATH + ".nodes",
+          "list at least replication-factor = %d distinct nodes".formatted(copies));
     }
     int groups = keys.integer(PATH + ".groups", 1, SLICES);
     if (Integer.bitCount(groups) != 1) {
@@ -74,7 +75,7 @@ record ClusterJournalSettings(
         config.getString(PATH + ".node"),
         groups,
         copies,
-        keys.duration(PATH + ".patience", Duration.ofMillis(1)),
+        keys.duration(PATH + ".timeout", Duration.ofMillis(1)),
         keys.duration(PATH + ".spare-lag", Duration.ZERO),
         scrubInterval,
         keys.text(PATH + ".folder"));

@@ -16,7 +16,7 @@ public final class ClusterReadJournalProvider implements ReadJournalProvider {
   public ClusterReadJournalProvider(ExtendedActorSystem system) {
     var pollEvery =
         new Keys(system.settings().config())
-            .duration(ClusterReadJournal.IDENTIFIER + ".poll-every", Duration.ofMillis(1));
+            .duration(ClusterReadJournal.IDENTIFIER + ".poll-interval", Duration.ofMillis(1));
     this.java = new ClusterReadJournal(system, pollEvery);
     this.scala = new ScalaLogReadJournal(java, java.persistence());
   }

@@ -126,7 +126,7 @@ final class Carts {
             pekko.cluster.split-brain-resolver { active-strategy = static-quorum, static-quorum.quorum-size = %1$d }
             pekko.persistence.journal.plugin = troupe.cluster-journal
             pekko.persistence.snapshot-store.plugin = troupe.cluster-snapshot-store
-            troupe.replicated-log { heartbeat-interval = 500ms, shortest-timeout = 2s, longest-timeout = 4s, lease = 1800ms }
+            troupe.replicated-log { heartbeat-interval = 500ms, min-election-timeout = 2s, max-election-timeout = 4s, lease = 1800ms }
             troupe.cluster-journal { nodes = [%2$s], groups = 2, snapshot-every = 4KiB }
             """
                 .formatted(

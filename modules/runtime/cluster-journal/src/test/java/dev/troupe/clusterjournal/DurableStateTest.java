@@ -76,7 +76,7 @@ class DurableStateTest {
             ConfigFactory.parseString(
                     """
                     pekko.persistence.state.plugin = "troupe.cluster-state-store"
-                    troupe.cluster-state-store.poll-every = 20ms
+                    troupe.cluster-state-store.poll-interval = 20ms
                     """)
                 .withFallback(config));
     store =

@@ -48,7 +48,7 @@ class LeaderSearchTest {
     }
     var config =
         ConfigFactory.parseString(
-            "troupe.cluster-journal { nodes = [a, b, c, d, only], copies = 5 }");
+            "troupe.cluster-journal { nodes = [a, b, c, d, only], replication-factor = 5 }");
     var settings = ClusterJournalSettings.from(config.withFallback(ConfigFactory.load()));
     var client = kit.spawn(GroupClient.create(silent.getFirst(), settings, 0));
     var written = ask(client, GroupClient.Ask.CHANGE, new Changes(List.of()));

@@ -42,7 +42,7 @@ class QueriesTest {
 
   @BeforeEach
   void start() {
-    var config = ConfigFactory.parseString("troupe.cluster-read-journal.poll-every = 20ms");
+    var config = ConfigFactory.parseString("troupe.cluster-read-journal.poll-interval = 20ms");
     kit = ActorTestKit.create(config.withFallback(TckConfig.in("queries")));
     journal =
         PersistenceQuery.get(kit.system())

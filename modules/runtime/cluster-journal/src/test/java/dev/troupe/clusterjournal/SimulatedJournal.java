@@ -66,7 +66,7 @@ final class SimulatedJournal {
             pekko.cluster.typed.receptionist.distributed-data.gossip-interval = 500ms
             pekko.persistence.journal.plugin = troupe.cluster-journal
             pekko.persistence.snapshot-store.plugin = troupe.cluster-snapshot-store
-            troupe.replicated-log { heartbeat-interval = 200ms, shortest-timeout = 800ms, longest-timeout = 1600ms, lease = 700ms }
+            troupe.replicated-log { heartbeat-interval = 200ms, min-election-timeout = 800ms, max-election-timeout = 1600ms, lease = 700ms }
             troupe.cluster-journal { nodes = [node-n1, node-n2, node-n3], groups = 1, snapshot-every = 16KiB }
             """)
         .allowFailure(IOException.class)

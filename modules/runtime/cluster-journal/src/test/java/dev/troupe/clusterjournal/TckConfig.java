@@ -26,7 +26,7 @@ final class TckConfig {
             Map.entry("pekko.test.single-expect-default", "20s"), // a group has to be founded first
             Map.entry("troupe.cluster-journal.nodes", List.of("only")),
             Map.entry("troupe.cluster-journal.node", "only"),
-            Map.entry("troupe.cluster-journal.copies", 1),
+            Map.entry("troupe.cluster-journal.replication-factor", 1),
             Map.entry("troupe.cluster-journal.groups", 2),
             Map.entry("troupe.cluster-journal.snapshot-every", "4KiB"),
             Map.entry("troupe.cluster-journal.folder", folder.resolve("files").toString()),

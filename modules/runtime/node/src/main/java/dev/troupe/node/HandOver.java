@@ -3,6 +3,7 @@ package dev.troupe.node;
 import com.typesafe.config.Config;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.settings.RenamedSettings;
 import dev.troupe.replication.hints.Hints;
 import dev.troupe.replication.hints.Hints.HandedOver;
 import java.time.Duration;
@@ -47,7 +48,7 @@ final class HandOver {
   }
 
   private static Duration patience(Config config) {
-    return config.getDuration("troupe.hints.hand-over");
+    return RenamedSettings.apply(config).getDuration("troupe.hints.handover-timeout");
   }
 
   /** Part of every orderly shutdown from now on. */
@@ -87,7 +88,7 @@ final class HandOver {
     node.trace().emit("hints-handed-over", "left", done.map(HandedOver::left).orElse(-1L));
     if (done.isEmpty()) {
       LOG.warn(
-          "Not all hints were handed over in troupe.hints.hand-over = {} s: they stay on disk, and are replayed when this node is back",
+          "Not all hints were handed over in troupe.hints.handover-timeout = {} s: they stay on disk, and are replayed when this node is back",
           patience.toSeconds());
     } else if (done.get().left() > 0) {
       LOG.warn(

@@ -7,6 +7,7 @@ import dev.troupe.consensus.replicatedlog.Replicator;
 import dev.troupe.coordination.fencing.Fence;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.core.settings.RenamedSettings;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.membership.emergent.EmergentKeeper;
 import dev.troupe.membership.gossip.Gossip;
@@ -143,7 +144,7 @@ public record Roles(SortedMap<String, Role> byName, Health.Start health, Member 
     if (!config.getStringList("troupe.gossip.contacts").isEmpty()) {
       starters.add(gossip(id, roles, config));
     }
-    if (!config.getStringList("troupe.orders.homes").isEmpty()
+    if (!RenamedSettings.apply(config).getStringList("troupe.orders.owners").isEmpty()
         && !roles.contains("orders")
         && !roles.contains(MovingShop.NAME)) {
       starters.add(ShopRoles.noOrders(id, config));

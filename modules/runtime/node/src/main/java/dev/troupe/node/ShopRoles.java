@@ -2,6 +2,7 @@ package dev.troupe.node;
 
 import com.typesafe.config.Config;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.core.settings.RenamedSettings;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.node.Roles.Starter;
 import dev.troupe.node.orders.Catalog;
@@ -53,7 +54,9 @@ public record ShopRoles(UnaryOperator<Sink> sinks) {
     var orders = OrdersSettings.from(config);
     if (!orders.homes().contains(id)) {
       throw SettingsException.of(
-          config, "troupe.orders.homes", "who has the role orders is a home: add this node, " + id);
+          RenamedSettings.apply(config),
+          "troupe.orders.owners",
+          "a node with the role orders must be an owner: add this node, " + id);
     }
     var sagas = SagaSettings.from(config);
     var definitions = OrderSaga.definitions(orders);
@@ -96,8 +99,8 @@ public record ShopRoles(UnaryOperator<Sink> sinks) {
     NodeId home = SagaSettings.from(config).home(name);
     if (!home.equals(id)) {
       throw SettingsException.of(
-          config,
-          "troupe.saga.homes." + name,
+          RenamedSettings.apply(config),
+          "troupe.saga.owners." + name,
           "there is one %s: take that role from %s, or name it here".formatted(name, id));
     }
     var settings = ServiceSettings.from(config);

@@ -15,8 +15,8 @@ class AccountsClusterTest {
   private static final String SETTINGS =
       """
       troupe.replicated-log.voters = [node-1]
-      troupe.accounts { homes { ada = node-1, bob = node-1, eve = node-9 }, opening = 500 }
-      troupe.two-phase { patience = 1s, in-doubt-after = 1s }
+      troupe.accounts { owners { ada = node-1, bob = node-1, eve = node-9 }, opening-balance = 500 }
+      troupe.two-phase { timeout = 1s, in-doubt-after = 1s }
       """;
 
   @TempDir Path folder;

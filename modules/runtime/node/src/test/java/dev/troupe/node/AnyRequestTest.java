@@ -19,17 +19,17 @@ class AnyRequestTest {
 
   private static final String SETTINGS =
       """
-      troupe.replicated-log { voters = [node-1], patience = 10s }
-      troupe.registers.patience = 10s
-      troupe.coordination.patience = 2s
-      troupe.paxos { quorum.voters = [node-1], longest-retry = 200ms, patience = 200ms }
-      troupe.store { nodes = [node-1], copies = 1, partitions = 1, patience = 10s }
+      troupe.replicated-log { voters = [node-1], timeout = 10s }
+      troupe.registers.timeout = 10s
+      troupe.coordination.timeout = 2s
+      troupe.paxos { quorum.voters = [node-1], exponential-max-wait-duration = 200ms, timeout = 200ms }
+      troupe.store { nodes = [node-1], replication-factor = 1, partitions = 1, timeout = 10s }
       troupe.gossip.contacts = [node-1]
-      troupe.orders.homes = [node-1]
-      troupe.saga { homes { stock = node-1, payments = node-1, shipping = node-1 }, shards = 1 }
-      troupe.accounts.homes { ada = node-1, bob = node-1 }
+      troupe.orders.owners = [node-1]
+      troupe.saga { owners { stock = node-1, payments = node-1, shipping = node-1 }, shards = 1 }
+      troupe.accounts.owners { ada = node-1, bob = node-1 }
       troupe.shop.items.anvil { pieces = 1000, cents = 4900 }
-      troupe.shipping { fastest = 1ms, slowest = 2ms }
+      troupe.shipping { min-duration = 1ms, max-duration = 2ms }
       """;
 
   @TempDir Path folder;

@@ -42,7 +42,7 @@ class CoordinationClusterTest {
   private static final String SETTINGS =
       """
       # Three nodes and a test on two cores: nobody is to be deposed for being slow.
-      troupe.replicated-log { shortest-timeout = 2s, longest-timeout = 4s, lease = 1800ms }
+      troupe.replicated-log { min-election-timeout = 2s, max-election-timeout = 4s, lease = 1800ms }
       pekko.cluster.singleton { use-lease = troupe.lease, lease-retry-interval = 200ms }
       pekko.cluster.sharding { use-lease = troupe.lease, lease-retry-interval = 200ms }
       """;

@@ -18,7 +18,7 @@ class NodeClusterTest {
       """
       troupe.invoicing.batch-delay = 100ms
       troupe.heartbeat.nodes = [node-1, node-2, node-3]
-      troupe.gossip { contacts = [node-1, node-2, node-3], suspicion-time = 1s }
+      troupe.gossip { contacts = [node-1, node-2, node-3], suspicion-timeout = 1s }
       """;
 
   private static final String BOTH = "contender, ledger";

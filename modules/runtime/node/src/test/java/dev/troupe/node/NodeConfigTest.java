@@ -57,20 +57,20 @@ class NodeConfigTest {
         "troupe.heartbeat.nodes = [node-1, node-2], troupe.heartbeat.profile = slow | troupe.heartbeat.profile",
         "troupe.invoicing.batch-size = 101 | troupe.invoicing.batch-size",
         "troupe.invoicing.pace = 0 | troupe.invoicing.pace",
-        "troupe.registers.patience = 19s | troupe.registers.patience",
-        "troupe.store.patience = 19s | troupe.store.patience",
-        "troupe.paxos.patience = 19s | troupe.paxos.patience",
-        "troupe.replicated-log.patience = 19s | troupe.replicated-log.patience",
-        "troupe.replicated-log.groups.ledger.patience = 19s | groups.ledger.patience",
-        "pekko.http.server.request-timeout = 6s, troupe.replicated-log.patience = 1s | 16000 ms or more",
+        "troupe.registers.timeout = 19s | troupe.registers.timeout",
+        "troupe.store.timeout = 19s | troupe.store.timeout",
+        "troupe.paxos.timeout = 19s | troupe.paxos.timeout",
+        "troupe.replicated-log.timeout = 19s | troupe.replicated-log.timeout",
+        "troupe.replicated-log.groups.ledger.timeout = 19s | groups.ledger.timeout",
+        "pekko.http.server.request-timeout = 6s, troupe.replicated-log.timeout = 1s | 16000 ms or more",
         "pekko.http.server.request-timeout = infinite | pekko.http.server.request-timeout",
         "troupe.shop.itmes.anvil.pieces = 1 | troupe.shop.itmes",
         "troupe.shop.items.anvil.peices = 1 | troupe.shop.items.anvil.pieces",
-        "troupe.orders.homes = [node-1, node-1] | troupe.orders.homes",
-        "troupe.node.roles = [orders] | troupe.orders.homes",
+        "troupe.orders.owners = [node-1, node-1] | troupe.orders.owners",
+        "troupe.node.roles = [orders] | troupe.orders.owners",
         "troupe.node.roles = [shop] | pekko.persistence.journal.plugin",
         "troupe.node.roles = [shop], pekko.persistence.journal.plugin = x, troupe.orders.choreographed = true | troupe.orders.choreographed",
-        "troupe.node.roles = [stock], troupe.saga.homes.stock = node-2 | troupe.saga.homes.stock"
+        "troupe.node.roles = [stock], troupe.saga.owners.stock = node-2 | troupe.saga.owners.stock"
       })
   void aSettingThatCannotWorkRefusesToStartAndNamesItsKey(String setting, String key) {
     assertThatThrownBy(() -> start(setting))

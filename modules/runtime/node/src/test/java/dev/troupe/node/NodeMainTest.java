@@ -188,10 +188,10 @@ class NodeMainTest {
     String shop =
         """
         troupe.node.roles = [orders, stock, payments, shipping]
-        troupe.orders.homes = [node-1]
-        troupe.saga.homes { stock = node-1, payments = node-1, shipping = node-1 }
+        troupe.orders.owners = [node-1]
+        troupe.saga.owners { stock = node-1, payments = node-1, shipping = node-1 }
         troupe.shop.items.anvil { pieces = 10, cents = 4900 }
-        troupe.shipping { fastest = 1m, slowest = 1m }
+        troupe.shipping { min-duration = 1m, max-duration = 1m }
         """;
     String order =
         """
@@ -202,12 +202,12 @@ class NodeMainTest {
       assertThat(node.post(url + "/orders", order).statusCode()).isEqualTo(202);
       node.kill();
     }
-    String changed = shop + "troupe { saga.shards = 7, orders.homes = [node-1, node-2] }\n";
-    String remedy = "troupe.orders.former-homes = [[node-1]]";
+    String changed = shop + "troupe { saga.shards = 7, orders.owners = [node-1, node-2] }\n";
+    String remedy = "troupe.orders.former-owners = [[node-1]]";
     try (var other = start("other.conf", changed)) {
       assertThat(other.exitCode()).as(other.errors()).isEqualTo(2);
       assertThat(other.errors())
-          .startsWith("troupe: troupe.orders.homes = [node-1, node-2]")
+          .startsWith("troupe: troupe.orders.owners = [node-1, node-2]")
           .contains(remedy);
       assertThat(other.errors().lines()).hasSize(1);
     }
@@ -218,7 +218,8 @@ class NodeMainTest {
 
   @Test
   void aRingThatIsNotThatOfTheStoredKeysIsNamed() throws Exception {
-    String one = "troupe.node.roles = [store], troupe.store { nodes = [node-1], copies = 1 }\n";
+    String one =
+        "troupe.node.roles = [store], troupe.store { nodes = [node-1], replication-factor = 1 }\n";
     try (var node = start("n.conf", one)) {
       node.await(url + "/ready", "\"ready\":true");
       int status = 0;
@@ -295,21 +296,21 @@ class NodeMainTest {
   @Test
   void shopWithChangedOwnersIsRejected() throws Exception {
     String services =
-        "troupe.saga.homes { stock = node-1, payments = node-1, shipping = node-1 }\n";
+        "troupe.saga.owners { stock = node-1, payments = node-1, shipping = node-1 }\n";
     try (var node =
         start(
             "n.conf",
-            services + "troupe { node.roles = [orders, stock], orders.homes = [node-1] }")) {
+            services + "troupe { node.roles = [orders, stock], orders.owners = [node-1] }")) {
       node.await(url + "/ready", "\"ready\":true");
       node.kill();
     }
     try (var other =
         start(
-            "other.conf", services + "troupe { node.roles = [stock], orders.homes = [node-2] }")) {
+            "other.conf", services + "troupe { node.roles = [stock], orders.owners = [node-2] }")) {
       assertThat(other.exitCode()).as(other.errors()).isEqualTo(2);
       assertThat(other.errors())
-          .startsWith("troupe: troupe.orders.homes = [node-2]")
-          .contains("begun with troupe.orders.homes = [node-1]", "set the homes back");
+          .startsWith("troupe: troupe.orders.owners = [node-2]")
+          .contains("stored with troupe.orders.owners = [node-1]", "set the owners back");
       assertThat(other.errors().lines()).hasSize(1);
     }
     assertRefused(

@@ -18,7 +18,7 @@ class RegistersClusterTest {
       troupe.paxos.quorum.voters = [node-1, node-2]
       troupe.replicated-log {
         # Three nodes and a test on two cores: nobody is to be deposed for being slow.
-        shortest-timeout = 2s, longest-timeout = 4s, lease = 1800ms
+        min-election-timeout = 2s, max-election-timeout = 4s, lease = 1800ms
         groups.registers.voters = [node-1, node-2]
       }
       """;

@@ -21,13 +21,13 @@ class ShopClusterTest {
   private static final String SETTINGS =
       """
       troupe.orders {
-        homes = [node-1, node-2]
-        retry { patience = 300ms, attempts = 2, first = 50ms, most = 50ms }
+        owners = [node-1, node-2]
+        retry { timeout = 300ms, max-attempts = 2, wait-duration = 50ms, exponential-max-wait-duration = 50ms }
       }
-      troupe.saga.homes { stock = node-2, payments = node-2, shipping = node-1 }
+      troupe.saga.owners { stock = node-2, payments = node-2, shipping = node-1 }
       troupe.shop.items { anvil { pieces = 10, cents = 4900 }, rope { pieces = 10, cents = 1200 } }
       troupe.payments.declined = [bad]
-      troupe.shipping { fastest = 2s, slowest = 2s }
+      troupe.shipping { min-duration = 2s, max-duration = 2s }
       """;
 
   @TempDir Path folder;
@@ -168,16 +168,17 @@ class ShopClusterTest {
   @Test
   void aRoleWithoutItsHomeDoesNotStart() {
     var config =
-        ConfigFactory.parseString("troupe { orders.homes = [other], saga.homes { stock = other } }")
+        ConfigFactory.parseString(
+                "troupe { orders.owners = [other], saga.owners { stock = other } }")
             .withFallback(ConfigFactory.load());
     var id = new dev.troupe.core.node.NodeId("node-1");
     assertThatThrownBy(() -> ShopRoles.STANDARD.orders(id, config))
         .isInstanceOf(SettingsException.class)
-        .hasMessageContaining("troupe.orders.homes")
+        .hasMessageContaining("troupe.orders.owners")
         .hasMessageContaining("add this node, node-1");
     assertThatThrownBy(() -> ShopRoles.STANDARD.stock(id, config))
         .isInstanceOf(SettingsException.class)
-        .hasMessageContaining("troupe.saga.homes.stock");
+        .hasMessageContaining("troupe.saga.owners.stock");
     assertThatThrownBy(() -> new PaymentsRole(PaymentsReport::create).prepare(id, config))
         .isInstanceOf(SettingsException.class)
         .hasMessageContaining("payments");

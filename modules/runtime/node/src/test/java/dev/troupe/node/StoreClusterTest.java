@@ -21,7 +21,7 @@ class StoreClusterTest {
   private static final String SETTINGS =
       """
       troupe.heartbeat.nodes = [node-1, node-2]
-      troupe.store { nodes = [node-1, node-2], copies = 2, partitions = 4, patience = 500ms }
+      troupe.store { nodes = [node-1, node-2], replication-factor = 2, partitions = 4, timeout = 500ms }
       """;
 
   @TempDir Path folder;
@@ -104,7 +104,7 @@ class StoreClusterTest {
     String three =
         """
           troupe.heartbeat.nodes = [node-1, node-2, node-3]
-        troupe.store { nodes = [node-1, node-2, node-3], partitions = 4, patience = 1s }
+        troupe.store { nodes = [node-1, node-2, node-3], partitions = 4, timeout = 1s }
         """;
     try (var cluster = new LocalCluster(folder, three)) {
       cluster.start("node-1", 1, "store");
@@ -135,7 +135,7 @@ class StoreClusterTest {
   void ringIsKnownWhenReadyIsProtectedAndWarnsOfRemovedVoters() throws Exception {
     String settings =
         """
-        troupe.replicated-log { shortest-timeout = 2s, longest-timeout = 4s, lease = 1800ms }
+        troupe.replicated-log { min-election-timeout = 2s, max-election-timeout = 4s, lease = 1800ms }
         troupe.store { nodes = [node-1, node-2, node-3], partitions = 4, ring = agreed }
         """;
     try (var cluster = new LocalCluster(folder, settings)) {
@@ -166,7 +166,7 @@ class StoreClusterTest {
   @Test
   void storeNodeMustBeListed() {
     var config =
-        ConfigFactory.parseString("troupe.store { nodes = [other], copies = 1 }")
+        ConfigFactory.parseString("troupe.store { nodes = [other], replication-factor = 1 }")
             .withFallback(ConfigFactory.load());
     assertThatThrownBy(() -> StoreRole.STANDARD.prepare(new NodeId("node-1"), config))
         .isInstanceOf(SettingsException.class)

@@ -49,7 +49,7 @@ public final class Clustering {
         .twin("fencing", "the database does not check fencing tokens", leased(false))
         .nodeSetting("troupe.heartbeat.nodes", nodes -> nodes)
         .nodeSetting("troupe.replicated-log.groups.coordination.voters", nodes -> nodes)
-        .nodeSetting("troupe.coordination.lease", "8s")
+        .nodeSetting("troupe.coordination.lease-ttl", "8s")
         .nodeSetting("pekko.cluster.singleton.use-lease", "troupe.lease")
         .nodeSetting("pekko.cluster.singleton.lease-retry-interval", "1s");
   }

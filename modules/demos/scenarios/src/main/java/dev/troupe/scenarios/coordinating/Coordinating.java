@@ -121,8 +121,8 @@ public final class Coordinating {
         .nodeSetting("troupe.heartbeat.nodes", nodes -> nodes)
         .nodeSetting(LOG + "groups.coordination.voters", nodes -> nodes)
         .nodeSetting(LOG + "snapshot-every-entries", 100)
-        .nodeSetting("troupe.coordination.patience", "1500ms")
-        .nodeSetting("troupe.coordination.lease", "3s")
+        .nodeSetting("troupe.coordination.timeout", "1500ms")
+        .nodeSetting("troupe.coordination.lease-ttl", "3s")
         .reached("node-crashed", run -> run.later("crashed"))
         .reached("second-generation-elected", run -> run.later("leader-elected"))
         .tracePoints("leader-elected", "candidate", "stepped-down");

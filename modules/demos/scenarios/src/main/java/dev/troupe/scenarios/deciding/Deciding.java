@@ -31,8 +31,8 @@ public final class Deciding {
         .nodeSetting("troupe.heartbeat.nodes", nodes -> nodes)
         .nodeSetting(PAXOS + "quorum.voters", nodes -> nodes)
         // A proposer gives up before the client's timeout of two seconds.
-        .nodeSetting(PAXOS + "patience", "1800ms")
-        .nodeSetting(PAXOS + "longest-retry", "800ms")
+        .nodeSetting(PAXOS + "timeout", "1800ms")
+        .nodeSetting(PAXOS + "exponential-max-wait-duration", "800ms")
         .twin(
             "paxos",
             "a rejected proposer retries immediately",

@@ -33,8 +33,8 @@ public final class Mailing {
         .nodeSetting(LOG + "groups.mailing.voters", nodes -> nodes)
         // Long enough to avoid needless elections when the nodes share a machine.
         .nodeSetting(LOG + "heartbeat-interval", "200ms")
-        .nodeSetting(LOG + "shortest-timeout", "600ms")
-        .nodeSetting(LOG + "longest-timeout", "1200ms")
+        .nodeSetting(LOG + "min-election-timeout", "600ms")
+        .nodeSetting(LOG + "max-election-timeout", "1200ms")
         .nodeSetting(LOG + "lease", "500ms")
         .twin(
             "election",

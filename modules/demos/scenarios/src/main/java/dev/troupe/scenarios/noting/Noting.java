@@ -93,7 +93,7 @@ public final class Noting {
         .keepingMembers()
         .nodeSetting("troupe.journal.segment-size", "16KiB")
         .nodeSetting("troupe.journal.checkpoint-interval", "16KiB")
-        .nodeSetting("troupe.outbox.patience", "1s")
+        .nodeSetting("troupe.outbox.timeout", "1s")
         .nodeSetting("troupe.outbox.exponential-max-wait-duration", "1s")
         .twin(
             "outbox",

@@ -58,7 +58,7 @@ public final class Ordering {
   public static Job choreographed() {
     return atHome(orders("choreographing", OrderingClients::new))
         .nodeSetting("troupe.orders.choreographed", true)
-        .nodeSetting("troupe.outbox.patience", "1s")
+        .nodeSetting("troupe.outbox.timeout", "1s")
         .nodeSetting("troupe.outbox.exponential-max-wait-duration", "1s")
         .twin(
             "choreography",
@@ -90,7 +90,7 @@ public final class Ordering {
         .nodeSetting("troupe.cluster-journal.nodes", nodes -> nodes)
         .nodeSetting("troupe.cluster-journal.groups", 1)
         .nodeSetting("troupe.cqrs.read-journal", "troupe.cluster-read-journal")
-        .nodeSetting("troupe.orders.homes", List.of("orders-1", "orders-2", "orders-3"))
+        .nodeSetting("troupe.orders.owners", List.of("orders-1", "orders-2", "orders-3"))
         .twin(
             "resolver",
             "unreachable nodes are never downed, so their services do not fail over",
@@ -129,9 +129,9 @@ public final class Ordering {
   private static Job shop(String name, Function<ClientContext, Clients> clients) {
     return new Job(name, clients)
         .settings(AskingClients.SETTINGS)
-        .nodeSetting("troupe.saga.homes.stock", "stock")
-        .nodeSetting("troupe.saga.homes.payments", "payments")
-        .nodeSetting("troupe.saga.homes.shipping", "shipping")
+        .nodeSetting("troupe.saga.owners.stock", "stock")
+        .nodeSetting("troupe.saga.owners.payments", "payments")
+        .nodeSetting("troupe.saga.owners.shipping", "shipping")
         // One item is plentiful, and the other runs out.
         .nodeSetting("troupe.shop.items.anvil.pieces", 100_000)
         .nodeSetting("troupe.shop.items.anvil.cents", 4_900)
@@ -139,13 +139,13 @@ public final class Ordering {
         .nodeSetting("troupe.shop.items.rope.cents", 1_200)
         .nodeSetting("troupe.payments.declined", List.of(DECLINED))
         .nodeSetting("troupe.payments.daily-limit", Integer.MAX_VALUE)
-        .nodeSetting("troupe.cqrs.batch", 1) // makes a rebuild slow enough to be interrupted
+        .nodeSetting("troupe.cqrs.batch-size", 1) // makes a rebuild slow enough to be interrupted
         .nodeSetting("troupe.shipping.unreachable", List.of(UNREACHABLE))
         // The retries outlast every fault, so a parked saga is not just due to a short timeout.
-        .nodeSetting("troupe.orders.retry.patience", "1000ms")
-        .nodeSetting("troupe.orders.retry.attempts", 25)
-        .nodeSetting("troupe.orders.retry.first", "100ms")
-        .nodeSetting("troupe.orders.retry.most", "1000ms")
+        .nodeSetting("troupe.orders.retry.timeout", "1000ms")
+        .nodeSetting("troupe.orders.retry.max-attempts", 25)
+        .nodeSetting("troupe.orders.retry.wait-duration", "100ms")
+        .nodeSetting("troupe.orders.retry.exponential-max-wait-duration", "1000ms")
         .reached("saga-compensated", run -> new RunStatistics(run).ended("COMPENSATED"))
         .reached("orchestrator-crashed-mid-saga", run -> new RunStatistics(run).crashedMidSaga())
         .reached("reply-lost", run -> run.later("step-retried"))
@@ -179,7 +179,7 @@ public final class Ordering {
     return shop.hosting("orders")
         .others(SERVICES.stream().map(service -> new NodeSpec(service, List.of(service))).toList())
         .keepingMembers()
-        .nodeSetting("troupe.orders.homes", Ordering::homes);
+        .nodeSetting("troupe.orders.owners", Ordering::homes);
   }
 
   private static List<String> homes(List<String> nodes) {

@@ -39,10 +39,10 @@ public final class Registering {
         .nodeSetting("troupe.heartbeat.nodes", nodes -> nodes)
         .nodeSetting(LOG + "groups.registers.voters", nodes -> nodes)
         // Default timeouts, but frequent snapshots, so that a run has many.
-        .nodeSetting(LOG + "patience", "2s")
+        .nodeSetting(LOG + "timeout", "2s")
         .nodeSetting(LOG + "snapshot-every-entries", 40)
         .nodeSetting(LOG + "trailing-entries", 10)
-        .nodeSetting("troupe.registers.patience", "1500ms")
+        .nodeSetting("troupe.registers.timeout", "1500ms")
         .judges(LinearizableClients.ofRegisters(), new MembersAgree(), new WritesGoOn())
         .reached("node-crashed", run -> run.later("crashed"))
         .reached("leader-crashed", run -> new RunStatistics(run).leaderCrashes())

@@ -141,8 +141,8 @@ public final class Job {
   public Job electingRarely() {
     String log = "troupe.replicated-log.";
     return nodeSetting(log + "heartbeat-interval", "300ms")
-        .nodeSetting(log + "shortest-timeout", "1500ms")
-        .nodeSetting(log + "longest-timeout", "2500ms")
+        .nodeSetting(log + "min-election-timeout", "1500ms")
+        .nodeSetting(log + "max-election-timeout", "2500ms")
         .nodeSetting(log + "lease", "1200ms");
   }
 

@@ -82,7 +82,7 @@ public final class Storing {
             new QuorumReadsSeeWrites(),
             new OnlyDifferencesMove())
         .nodeSetting(REPAIR, "off")
-        .nodeSetting("troupe.anti-entropy.every", "5s")
+        .nodeSetting("troupe.anti-entropy.interval", "5s")
         .running(Roles.standard().with("store", Comparing.role(AntiEntropyKeeper::create)))
         .twin(
             "merkle",
@@ -212,7 +212,7 @@ public final class Storing {
         .nodeSetting("troupe.heartbeat.nodes", nodes -> nodes)
         .nodeSetting("troupe.store.nodes", nodes -> nodes)
         .nodeSetting("troupe.store.partitions", PARTITIONS)
-        .nodeSetting("troupe.store.copies", COPIES)
+        .nodeSetting("troupe.store.replication-factor", COPIES)
         .reached("node-crashed", run -> run.later("crashed"))
         .reached("written-while-a-home-was-down", run -> new RunStatistics(run).writtenWhileDown())
         .reached("siblings-read", run -> new RunStatistics(run).siblingsRead())

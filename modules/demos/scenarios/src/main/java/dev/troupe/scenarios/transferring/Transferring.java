@@ -25,8 +25,8 @@ public final class Transferring {
         .hosting("accounts")
         .keepingMembers()
         .nodeSetting("troupe.replicated-log.groups.transactions.voters", nodes -> nodes)
-        .nodeSetting("troupe.accounts.homes", Transferring::homes)
-        .nodeSetting("troupe.two-phase.patience", "1s")
+        .nodeSetting("troupe.accounts.owners", Transferring::homes)
+        .nodeSetting("troupe.two-phase.timeout", "1s")
         .nodeSetting("troupe.two-phase.in-doubt-after", "1s")
         .twin(
             "twophase",

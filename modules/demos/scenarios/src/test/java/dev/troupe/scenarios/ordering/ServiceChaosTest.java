@@ -47,7 +47,7 @@ class ServiceChaosTest {
               troupe {
                 shop { snapshot-every = 10, items { anvil { pieces = 10, cents = 10 } } }
                 payments.daily-limit = 100
-                shipping { fastest = 1s, slowest = 3s }
+                shipping { min-duration = 1s, max-duration = 3s }
               }
               """)
           .withFallback(ConfigFactory.load());

@@ -40,18 +40,18 @@ public record PaxosSettings(
    */
   public static PaxosSettings from(Config config) {
     var keys = new Keys(config);
-    Duration shortest = keys.duration(PATH + "shortest-retry", Duration.ofMillis(1));
-    Duration longest = keys.duration(PATH + "longest-retry", Duration.ofMillis(1));
+    Duration shortest = keys.duration(PATH + "wait-duration", Duration.ofMillis(1));
+    Duration longest = keys.duration(PATH + "exponential-max-wait-duration", Duration.ofMillis(1));
     if (longest.compareTo(shortest.multipliedBy(2)) < 0) {
       throw keys.refuse(
-          PATH + "longest-retry",
-          "make it at least twice shortest-retry, or duelling proposers keep colliding");
+          PATH + "exponential-max-wait-duration",
+          "make it at least twice wait-duration, or duelling proposers keep colliding");
     }
-    Duration patience = keys.duration(PATH + "patience", Duration.ofMillis(1));
+    Duration patience = keys.duration(PATH + "timeout", Duration.ofMillis(1));
     if (patience.compareTo(longest) < 0) {
       throw keys.refuse(
-          PATH + "patience",
-          "make it at least longest-retry, or a request times out before the first retry");
+          PATH + "timeout",
+          "make it at least exponential-max-wait-duration, or a request times out before the first retry");
     }
     return new PaxosSettings(
         QuorumSettings.from(config, PATH + "quorum"),

@@ -123,7 +123,7 @@ final class Leading implements Role {
   @Override
   public Role wakeup(long now) {
     if (now >= lease.quorumLostAt()) {
-      return stepDown("no quorum responded within shortest-timeout", now);
+      return stepDown("no quorum responded within min-election-timeout", now);
     }
     proposals.giveUp(now);
     reads.giveUp(now);

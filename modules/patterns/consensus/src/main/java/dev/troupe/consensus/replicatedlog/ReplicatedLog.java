@@ -190,7 +190,7 @@ public final class ReplicatedLog {
    * @param lag the number of entries that it lacks
    * @param by the replication mode: {@code probe}, {@code replicate} or {@code snapshot}
    * @param roundTrip the smoothed round-trip time, including the follower's disk write; empty if it
-   *     has responded to no message sent within {@code shortest-timeout}
+   *     has responded to no message sent within {@code min-election-timeout}
    */
   public record Follower(
       NodeId node, long match, long lag, String by, Optional<Duration> roundTrip) {}

@@ -5,6 +5,7 @@ import dev.troupe.consensus.quorum.QuorumRule;
 import dev.troupe.consensus.quorum.QuorumSettings;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.settings.Keys;
+import dev.troupe.core.settings.RenamedSettings;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -188,8 +189,10 @@ public record ReplicatedLogSettings(
    */
   public static ReplicatedLogSettings from(Config config, String group) {
     String own = PATH + ".groups." + group;
-    Config all =
-        config.hasPath(own) ? config.getConfig(own).atPath(PATH).withFallback(config) : config;
+    Config all = RenamedSettings.apply(config);
+    if (all.hasPath(own)) {
+      all = RenamedSettings.apply(all, own, PATH).getConfig(own).atPath(PATH).withFallback(all);
+    }
     var keys = new Keys(all);
     Members founders = founders(keys);
     FrameLimit frame = FrameLimit.of(config);
@@ -284,20 +287,20 @@ public record ReplicatedLogSettings(
 
   private static Timing timing(Keys keys) {
     Duration heartbeat = keys.duration(PATH + ".heartbeat-interval", MILLISECOND);
-    Duration shortest = keys.duration(PATH + ".shortest-timeout", MILLISECOND);
-    Duration longest = keys.duration(PATH + ".longest-timeout", MILLISECOND);
+    Duration shortest = keys.duration(PATH + ".min-election-timeout", MILLISECOND);
+    Duration longest = keys.duration(PATH + ".max-election-timeout", MILLISECOND);
     Duration lease = keys.duration(PATH + ".lease", MILLISECOND);
     double drift = keys.number(PATH + ".max-clock-drift", 0, 0.5);
     double jitter = keys.number(PATH + ".heartbeat-jitter", 0, 0.5);
     if (shortest.compareTo(heartbeat.multipliedBy(2)) < 0) {
       throw keys.refuse(
-          PATH + ".shortest-timeout",
+          PATH + ".min-election-timeout",
           "make it at least twice heartbeat-interval, or one late heartbeat starts an election");
     }
     if (longest.compareTo(shortest) <= 0) {
       throw keys.refuse(
-          PATH + ".longest-timeout",
-          "make it longer than shortest-timeout, or candidates split the vote indefinitely");
+          PATH + ".max-election-timeout",
+          "make it longer than min-election-timeout, or candidates split the vote indefinitely");
     }
     // While the leader's clock counts the lease, a faster clock counts up to lease / (1 - drift).
     // That must not exceed the time for which a follower withholds its vote (thesis §6.4.1).
@@ -305,7 +308,7 @@ public record ReplicatedLogSettings(
     if (lease.toNanos() > bound) {
       throw keys.refuse(
           PATH + ".lease",
-          "make it at most shortest-timeout less max-clock-drift, %d ms, or two leaders may hold one"
+          "make it at most min-election-timeout less max-clock-drift, %d ms, or two leaders may hold one"
               .formatted(Duration.ofNanos(bound).toMillis()));
     }
     if (lease.toNanos() <= heartbeat.toNanos() * (1 + jitter)) {
@@ -347,7 +350,7 @@ public record ReplicatedLogSettings(
         keys.integer(PATH + ".max-waiting-entries", 1, 10_000_000),
         bytes,
         command,
-        keys.duration(PATH + ".patience", MILLISECOND));
+        keys.duration(PATH + ".timeout", MILLISECOND));
   }
 
   private static Snapshots snapshots(Keys keys, FrameLimit frame) {
@@ -363,6 +366,6 @@ public record ReplicatedLogSettings(
   private static Clients clients(Keys keys) {
     return new Clients(
         keys.integer(PATH + ".max-sessions", 1, 10_000_000),
-        keys.integer(PATH + ".answers-per-session", 1, 1_000_000));
+        keys.integer(PATH + ".responses-per-session", 1, 1_000_000));
   }
 }

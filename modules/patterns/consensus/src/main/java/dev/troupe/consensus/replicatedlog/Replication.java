@@ -297,8 +297,8 @@ final class Replication {
   }
 
   /**
-   * This leader, and the members that responded to a message sent within {@code shortest-timeout}.
-   * Voters without a vote are left out.
+   * This leader, and the members that responded to a message sent within {@code
+   * min-election-timeout}. Voters without a vote are left out.
    */
   SortedSet<NodeId> answering(long now) {
     var answering = new TreeSet<NodeId>();

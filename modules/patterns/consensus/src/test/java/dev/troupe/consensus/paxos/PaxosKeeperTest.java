@@ -169,7 +169,7 @@ class PaxosKeeperTest {
             PaxosKeeper.create(
                 new TestNode("n1", directory, 1),
                 PaxosSettingsTest.settings(
-                    "patience = 200ms, shortest-retry = 20ms, longest-retry = 50ms")));
+                    "timeout = 200ms, wait-duration = 20ms, exponential-max-wait-duration = 50ms")));
     var client = kit.createTestProbe(Answer.class);
     node.tell(new Propose("d", "a", client.getRef()));
     node.tell(new Ask("e", client.getRef()));

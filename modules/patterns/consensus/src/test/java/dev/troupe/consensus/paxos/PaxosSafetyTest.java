@@ -101,7 +101,7 @@ class PaxosSafetyTest {
   /** A round trip takes 100 ms; a proposer that tries again each 10 to 20 ms overtakes itself. */
   @Test
   void aRetryThatIsTooShortForTheNetworkGrowsUntilItFits() {
-    var settings = PaxosSettingsTest.settings("shortest-retry = 10ms");
+    var settings = PaxosSettingsTest.settings("wait-duration = 10ms");
     long longest = 0;
     for (int seed = 0; seed < 200; seed++) {
       var group = new Group(seed, settings, nodes(3));

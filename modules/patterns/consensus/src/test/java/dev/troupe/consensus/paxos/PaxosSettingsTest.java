@@ -36,14 +36,14 @@ class PaxosSettingsTest {
       delimiter = '|',
       textBlock =
           """
-          quorum.voters = []                          | troupe.paxos.quorum.voters  | at least one voter
+          quorum.voters = [] | troupe.paxos.quorum.voters | at least one voter
           quorum { kind = flexible, first = 2, second = 1 } | troupe.paxos.quorum.second | they share no voter
-          longest-retry = 150ms                       | troupe.paxos.longest-retry  | twice shortest-retry
-          patience = 1s                               | troupe.paxos.patience       | at least longest-retry
-          shortest-retry = 0ms                        | troupe.paxos.shortest-retry | use 1 ms or more
-          max-decrees = 0                             | troupe.paxos.max-decrees    | from 1
-          max-waiting = 0                             | troupe.paxos.max-waiting    | from 1
-          snapshot-every = 0                          | troupe.paxos.snapshot-every | from 1
+          exponential-max-wait-duration = 150ms | troupe.paxos.exponential-max-wait-duration | twice wait-duration
+          timeout = 1s | troupe.paxos.timeout | at least exponential-max-wait-duration
+          wait-duration = 0ms | troupe.paxos.wait-duration | use 1 ms or more
+          max-decrees = 0 | troupe.paxos.max-decrees | from 1
+          max-waiting = 0 | troupe.paxos.max-waiting | from 1
+          snapshot-every = 0 | troupe.paxos.snapshot-every | from 1
           """)
   void invalidValueIsRejectedNamingItsKey(String change, String key, String remedy) {
     assertThatThrownBy(() -> settings(change))

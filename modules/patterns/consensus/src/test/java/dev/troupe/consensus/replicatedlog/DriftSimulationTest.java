@@ -37,7 +37,7 @@ class DriftSimulationTest {
     return Settings.of(
         """
         voters = [%s], heartbeat-interval = 50ms, max-clock-drift = 0.1
-        shortest-timeout = 200ms, longest-timeout = 205ms, lease = 180ms
+        min-election-timeout = 200ms, max-election-timeout = 205ms, lease = 180ms
         """
             .formatted(
                 IntStream.rangeClosed(1, voters)

@@ -168,7 +168,8 @@ class LogStoreTest {
     var n1 = new TestNode("n1", directory, 1);
     var peer = kit.createTestProbe(ReplicatedLog.Command.class);
     new TestNode("n2", directory, 2).discovery().announce(ReplicatedLog.key("test"), peer.getRef());
-    var settings = Settings.of("voters = [n2], shortest-timeout = 20s, longest-timeout = 30s");
+    var settings =
+        Settings.of("voters = [n2], min-election-timeout = 20s, max-election-timeout = 30s");
     var member = kit.spawn(Replicator.create(n1, "test", Words::new, settings));
     var journal = PersistenceTestKit.create(kit.system());
     journal.expectNextPersistedClass("replicated-log-test|n1", Event.Identified.class);
@@ -185,7 +186,7 @@ class LogStoreTest {
     var n1 = new TestNode("n1", new TestNode.Directory(), 1);
     var settings =
         Settings.of(
-            "voters = [n1], shortest-timeout = 400ms, longest-timeout = 500ms, lease = 300ms");
+            "voters = [n1], min-election-timeout = 400ms, max-election-timeout = 500ms, lease = 300ms");
     var member = kit.spawn(Replicator.create(n1, "test", Words::new, settings));
     var client = kit.createTestProbe(Reply.class);
     client.awaitAssert(
@@ -264,7 +265,7 @@ class LogStoreTest {
     var node = new TestNode("n1", new TestNode.Directory(), 1);
     var settings =
         Settings.of(
-            "voters = [n1], shortest-timeout = 400ms, longest-timeout = 500ms, lease = 300ms");
+            "voters = [n1], min-election-timeout = 400ms, max-election-timeout = 500ms, lease = 300ms");
     var member = kit.spawn(Replicator.create(node, "test", Words::new, settings));
     var client = kit.createTestProbe(Reply.class);
     client.awaitAssert(

@@ -80,7 +80,7 @@ class LostDiskSimulationTest {
 
   @Test
   void leaderThatStaysInOfficeReadmitsTwoEmptyDisks() {
-    try (var sim = start("shortest-timeout = 1s, longest-timeout = 2s")) {
+    try (var sim = start("min-election-timeout = 1s, max-election-timeout = 2s")) {
       write(sim);
       followers(sim).forEach(LostDiskSimulationTest::restartEmpty);
       sim.runFor(Duration.ofSeconds(2));

@@ -20,7 +20,7 @@ class ModelTest {
 
   /** Every other seed has leaders that come and go: more elections, and more logs that differ. */
   private static String hasty(long seed) {
-    return seed % 2 == 0 ? "" : "\npre-vote = off, shortest-timeout = 100ms, lease = 80ms";
+    return seed % 2 == 0 ? "" : "\npre-vote = off, min-election-timeout = 100ms, lease = 80ms";
   }
 
   private static Map<String, Integer> sweep(

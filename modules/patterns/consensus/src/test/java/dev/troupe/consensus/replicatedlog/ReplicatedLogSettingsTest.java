@@ -31,8 +31,8 @@ class ReplicatedLogSettingsTest {
     var settings =
         Settings.of(
             """
-            voters = [n1, n2, n3], patience = 9s
-            groups { test { voters = [n4], lease = 300ms }, other { patience = 1s } }
+            voters = [n1, n2, n3], timeout = 9s
+            groups { test { voters = [n4], lease = 300ms }, other { timeout = 1s } }
             """);
     assertThat(settings.founders().voters()).isEqualTo(List.of(new NodeId("n4")));
     assertThat(settings.timing().lease()).isEqualTo(Duration.ofMillis(300));
@@ -94,8 +94,8 @@ class ReplicatedLogSettingsTest {
       value = {
         "lease = 381ms | lease",
         "lease = 110ms | lease",
-        "shortest-timeout = 150ms | shortest-timeout",
-        "longest-timeout = 400ms | longest-timeout",
+        "min-election-timeout = 150ms | min-election-timeout",
+        "max-election-timeout = 400ms | max-election-timeout",
         "heartbeat-jitter = 0.6 | heartbeat-jitter",
         "max-clock-drift = maybe | max-clock-drift",
         "pre-vote = maybe | pre-vote",
@@ -125,14 +125,14 @@ class ReplicatedLogSettingsTest {
         "pipeline-depth = 0 | pipeline-depth",
         "max-command-bytes = 20000000 | max-waiting-bytes",
         "max-waiting-entries = 0 | max-waiting-entries",
-        "patience = 0s | patience",
+        "timeout = 0s | timeout",
         "resend-after = 0s | resend-after",
         "snapshot-every-entries = 0 | snapshot-every-entries",
         "snapshot-every-bytes = 0 | snapshot-every-bytes",
         "trailing-entries = -1 | trailing-entries",
         "snapshot-chunk-bytes = 0 | snapshot-chunk-bytes",
         "max-sessions = 0 | max-sessions",
-        "answers-per-session = 0 | answers-per-session"
+        "responses-per-session = 0 | responses-per-session"
       })
   void invalidValueIsRejectedNamingItsKey(String override, String key) {
     assertThatThrownBy(() -> Settings.of("voters = [n1, n2, n3]\n" + override))

@@ -18,11 +18,11 @@ final class Settings {
   static ReplicatedLogSettings small(String overrides) {
     return of(
         """
-        voters = [n1, n2, n3], heartbeat-interval = 50ms, shortest-timeout = 200ms
-        longest-timeout = 400ms, lease = 150ms, resend-after = 100ms, patience = 1s
+        voters = [n1, n2, n3], heartbeat-interval = 50ms, min-election-timeout = 200ms
+        max-election-timeout = 400ms, lease = 150ms, resend-after = 100ms, timeout = 1s
         batch-entries = 3, pipeline-depth = 3, max-waiting-entries = 30
         snapshot-every-entries = 12, trailing-entries = 4, snapshot-chunk-bytes = 100
-        max-sessions = 8, answers-per-session = 8
+        max-sessions = 8, responses-per-session = 8
         """
             + overrides);
   }

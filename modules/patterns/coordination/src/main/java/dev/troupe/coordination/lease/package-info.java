@@ -21,8 +21,8 @@
  * dev.troupe.coordination.lease.LeaseHolder} renews all leases of a node with one command, and
  * sends {@code Held} and {@code Lost} to its subscribers.
  *
- * <p><b>Settings.</b> {@code troupe.coordination.lease} is the TTL: at least 1 s, and longer than
- * the longest pause that a node should survive.
+ * <p><b>Settings.</b> {@code troupe.coordination.lease-ttl} is the TTL: at least 1 s, and longer
+ * than the longest pause that a node should survive.
  *
  * <p><b>Scenarios.</b> {@code paused-holder}, {@code lease-clock-jump}.
  */

@@ -53,7 +53,8 @@ class LeaseHolderTest {
     var others = List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3"));
     try (var sim =
         Simulation.seeded(seed)
-            .config("troupe.replicated-log.voters = [n1, n2, n3], troupe.coordination.lease = 3s")
+            .config(
+                "troupe.replicated-log.voters = [n1, n2, n3], troupe.coordination.lease-ttl = 3s")
             .nodes(4, this::node)
             .start()) {
       sim.eventually(Duration.ofSeconds(20), "a lease", () -> !held.isEmpty());

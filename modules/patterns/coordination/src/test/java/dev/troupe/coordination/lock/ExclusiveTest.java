@@ -57,7 +57,8 @@ class ExclusiveTest {
     tokens.clear();
     try (var sim =
         Simulation.seeded(seed)
-            .config("troupe.replicated-log.voters = [n1, n2, n3], troupe.coordination.lease = 3s")
+            .config(
+                "troupe.replicated-log.voters = [n1, n2, n3], troupe.coordination.lease-ttl = 3s")
             .nodes(4, this::node)
             .start()) {
       sim.always("one works at a time", () -> valid() <= 1);

@@ -35,7 +35,8 @@ class TroupeLeaseTest {
   private Simulation start(long seed) {
     var sim =
         Simulation.seeded(seed)
-            .config("troupe.replicated-log.voters = [n1, n2, n3], troupe.coordination.lease = 3s")
+            .config(
+                "troupe.replicated-log.voters = [n1, n2, n3], troupe.coordination.lease-ttl = 3s")
             .nodes(3, this::node)
             .start();
     sim.runFor(Duration.ofSeconds(5));

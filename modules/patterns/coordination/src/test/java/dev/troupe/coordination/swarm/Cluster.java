@@ -82,7 +82,7 @@ final class Cluster {
                   max-sessions = %d
                 }
                 troupe.coordination {
-                  lease = 3s, patience = 6s, job-timeout = 5s, max-entries = %d, history = %d
+                  lease-ttl = 3s, timeout = 6s, job-timeout = 5s, max-entries = %d, history = %d
                 }
                 troupe.journal { segment-size = 256KiB, checkpoint-interval = 128KiB, reserve = 0 }
                 """
@@ -93,7 +93,7 @@ final class Cluster {
                         swarm.pick("history", 3, 10_000)))
             .settingsChanges(
                 "troupe.coordination { max-entries = 7, history = 1 }",
-                "troupe.coordination.lease = 2s",
+                "troupe.coordination.lease-ttl = 2s",
                 "troupe.replicated-log.snapshot-every-entries = 15")
             .idlePeriod(Duration.ofSeconds(15))
             .longAbsence(Duration.ofSeconds(15))

@@ -61,21 +61,21 @@ public record GossipSettings(
     var settings =
         new GossipSettings(
             contacts(keys),
-            keys.duration(PATH + "alone-after", Duration.ZERO),
+            keys.duration(PATH + "join-timeout", Duration.ZERO),
             keys.duration(PATH + "period", millisecond),
             keys.number(PATH + "jitter", 0, 0.5),
             keys.integer(PATH + "fan-out", 1, 5),
-            keys.number(PATH + "hotness", 0, 10),
-            keys.integer(PATH + "listed", 1, 256),
-            keys.integer(PATH + "message-limit", 1_024, 200_000),
-            keys.integer(PATH + "budget", 1_024, 1_000_000_000),
+            keys.number(PATH + "retransmit-multiplier", 0, 10),
+            keys.integer(PATH + "max-listed-members", 1, 256),
+            keys.integer(PATH + "max-message-bytes", 1_024, 200_000),
+            keys.integer(PATH + "bytes-per-second", 1_024, 1_000_000_000),
             keys.duration(PATH + "probe-interval", millisecond),
             keys.duration(PATH + "probe-timeout", millisecond),
             keys.integer(PATH + "proxies", 0, 10),
             keys.integer(PATH + "accusers", 1, 10),
             keys.duration(PATH + "accusation-window", millisecond),
-            keys.duration(PATH + "suspicion-time", Duration.ZERO),
-            keys.duration(PATH + "tombstone-time", Duration.ofMinutes(1)),
+            keys.duration(PATH + "suspicion-timeout", Duration.ZERO),
+            keys.duration(PATH + "tombstone-ttl", Duration.ofMinutes(1)),
             keys.duration(PATH + "clock-tolerance", Duration.ZERO),
             KeyFiles.read(config));
     settings.check(keys);
@@ -85,8 +85,8 @@ public record GossipSettings(
   private void check(Keys at) {
     if (messageLimit > budget) {
       throw at.refuse(
-          PATH + "message-limit",
-          "make it at most %sbudget, %d bytes: a larger message would never be sent"
+          PATH + "max-message-bytes",
+          "make it at most %sbytes-per-second, %d bytes: a larger message would never be sent"
               .formatted(PATH, budget));
     }
     if (probeTimeout.multipliedBy(2).compareTo(probeInterval) > 0) {
@@ -97,13 +97,13 @@ public record GossipSettings(
     }
     if (suspicionTime.compareTo(accusationWindow) >= 0) {
       throw at.refuse(
-          PATH + "suspicion-time",
+          PATH + "suspicion-timeout",
           "make it shorter than %saccusation-window, or accusations expire before they take effect"
               .formatted(PATH));
     }
     if (tombstoneTime.compareTo(accusationWindow) <= 0) {
       throw at.refuse(
-          PATH + "tombstone-time",
+          PATH + "tombstone-ttl",
           "make it longer than %saccusation-window, and than any partition that should heal"
               .formatted(PATH));
     }

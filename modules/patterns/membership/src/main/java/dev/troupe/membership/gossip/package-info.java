@@ -13,20 +13,20 @@
  * <ul>
  *   <li>A member's update reaches all connected members in a number of periods that is logarithmic
  *       in the cluster size. After a partition, both sides converge again if the partition was
- *       shorter than {@code tombstone-time} or each side has a contact.
+ *       shorter than {@code tombstone-ttl} or each side has a contact.
  *   <li>Each member's {@link dev.troupe.membership.gossip.Entry} has a single writer, so merging
  *       keeps the newer entry, and views converge in any message order. Stale gossip cannot
  *       resurrect a departed member; it can only return by itself, with a newer incarnation.
  *   <li>A member is marked as failed only when several others accuse it at the same time, each
  *       having failed to reach it directly and through proxies, and it does not refute within
- *       {@code suspicion-time}. An isolated group of fewer than {@code accusers} members fails no
- *       member.
+ *       {@code suspicion-timeout}. An isolated group of fewer than {@code accusers} members fails
+ *       no member.
  *   <li>{@code signatures} selects the trust model. With a shared key, outsiders can neither forge
  *       nor replay a message. With per-member Ed25519 keys, no member can change, fail or remove
  *       another's entry by forging, omitting or replaying gossip, unless {@code accusers} members
  *       collude. Rejections are counted by {@link dev.troupe.membership.gossip.Refusal}.
- *   <li>A node sends at most ten times its {@code budget} in any ten seconds, and no message larger
- *       than {@code message-limit}.
+ *   <li>A node sends at most ten times its {@code bytes-per-second} in any ten seconds, and no
+ *       message larger than {@code max-message-bytes}.
  * </ul>
  *
  * <p><b>Not guaranteed.</b> Agreement at any given moment; use a quorum for that ({@code
@@ -69,7 +69,7 @@
  * signature covers the whole statement ({@code Statement}), a timestamp and the key's name. Entries
  * that would change nothing are not verified, and nothing is verified twice. A stale entry is
  * recognized by its version or, once its tombstone has expired, by its timestamp: every member
- * signs its entry again within a quarter of {@code tombstone-time}, and entries older than a
+ * signs its entry again within a quarter of {@code tombstone-ttl}, and entries older than a
  * tombstone's lifetime are rejected. Each message is also authenticated, for one receiver and with
  * an increasing sequence number, so only members can cause verification work. A probe reply that a
  * proxy forwards is signed by the target, over an unpredictable probe number. An Ed25519 signature

@@ -2,6 +2,7 @@ package dev.troupe.membership.health;
 
 import com.typesafe.config.Config;
 import dev.troupe.core.settings.Keys;
+import dev.troupe.core.settings.RenamedSettings;
 import dev.troupe.membership.phi.Distribution;
 import dev.troupe.membership.phi.PhiSettings;
 import java.time.Duration;
@@ -40,7 +41,8 @@ public record HealthSettings(
    * @throws dev.troupe.core.settings.SettingsException if a value is invalid; it names the key
    */
   public static HealthSettings from(Config config, String path, Duration interval) {
-    var keys = new Keys(config);
+    String block = path.replaceFirst("\\.$", "");
+    var keys = new Keys(RenamedSettings.apply(config, block, "troupe.heartbeat.profiles.default"));
     Duration millisecond = Duration.ofMillis(1);
     var phi =
         new PhiSettings(
@@ -78,8 +80,8 @@ public record HealthSettings(
         keys.duration(path + "first-contact", millisecond),
         check,
         ownPause,
-        keys.integer(path + "max-patience", 1, 100),
-        keys.number(path + "most-failures", 0, 1),
+        keys.integer(path + "max-timeout-multiplier", 1, 100),
+        keys.number(path + "max-failed-fraction", 0, 1),
         keys.duration(path + "failure-window", millisecond));
   }
 }

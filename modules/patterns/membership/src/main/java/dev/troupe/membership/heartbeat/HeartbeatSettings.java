@@ -39,10 +39,10 @@ public record HeartbeatSettings(
     }
     String profile = profiles + name + ".";
     Duration interval = keys.duration(profile + "interval", Duration.ofMillis(1));
-    int watchedBy = keys.integer(PATH + "watched-by", 2, 1000);
+    int watchedBy = keys.integer(PATH + "monitored-by", 2, 1000);
     if (watchedBy % 2 != 0) {
       throw keys.refuse(
-          PATH + "watched-by",
+          PATH + "monitored-by",
           "use an even number: half of the monitors are on each side in the ring");
     }
     return new HeartbeatSettings(

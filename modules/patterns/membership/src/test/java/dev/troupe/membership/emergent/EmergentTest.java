@@ -75,7 +75,7 @@ class EmergentTest {
 
   @SimulationTest(seeds = 10, mustReach = "emergent-leader")
   void aLeaderThatStartsAgainDoesNotTakeTheLeadBack(long seed) {
-    var cluster = new Cluster("contacts = [n1, n2, n3], alone-after = 3s");
+    var cluster = new Cluster("contacts = [n1, n2, n3], join-timeout = 3s");
     try (Simulation simulation = cluster.of(seed, 7).start()) {
       cluster.settle(simulation);
       NodeId first = cluster.seen.get(node("n1")).leader.orElseThrow();

@@ -17,8 +17,8 @@ class ChurnTest {
   private final GossipSettings settings =
       Entries.settings(
           """
-          contacts = [n1, n2, n3], alone-after = 3s, budget = 40000
-          probe-interval = 500ms, probe-timeout = 150ms, suspicion-time = 1500ms
+          contacts = [n1, n2, n3], join-timeout = 3s, bytes-per-second = 40000
+          probe-interval = 500ms, probe-timeout = 150ms, suspicion-timeout = 1500ms
           """);
 
   private final class World {

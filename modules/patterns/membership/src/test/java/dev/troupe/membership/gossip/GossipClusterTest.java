@@ -22,10 +22,10 @@ import org.junit.jupiter.api.Timeout;
 class GossipClusterTest {
 
   private static final String CONTACTS =
-      "contacts = [n1, n2, n3], alone-after = 3s, budget = 40000\n";
+      "contacts = [n1, n2, n3], join-timeout = 3s, bytes-per-second = 40000\n";
 
   private static final String HASTY =
-      "probe-interval = 500ms, probe-timeout = 150ms, suspicion-time = 1500ms\n";
+      "probe-interval = 500ms, probe-timeout = 150ms, suspicion-timeout = 1500ms\n";
 
   private final Cluster cluster = new Cluster(CONTACTS);
 

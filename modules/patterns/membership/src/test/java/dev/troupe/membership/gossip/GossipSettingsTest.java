@@ -26,10 +26,10 @@ class GossipSettingsTest {
       value = {
         "fan-out = 0 | fan-out",
         "fan-out = 6 | fan-out",
-        "budget = 2000 | message-limit",
+        "bytes-per-second = 2000 | max-message-bytes",
         "probe-timeout = 600ms | probe-timeout",
-        "suspicion-time = 30s | suspicion-time",
-        "tombstone-time = 60s, accusation-window = 2m | tombstone-time",
+        "suspicion-timeout = 30s | suspicion-timeout",
+        "tombstone-ttl = 60s, accusation-window = 2m | tombstone-ttl",
         "contacts = [\"a b\"] | contacts",
       })
   void impossibleValuesAreRefusedByTheirKey(String overrides, String key) {

@@ -58,7 +58,7 @@ class GossipStateTest {
   @Test
   void staleGossipDoesNotResurrectAMemberUntilItsTombstoneExpires() {
     var network = new Network(1);
-    var state = network.add(99, Entries.settings("tombstone-time = 10m"), View.EMPTY);
+    var state = network.add(99, Entries.settings("tombstone-ttl = 10m"), View.EMPTY);
     network.say(99, opening(Entries.up(1, 5, 3)));
     network.say(99, opening(Entries.down(1, 5, 2, 3, 4)));
     assertThat(state.view().find(Entries.node(1))).isEmpty();
@@ -150,7 +150,7 @@ class GossipStateTest {
   @Test
   void tooFewAccusersFailNoMember() {
     var network = new Network(1);
-    var settings = Entries.settings("accusers = 3, suspicion-time = 5s, probe-interval = 10m");
+    var settings = Entries.settings("accusers = 3, suspicion-timeout = 5s, probe-interval = 10m");
     var observer = network.add(99, settings, Entries.view(10));
     network.say(99, opening(accuser(2, 1), accuser(3, 1)));
     network.run(Duration.ofSeconds(20));
@@ -165,7 +165,7 @@ class GossipStateTest {
   @Test
   void theAccusedHasItsTimeToRefute() {
     var network = new Network(1);
-    var settings = Entries.settings("accusers = 3, suspicion-time = 5s, probe-interval = 10m");
+    var settings = Entries.settings("accusers = 3, suspicion-timeout = 5s, probe-interval = 10m");
     var observer = network.add(99, settings, Entries.view(10));
     network.say(99, opening(accuser(2, 1), accuser(3, 1), accuser(4, 1)));
     network.run(Duration.ofSeconds(4));
@@ -241,7 +241,8 @@ class GossipStateTest {
   void everyMessageKeepsToItsLimit() {
     for (int seed = 0; seed < 20; seed++) {
       var network = new Network(seed);
-      var settings = Entries.settings("message-limit = 1024, contacts = [n1], budget = 100000");
+      var settings =
+          Entries.settings("max-message-bytes = 1024, contacts = [n1], bytes-per-second = 100000");
       var largest = new int[1];
       network.sent = send -> largest[0] = Math.max(largest[0], Sizes.of(send.message()));
       network.add(1, settings, Entries.view(300));
@@ -254,7 +255,8 @@ class GossipStateTest {
   @Test
   void aNewcomerLearnsAllInBoundedMessagesOldestMembersFirst() {
     var network = new Network(3);
-    var settings = Entries.settings("message-limit = 1024, contacts = [n1], budget = 100000");
+    var settings =
+        Entries.settings("max-message-bytes = 1024, contacts = [n1], bytes-per-second = 100000");
     List<Entry> entries = new ArrayList<>();
     for (int i = 1; i <= 300; i++) {
       entries.add(Entries.up(i, i, 1)); // lower numbers have older incarnations
@@ -284,7 +286,8 @@ class GossipStateTest {
   void noTenSecondsExceedTheBudget() {
     for (int seed = 0; seed < 5; seed++) {
       var network = new Network(seed);
-      var settings = Entries.settings("budget = 2048, message-limit = 2048, contacts = [n1]");
+      var settings =
+          Entries.settings("bytes-per-second = 2048, max-message-bytes = 2048, contacts = [n1]");
       record Paid(long at, int bytes) {}
       Deque<Paid> window = new ArrayDeque<>();
       long[] sum = new long[2]; // of the window, and the most that it ever was
@@ -323,7 +326,8 @@ class GossipStateTest {
             sent[1] += Sizes.of(send.message());
           }
         };
-    var settings = Entries.settings("budget = 1024, message-limit = 1024, period = 50ms");
+    var settings =
+        Entries.settings("bytes-per-second = 1024, max-message-bytes = 1024, period = 50ms");
     var state = network.add(1, settings, Entries.view(300));
     network.run(Duration.ofSeconds(60));
     var traffic = state.traffic();
@@ -355,7 +359,7 @@ class GossipStateTest {
   void twoExchangesFindEverythingThatDiffers() {
     var settings =
         Entries.settings(
-            "hotness = 0, contacts = [x], probe-interval = 1h, message-limit = 60000, budget = 1000000");
+            "retransmit-multiplier = 0, contacts = [x], probe-interval = 1h, max-message-bytes = 60000, bytes-per-second = 1000000");
     for (int seed = 0; seed < 150; seed++) {
       var network = new Network(seed);
       int size = new int[] {5, 40, 300, 2_000}[seed % 4];
@@ -373,7 +377,7 @@ class GossipStateTest {
 
   @Test
   void equalViewsExchangeOneMessage() {
-    var settings = Entries.settings("hotness = 0");
+    var settings = Entries.settings("retransmit-multiplier = 0");
     var network = new Network(1);
     var one = network.add(1, settings, Entries.view(1_000));
     network.add(2, settings, Entries.view(1_000));

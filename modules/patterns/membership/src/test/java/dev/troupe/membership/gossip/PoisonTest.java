@@ -27,7 +27,7 @@ class PoisonTest {
   private static final Duration LYING_FOR = Duration.ofSeconds(8);
 
   private final Cluster cluster =
-      new Cluster("contacts = [n1, n2], alone-after = 3s, period = 1s, probe-interval = 2s");
+      new Cluster("contacts = [n1, n2], join-timeout = 3s, period = 1s, probe-interval = 2s");
 
   private Simulation start(
       long seed, Function<NodeId, KeyRing> honest, KeyRing liar, Duration honestFor) {

@@ -20,7 +20,7 @@ class RotationTest {
   private static final int NODES = 6;
 
   private final Cluster cluster =
-      new Cluster("contacts = [n1, n2, n3], alone-after = 3s, period = 1s, probe-interval = 2s");
+      new Cluster("contacts = [n1, n2, n3], join-timeout = 3s, period = 1s, probe-interval = 2s");
   private int load;
 
   private static Function<NodeId, KeyRing> perNode(String use, String... accepted) {

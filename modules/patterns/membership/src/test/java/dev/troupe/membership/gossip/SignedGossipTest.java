@@ -29,7 +29,7 @@ class SignedGossipTest {
 
   private final Network network = new Network(1);
   private final GossipSettings settings =
-      Entries.settings("tombstone-time = 10m, probe-interval = 1d, period = 1h, contacts = [x]");
+      Entries.settings("tombstone-ttl = 10m, probe-interval = 1d, period = 1h, contacts = [x]");
   private long said;
   private boolean stamps; // instead of real signatures, where there are many
   private GossipState state = n1(settings, Rings.perNode(N1, MEMBERS), View.EMPTY);
@@ -337,7 +337,7 @@ class SignedGossipTest {
   @Test
   void idleMemberRenewsItsSignatureBeforeItBecomesStale() {
     stamps();
-    state = n1(Entries.settings("tombstone-time = 10m, contacts = [x]"), ring(1), View.EMPTY);
+    state = n1(Entries.settings("tombstone-ttl = 10m, contacts = [x]"), ring(1), View.EMPTY);
     network.run(MINUTE.multipliedBy(60));
     GossipState newcomer = network.add(2, settings.with(ring(2)), View.EMPTY);
     network.say(2, sealed(exchange(LIAR, state.me()), 2));
@@ -520,7 +520,8 @@ class SignedGossipTest {
   @Test
   void signaturesKeepToTheLimitOfAMessageAndToTheBudget() {
     stamps();
-    var bounded = Entries.settings("message-limit = 1024, budget = 2048, contacts = [n1]");
+    var bounded =
+        Entries.settings("max-message-bytes = 1024, bytes-per-second = 2048, contacts = [n1]");
     long[] most = new long[2];
     network.sent =
         send -> {

@@ -57,8 +57,8 @@ class HeartbeatSettingsTest {
         "nodes = [n1] | troupe.heartbeat.nodes",
         "nodes = [n1, n1] | troupe.heartbeat.nodes",
         "nodes = [n 1, n2] | troupe.heartbeat.nodes",
-        "watched-by = 3 | troupe.heartbeat.watched-by",
-        "watched-by = 0 | troupe.heartbeat.watched-by",
+        "monitored-by = 3 | troupe.heartbeat.monitored-by",
+        "monitored-by = 0 | troupe.heartbeat.monitored-by",
         "profile = slow | troupe.heartbeat.profile",
         "profile = \"a b\" | troupe.heartbeat.profile",
         "profiles.mine.intervall = 1s | profiles.mine.intervall (",
@@ -70,8 +70,8 @@ class HeartbeatSettingsTest {
         "profiles.default.check-interval = 501ms | profiles.default.check-interval",
         "profiles.default.own-pause = 1501ms | profiles.default.own-pause",
         "profiles.default.recovery-beats = 0 | profiles.default.recovery-beats",
-        "profiles.default.max-patience = 0 | profiles.default.max-patience",
-        "profiles.default.most-failures = 1.1 | profiles.default.most-failures"
+        "profiles.default.max-timeout-multiplier = 0 | profiles.default.max-timeout-multiplier",
+        "profiles.default.max-failed-fraction = 1.1 | profiles.default.max-failed-fraction"
       })
   void aValueThatCannotWorkIsRefusedByKey(String override, String key) {
     assertThatThrownBy(() -> settings(override))
@@ -103,7 +103,7 @@ class HeartbeatSettingsTest {
 
   @Test
   void theRingClosesAtItsEnds() {
-    var settings = settings("nodes = [a, b, c, d, e, f], watched-by = 2");
+    var settings = settings("nodes = [a, b, c, d, e, f], monitored-by = 2");
     assertThat(settings.neighbours(new NodeId("a")))
         .isEqualTo(List.of(new NodeId("b"), new NodeId("f")));
   }

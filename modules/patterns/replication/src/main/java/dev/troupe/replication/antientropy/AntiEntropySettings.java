@@ -22,13 +22,13 @@ public record AntiEntropySettings(Duration every, int bytesPerSecond, Duration t
     var keys = new Keys(config);
     var settings =
         new AntiEntropySettings(
-            keys.duration("troupe.anti-entropy.every", Duration.ofSeconds(1)),
+            keys.duration("troupe.anti-entropy.interval", Duration.ofSeconds(1)),
             keys.integer("troupe.anti-entropy.bytes-per-second", 1_000, 2_000_000_000),
-            keys.duration("troupe.anti-entropy.tombstones", Duration.ofSeconds(1)));
+            keys.duration("troupe.anti-entropy.tombstone-ttl", Duration.ofSeconds(1)));
     Duration window = keys.duration("troupe.hints.window", Duration.ofMillis(1));
     if (settings.tombstones.compareTo(window) <= 0) {
       throw keys.refuse(
-          "troupe.anti-entropy.tombstones",
+          "troupe.anti-entropy.tombstone-ttl",
           "make it longer than troupe.hints.window, %d s: otherwise a late hint could restore a deleted key"
               .formatted(window.toSeconds()));
     }

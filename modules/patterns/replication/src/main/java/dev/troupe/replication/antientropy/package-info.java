@@ -4,10 +4,10 @@
  * <p><b>Problem.</b> A replica has missed writes, and their hints were dropped. Nobody reads those
  * keys, so the stale values go unnoticed until the other replicas are lost.
  *
- * <p><b>Guarantees.</b> Each pair of a partition's replicas is compared once per {@code every}, and
- * each gets what only the other has, including siblings and tombstones. They compare {@linkplain
- * dev.troupe.replication.merkle.MerkleTree Merkle trees}, so traffic grows with the difference and
- * not with the data. {@code Repair} starts a comparison at once.
+ * <p><b>Guarantees.</b> Each pair of a partition's replicas is compared once per {@code interval},
+ * and each gets what only the other has, including siblings and tombstones. They compare
+ * {@linkplain dev.troupe.replication.merkle.MerkleTree Merkle trees}, so traffic grows with the
+ * difference and not with the data. {@code Repair} starts a comparison at once.
  *
  * <p><b>Not guaranteed.</b> That replicas are equal at any instant. A write during a comparison may
  * be transferred twice. An unavailable replica is reported, and skipped until the next round. Bit

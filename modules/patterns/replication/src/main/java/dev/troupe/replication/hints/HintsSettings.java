@@ -44,14 +44,14 @@ public record HintsSettings(
         new HintsSettings(
             keys.duration("troupe.hints.window", millisecond),
             (long) keys.integer("troupe.hints.max-megabytes", 1, 10_000_000) << 20,
-            keys.integer("troupe.hints.gather-bytes", 1, 1_000_000_000),
+            keys.integer("troupe.hints.max-buffered-bytes", 1, 1_000_000_000),
             keys.integer("troupe.hints.page-hints", 1, 100_000),
             keys.integer("troupe.hints.page-bytes", 1, 100_000_000),
-            keys.integer("troupe.hints.outstanding", 1, 10_000),
+            keys.integer("troupe.hints.max-in-flight", 1, 10_000),
             keys.integer("troupe.hints.bytes-per-second", 1_000, 2_000_000_000),
-            keys.duration("troupe.hints.patience", millisecond),
-            keys.duration("troupe.hints.retry", millisecond),
-            keys.duration("troupe.hints.hand-over", Duration.ZERO),
+            keys.duration("troupe.hints.timeout", millisecond),
+            keys.duration("troupe.hints.retry-interval", millisecond),
+            keys.duration("troupe.hints.handover-timeout", Duration.ZERO),
             keys.integer("troupe.hints.max-marks", 0, 100_000));
     if (settings.pageBytes() > settings.maxBytes()) {
       throw keys.refuse(

@@ -40,7 +40,7 @@ public record Ring(List<NodeId> nodes, int partitions, int copies) {
     }
     if (copies < 1 || copies > nodes.size()) {
       throw new IllegalArgumentException(
-          "%d copies do not fit on distinct nodes of %s: use 1 to %d"
+          "%d replicas do not fit on distinct nodes of %s: use 1 to %d"
               .formatted(copies, nodes, nodes.size()));
     }
     if (partitions < 1) {

@@ -118,12 +118,12 @@ final class RingKeeper
     Ring stored = known.settled().get();
     if (isFixed && !stored.equals(ring)) {
       throw new SettingsException(
-          "troupe.store gives %s a ring of %s, but its keys were stored for a ring of %s: set nodes, partitions and copies back to those, or set troupe.store.ring = agreed to move the keys"
+          "troupe.store gives %s a ring of %s, but its keys were stored for a ring of %s: set nodes, partitions and replication-factor back to those, or set troupe.store.ring = agreed to move the keys"
               .formatted(self, describe(ring), describe(stored)));
     }
     if (stored.partitions() != ring.partitions() || stored.copies() != ring.copies()) {
       throw new SettingsException(
-          "troupe.store gives %s a ring of %s, but its keys were stored for a ring of %s: only the nodes can change, so set partitions and copies back"
+          "troupe.store gives %s a ring of %s, but its keys were stored for a ring of %s: only the nodes can change, so set partitions and replication-factor back"
               .formatted(self, describe(ring), describe(stored)));
     }
     return Effect().none().thenRun(fits::accept);
@@ -136,7 +136,7 @@ final class RingKeeper
   }
 
   private static String describe(Ring ring) {
-    return "nodes = %s, partitions = %d, copies = %d"
+    return "nodes = %s, partitions = %d, replication-factor = %d"
         .formatted(ring.nodes(), ring.partitions(), ring.copies());
   }
 }

@@ -132,7 +132,7 @@ public record StoreSettings(
     var settings =
         new StoreSettings(
             ring(keys),
-            keys.duration("troupe.store.patience", Duration.ofMillis(1)),
+            keys.duration("troupe.store.timeout", Duration.ofMillis(1)),
             keys.duration("troupe.store.hint-after", Duration.ofMillis(1)),
             keys.integer("troupe.store.max-requests", 1, 10_000_000),
             keys.integer("troupe.store.max-key-bytes", 1, 65_536),
@@ -147,7 +147,7 @@ public record StoreSettings(
     if (settings.hintAfter.compareTo(settings.patience) >= 0) {
       throw keys.refuse(
           "troupe.store.hint-after",
-          "make it less than troupe.store.patience, " + settings.patience.toMillis() + " ms");
+          "make it less than troupe.store.timeout, " + settings.patience.toMillis() + " ms");
     }
     if (settings.maxSiblingBytes < maxValue + 1024) {
       throw keys.refuse(
@@ -158,7 +158,7 @@ public record StoreSettings(
     if (config.hasPath(FRAME) && most > config.getBytes(FRAME)) {
       throw keys.refuse(
           "troupe.store.max-sibling-bytes",
-          "%d copies may make messages of %d bytes, and %s is %d: make this smaller or that larger"
+          "with a replication factor of %d, a message can have %d bytes, but %s is %d: lower this setting, or raise that one"
               .formatted(settings.ring.copies(), most, FRAME, config.getBytes(FRAME)));
     }
     return settings;
@@ -193,7 +193,7 @@ public record StoreSettings(
 
   private static Ring ring(Keys keys) {
     int partitions = keys.integer("troupe.store.partitions", 1, 65_536);
-    int copies = keys.integer("troupe.store.copies", 1, 100);
+    int copies = keys.integer("troupe.store.replication-factor", 1, 100);
     try {
       var nodes = keys.texts("troupe.store.nodes").stream().map(NodeId::new).toList();
       return new Ring(nodes, partitions, copies);

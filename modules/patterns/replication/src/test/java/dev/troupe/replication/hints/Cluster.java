@@ -37,7 +37,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /** Nodes n1 to n5 with stores, hints and heartbeats. */
 public final class Cluster implements AutoCloseable {
 
-  public final StoreSettings settings = Settings.store("partitions = 4, patience = 1s");
+  public final StoreSettings settings = Settings.store("partitions = 4, timeout = 1s");
   public final Simulation sim;
   private int asked;
 

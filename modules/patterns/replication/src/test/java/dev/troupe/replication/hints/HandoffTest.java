@@ -25,7 +25,7 @@ class HandoffTest {
 
   private static final VersionVector NOTHING = VersionVector.EMPTY;
   private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
-  private static final String FAST = "patience = 1s, retry = 2s, page-hints = 20";
+  private static final String FAST = "timeout = 1s, retry-interval = 2s, page-hints = 20";
 
   /** Keys of one partition, all with the same homes. */
   private static List<String> keys(Cluster cluster, int count) {
@@ -389,7 +389,7 @@ class HandoffTest {
     var hints = HintsSettingsTest.settings(FAST + ", window = 2s");
     var antiEntropy =
         new AntiEntropySettings(Duration.ofSeconds(20), 1_000_000, Duration.ofDays(1));
-    var store = Settings.store("partitions = 4, patience = 1s");
+    var store = Settings.store("partitions = 4, timeout = 1s");
     try (var cluster =
         Cluster.running(seed, node -> HintedStore.create(node, store, hints, antiEntropy, false))) {
       var keys = keys(cluster, 5);

@@ -20,7 +20,9 @@ class HintsOnDiskTest {
   private static final int KEYS = 40;
   private static final int PAGE = 5;
   private static final String SETTINGS =
-      "patience = 500ms, retry = 500ms, page-hints = " + PAGE + ", bytes-per-second = 20000";
+      "timeout = 500ms, retry-interval = 500ms, page-hints = "
+          + PAGE
+          + ", bytes-per-second = 20000";
 
   /** At a write of each life, and with it at any point of replaying, erasing and closing a page. */
   @SimulationTest(

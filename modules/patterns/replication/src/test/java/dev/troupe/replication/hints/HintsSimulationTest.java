@@ -20,8 +20,9 @@ class HintsSimulationTest {
       seeds = 8,
       mustReach = {"hints-replayed", "crash", "pause"})
   void hintsNeverRestoreReplacedValuesUnderFaults(long seed) {
-    var settings = Settings.store("partitions = 4, snapshot-every = 20, patience = 500ms");
-    var hints = HintsSettingsTest.settings("patience = 500ms, retry = 500ms, page-hints = 5");
+    var settings = Settings.store("partitions = 4, snapshot-every = 20, timeout = 500ms");
+    var hints =
+        HintsSettingsTest.settings("timeout = 500ms, retry-interval = 500ms, page-hints = 5");
     var history = new History(settings);
     try (var sim =
         Simulation.seeded(seed)

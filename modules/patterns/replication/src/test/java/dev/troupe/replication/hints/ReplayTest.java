@@ -20,7 +20,7 @@ class ReplayTest {
   private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
   private final HintsSettings settings =
-      HintsSettingsTest.settings("outstanding = 8, patience = 2s, window = 1h");
+      HintsSettingsTest.settings("max-in-flight = 8, timeout = 2s, window = 1h");
 
   private final ReplayRateLimiter pace = new ReplayRateLimiter(settings.bytesPerSecond());
 
@@ -83,7 +83,7 @@ class ReplayTest {
   @Test
   void rateLimitSpansPages() {
     var slow =
-        HintsSettingsTest.settings("outstanding = 1000, bytes-per-second = 100000, window = 1h");
+        HintsSettingsTest.settings("max-in-flight = 1000, bytes-per-second = 100000, window = 1h");
     var slowly = new ReplayRateLimiter(slow.bytesPerSecond());
     var hints = IntStream.range(0, 20).mapToObj(i -> hint("k" + i, 1_000, NOON)).toList();
     var replay = new Replay(hints, slow, slowly, 0);

@@ -33,7 +33,7 @@ class SloppyQuorumTest {
   /** The one home that has it loses its disk for ever, so another disk must have it. */
   @SimulationTest(seeds = 5, mustReach = "hints-replayed")
   void sloppyWriteReachesAQuorumOfDisks(long seed) {
-    try (var cluster = Cluster.of(seed, "patience = 1s, retry = 2s")) {
+    try (var cluster = Cluster.of(seed, "timeout = 1s, retry-interval = 2s")) {
       var away = twoAreAway(cluster);
       assertThat(put(cluster, Level.SLOPPY)).isInstanceOf(Written.class);
       var only = cluster.node(cluster.homes(KEY).getFirst());

@@ -49,7 +49,7 @@ class MovingTest {
   private final long[] version = {0};
 
   private static StoreSettings store(String nodes) {
-    return Settings.store("nodes = [" + nodes + "], partitions = 16, patience = 1s");
+    return Settings.store("nodes = [" + nodes + "], partitions = 16, timeout = 1s");
   }
 
   private static Function<NodeContext, Behavior<?>> home(StoreSettings settings) {

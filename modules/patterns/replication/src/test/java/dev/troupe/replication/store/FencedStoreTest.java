@@ -46,7 +46,7 @@ class FencedStoreTest {
   }
 
   private static FencedReply put(long seed, String settings, Level level) {
-    var store = Settings.store(settings + ", patience = 1s");
+    var store = Settings.store(settings + ", timeout = 1s");
     NodeId node = store.ring().nodes().getFirst();
     try (var sim =
         Simulation.seeded(seed)

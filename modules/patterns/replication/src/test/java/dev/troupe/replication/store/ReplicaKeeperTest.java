@@ -158,7 +158,7 @@ class ReplicaKeeperTest {
   @Test
   void restartedReplicaTakesANewNameIfOthersDoNotReply() {
     var first = ((Updated) put(whole(""), "a", text("milk"))).dot();
-    var settings = Settings.store("patience = 200ms, hint-after = 100ms");
+    var settings = Settings.store("timeout = 200ms, hint-after = 100ms");
     var again = new TestNode("n1", nodes, 2);
     var replica = kit.spawn(ReplicaKeeper.create(again, settings, 7, from -> {}));
     var answers = kit.createTestProbe(Reply.class);

@@ -68,8 +68,9 @@ class RingKeeperTest {
                   assertThat(refused)
                       .hasMessageContaining("nodes = " + other.nodes())
                       .hasMessageContaining("partitions = " + other.partitions())
-                      .hasMessageContaining("nodes = [n1, n2, n3], partitions = 64, copies = 3")
-                      .hasMessageContaining("set nodes, partitions and copies back"));
+                      .hasMessageContaining(
+                          "nodes = [n1, n2, n3], partitions = 64, replication-factor = 3")
+                      .hasMessageContaining("set nodes, partitions and replication-factor back"));
     }
     assertThat(start(THREE)).isEqualTo("fits");
   }

@@ -10,19 +10,21 @@ class StoreSettingsTest {
 
   @Test
   void settingsThatCannotWorkAreRefusedByKey() {
-    refused("copies = 6", "troupe.store.nodes");
+    refused("replication-factor = 6", "troupe.store.nodes");
     refused("nodes = [n1, n1, n2]", "troupe.store.nodes");
     refused("nodes = []", "troupe.store.nodes");
     refused("partitions = 0", "troupe.store.partitions");
-    refused("patience = 0s", "troupe.store.patience");
+    refused("timeout = 0s", "troupe.store.timeout");
     refused("hint-after = 2s", "troupe.store.hint-after");
     refused("max-value-bytes = 81000", "troupe.store.max-sibling-bytes");
   }
 
   @Test
   void siblingLimitBeyondTheFrameSizeIsRejected() {
-    refused("copies = 5", "maximum-frame-size");
-    assertThat(Settings.store("copies = 5, max-sibling-bytes = 50000, max-value-bytes = 32768"))
+    refused("replication-factor = 5", "maximum-frame-size");
+    assertThat(
+            Settings.store(
+                "replication-factor = 5, max-sibling-bytes = 50000, max-value-bytes = 32768"))
         .isNotNull();
   }
 

@@ -23,7 +23,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 final class Stores {
 
   static final StoreSettings SETTINGS =
-      Settings.store("partitions = 4, snapshot-every = 20, patience = 1s");
+      Settings.store("partitions = 4, snapshot-every = 20, timeout = 1s");
 
   private Stores() {}
 

@@ -91,13 +91,13 @@ class StoreSwarmTest {
         .config(
             """
             troupe.store {
-              nodes = %s, partitions = %d, patience = 1s, read-repair = %s, snapshot-every = %d
+              nodes = %s, partitions = %d, timeout = 1s, read-repair = %s, snapshot-every = %d
               max-key-bytes = %d, max-value-bytes = %d, max-sibling-bytes = %d, max-requests = %d
             }
             troupe.hints {
-              window = %s, patience = 500ms, retry = 1s, page-hints = %d, gather-bytes = %d, max-marks = %d
+              window = %s, timeout = 500ms, retry-interval = 1s, page-hints = %d, max-buffered-bytes = %d, max-marks = %d
             }
-            troupe.anti-entropy { every = 5s, tombstones = 30s }
+            troupe.anti-entropy { interval = 5s, tombstone-ttl = 30s }
             """
                 .formatted(
                     cluster.members(),

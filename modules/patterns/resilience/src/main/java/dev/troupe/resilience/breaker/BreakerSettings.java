@@ -2,6 +2,7 @@ package dev.troupe.resilience.breaker;
 
 import com.typesafe.config.Config;
 import dev.troupe.core.settings.Keys;
+import dev.troupe.core.settings.RenamedSettings;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -45,7 +46,8 @@ public record BreakerSettings(
    * @throws dev.troupe.core.settings.SettingsException if a value is invalid
    */
   public static BreakerSettings from(Config config, String path) {
-    var keys = new Keys(config);
+    var keys =
+        new Keys(RenamedSettings.apply(config, path, "troupe.resilience.default.circuit-breaker"));
     Duration wait = keys.duration(path + ".wait-duration-in-open-state", Duration.ofMillis(1));
     return new BreakerSettings(
         keys.number(path + ".failure-rate-threshold", 0.001, 100),
@@ -70,7 +72,7 @@ public record BreakerSettings(
                 keys.duration(
                     path + ".exponential-max-wait-duration-in-open-state", Duration.ofMillis(1)))),
         keys.duration(path + ".max-wait-duration-in-half-open-state", Duration.ZERO),
-        keys.duration(path + ".least-patience", Duration.ZERO));
+        keys.duration(path + ".min-call-timeout", Duration.ZERO));
   }
 
   /** A count-based window never holds more calls than its size. */

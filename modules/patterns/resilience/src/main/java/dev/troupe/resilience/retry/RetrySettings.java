@@ -2,6 +2,7 @@ package dev.troupe.resilience.retry;
 
 import com.typesafe.config.Config;
 import dev.troupe.core.settings.Keys;
+import dev.troupe.core.settings.RenamedSettings;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -21,7 +22,7 @@ public record RetrySettings(int maxAttempts, Backoff backoff, double budgetRatio
    * @throws dev.troupe.core.settings.SettingsException if a value is invalid
    */
   public static RetrySettings from(Config config, String path) {
-    var keys = new Keys(config);
+    var keys = new Keys(RenamedSettings.apply(config, path, "troupe.resilience.default.retry"));
     Duration first = keys.duration(path + ".wait-duration", Duration.ZERO);
     return new RetrySettings(
         keys.integer(path + ".max-attempts", 1, 1000),
@@ -33,6 +34,6 @@ public record RetrySettings(int maxAttempts, Backoff backoff, double budgetRatio
                     first, keys.duration(path + ".exponential-max-wait-duration", Duration.ZERO))),
             keys.number(path + ".jitter", 0, 1)),
         keys.number(path + ".budget.ratio", 0, 1000),
-        keys.integer(path + ".budget.most", 1, 1_000_000));
+        keys.integer(path + ".budget.max-retries", 1, 1_000_000));
   }
 }

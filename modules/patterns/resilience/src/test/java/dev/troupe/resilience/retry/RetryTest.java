@@ -25,7 +25,8 @@ class RetryTest {
   private static final class FailedForGood extends RuntimeException implements FinalFailure {}
 
   private final SimulatedHost host =
-      new SimulatedHost("troupe.resilience.bank.retry { max-attempts = 4, budget.most = 5 }");
+      new SimulatedHost(
+          "troupe.resilience.bank.retry { max-attempts = 4, budget.max-retries = 5 }");
   private final Retry retry = host.there(this::retry);
   private final AtomicInteger made = new AtomicInteger();
 

@@ -218,7 +218,7 @@ final class SagaView extends PersistentActor<Object, SagaView.Event, SagaIndex> 
       return Effect()
           .unhandled()
           .thenReply(
-              begin.replyTo(), now -> new Overloaded(id, "troupe.saga.most-running = " + limit));
+              begin.replyTo(), now -> new Overloaded(id, "troupe.saga.max-running = " + limit));
     }
     long now = node.wall().now().toEpochMilli();
     var first = Happened.in(current, id, current.first(), start.facts(), "", now);

@@ -42,7 +42,7 @@
  * On an owner node: the events and outcomes of its sagas.
  *
  * <p><b>Settings.</b> {@code troupe.saga} and {@code troupe.outbox} in {@code reference.conf},
- * except {@code shards}, {@code most-recovering} and {@code max-attempts}.
+ * except {@code shards}, {@code max-recovering} and {@code max-attempts}.
  *
  * <p><b>Trace.</b> {@code saga-started}, {@code event-told}, {@code step-retried}, {@code
  * saga-ended}, {@code saga-abandoned}.

@@ -29,7 +29,7 @@ public record CqrsSettings(String readJournal, int batch, Duration pause) {
     }
     return new CqrsSettings(
         readJournal,
-        keys.integer(PATH + "batch", 1, 1_000_000),
-        keys.duration(PATH + "pause", Duration.ofMillis(1)));
+        keys.integer(PATH + "batch-size", 1, 1_000_000),
+        keys.duration(PATH + "retry-interval", Duration.ofMillis(1)));
   }
 }

@@ -49,7 +49,7 @@ record OutboxSettings(
         readJournal,
         keys.integer(PATH + "max-in-flight", 1, 10_000),
         keys.integer(PATH + "max-waiting", 1, 10_000_000),
-        keys.duration(PATH + "patience", least),
+        keys.duration(PATH + "timeout", least),
         keys.integer(PATH + "max-attempts", 1, 1_000_000_000),
         new Backoff(
             first,

@@ -26,8 +26,8 @@ public final class SagaOrchestrator {
   /**
    * Creates the orchestrator of this node, which announces itself under {@link Saga#KEY}.
    *
-   * @throws dev.troupe.core.settings.SettingsException if {@code troupe.saga.homes} has no node for
-   *     a participant
+   * @throws dev.troupe.core.settings.SettingsException if {@code troupe.saga.owners} has no node
+   *     for a participant
    */
   public static Behavior<Command> create(
       NodeContext node, SagaSettings settings, Definitions definitions) {

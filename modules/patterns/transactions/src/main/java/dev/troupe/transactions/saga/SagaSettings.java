@@ -45,16 +45,16 @@ public record SagaSettings(
   public static SagaSettings from(Config config) {
     var keys = new Keys(config);
     var homes = new TreeMap<String, NodeId>();
-    for (String participant : config.getObject(PATH + ".homes").keySet()) {
-      homes.put(participant, new NodeId(keys.text(PATH + ".homes.\"" + participant + "\"")));
+    for (String participant : keys.config().getObject(PATH + ".owners").keySet()) {
+      homes.put(participant, new NodeId(keys.text(PATH + ".owners.\"" + participant + "\"")));
     }
     return new SagaSettings(
         homes,
         keys.integer(PATH + ".shards", 1, 1_024),
-        keys.integer(PATH + ".most-running", 1, 1_000_000),
-        keys.integer(PATH + ".most-ended", 1, 1_000_000),
-        keys.integer(PATH + ".most-waiting", 0, 1_000_000),
-        keys.integer(PATH + ".most-recovering", 1, 1_000_000),
+        keys.integer(PATH + ".max-running", 1, 1_000_000),
+        keys.integer(PATH + ".max-finished", 1, 1_000_000),
+        keys.integer(PATH + ".max-waiting", 0, 1_000_000),
+        keys.integer(PATH + ".max-recovering", 1, 1_000_000),
         SessionSettings.from(config, PATH + ".sessions"),
         keys.integer(PATH + ".snapshot-every", 10, 1_000_000));
   }
@@ -68,7 +68,7 @@ public record SagaSettings(
     NodeId home = homes.get(participant);
     if (home == null) {
       throw new SettingsException(
-          "%s.homes has no '%s', which a saga uses: add the node of that participant; configured are %s"
+          "%s.owners has no '%s', which a saga uses: add the node of that participant; configured are %s"
               .formatted(PATH, participant, homes.keySet()));
     }
     return home;

@@ -103,7 +103,7 @@ final class SagaState {
       return Decision.of(new NoSuchDefinition(id, command.definition()));
     }
     if (table.running() >= settings.mostRunning()) {
-      return Decision.of(overloaded(id, "most-running", settings.mostRunning()));
+      return Decision.of(overloaded(id, "max-running", settings.mostRunning()));
     }
     SagaDefinition definition = newest.get();
     var started =

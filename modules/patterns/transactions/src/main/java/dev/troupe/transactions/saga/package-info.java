@@ -54,7 +54,7 @@
  * number of shards and list of owner nodes ever used, because a saga is located by those at its
  * start.
  *
- * <p><b>Recovery.</b> After a restart, only {@code most-recovering} sagas per shard resend their
+ * <p><b>Recovery.</b> After a restart, only {@code max-recovering} sagas per shard resend their
  * requests at a time, to avoid a burst. Each makes room for the next when it gets a reply, or after
  * 2 s. Deadlines that have not passed yet do not wait for this.
  *

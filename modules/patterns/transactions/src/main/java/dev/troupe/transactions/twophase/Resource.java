@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionStage;
  * the resource needs no recovery scan, but both methods must be idempotent.
  *
  * <p>The methods must not block, and may be called on any thread. Calls for one branch do not
- * overlap, unless one has exceeded {@code troupe.two-phase.patience} or the node has crashed.
+ * overlap, unless one has exceeded {@code troupe.two-phase.timeout} or the node has crashed.
  */
 public interface Resource {
 

@@ -214,8 +214,8 @@ public final class TwoPhase {
 
   /**
    * Runs a transaction: all of the orders take effect, or none. A retry with the same name returns
-   * the first outcome for {@code troupe.two-phase.lifespan}, 15 minutes by default. A later retry
-   * is executed again; to prevent that, use {@link #run(String, Ticket, List)}.
+   * the first outcome for {@code troupe.two-phase.decision-ttl}, 15 minutes by default. A later
+   * retry is executed again; to prevent that, use {@link #run(String, Ticket, List)}.
    *
    * @param transaction a unique name of 1 to 256 characters, the same in every retry
    * @param orders at most one per node
@@ -239,7 +239,7 @@ public final class TwoPhase {
 
   /**
    * Obtains a ticket for a new transaction. It is valid for at least {@code
-   * troupe.two-phase.lifespan}.
+   * troupe.two-phase.decision-ttl}.
    *
    * @return fails if the group has no quorum, or stores {@code max-decisions} decisions
    */

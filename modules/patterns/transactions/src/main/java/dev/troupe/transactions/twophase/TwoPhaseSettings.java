@@ -29,11 +29,11 @@ public record TwoPhaseSettings(
    */
   public static TwoPhaseSettings from(Config config) {
     var keys = new Keys(config);
-    Duration patience = keys.duration(PATH + "patience", Duration.ofMillis(1));
+    Duration patience = keys.duration(PATH + "timeout", Duration.ofMillis(1));
     // With less, a participant would abort a transaction that its coordinator is still running.
     Duration inDoubtAfter = keys.duration(PATH + "in-doubt-after", patience);
     // A transaction takes up to three timeouts: the lookup, the votes and the decision.
-    Duration lifespan = keys.duration(PATH + "lifespan", patience.multipliedBy(3));
+    Duration lifespan = keys.duration(PATH + "decision-ttl", patience.multipliedBy(3));
     return new TwoPhaseSettings(
         patience,
         inDoubtAfter,

@@ -18,7 +18,7 @@
  *
  * <p><b>Retries.</b> A retry under the same name returns the decision. If there is none yet, the
  * retry is a second attempt, and at most one attempt commits. Decisions expire after {@code
- * troupe.two-phase.lifespan}. A later retry is executed again, unless it carries a {@link
+ * troupe.two-phase.decision-ttl}. A later retry is executed again, unless it carries a {@link
  * dev.troupe.transactions.twophase.TwoPhase.Ticket}.
  *
  * <p><b>Not guaranteed.</b> Waiting for locks: a transaction that meets a locked key aborts at

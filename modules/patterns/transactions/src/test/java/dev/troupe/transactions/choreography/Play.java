@@ -73,7 +73,7 @@ final class Play implements AutoCloseable {
             ConfigFactory.parseString(
                     """
                     troupe.saga {
-                      homes { stock = stock, payments = payments, shipping = shipping }
+                      owners { stock = stock, payments = payments, shipping = shipping }
                       snapshot-every = 10
                     }
                     """)
@@ -83,7 +83,7 @@ final class Play implements AutoCloseable {
     SimulationBuilder builder =
         Simulation.seeded(seed)
             .config(
-                "troupe.outbox { patience = 500ms, exponential-max-wait-duration = 500ms, snapshot-every = 10 }\n"
+                "troupe.outbox { timeout = 500ms, exponential-max-wait-duration = 500ms, snapshot-every = 10 }\n"
                     + config)
             .onEvent(onEvent)
             .node("sagas", ensemble::home);

@@ -167,7 +167,7 @@ class ForeignJournalTest {
     var world =
         Simulation.seeded(1)
             .config(
-                "foreign.class = \"%s\"\ntroupe.cqrs { read-journal = foreign, batch = 1 }"
+                "foreign.class = \"%s\"\ntroupe.cqrs { read-journal = foreign, batch-size = 1 }"
                     .formatted(Journal.class.getName()))
             .nodes(
                 1,

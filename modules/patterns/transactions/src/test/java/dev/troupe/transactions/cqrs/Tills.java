@@ -106,7 +106,7 @@ final class Tills implements AutoCloseable {
     database = new FragileDatabase("tills-" + seed, this::crash);
     sim =
         Simulation.seeded(seed)
-            .config("troupe.cqrs { batch = 2, pause = 500ms }")
+            .config("troupe.cqrs { batch-size = 2, retry-interval = 500ms }")
             .onEvent(onEvent)
             .nodes(1, this::guardian)
             .start();

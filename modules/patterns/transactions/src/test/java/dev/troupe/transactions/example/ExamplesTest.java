@@ -40,7 +40,7 @@ class ExamplesTest {
     var heard = new ArrayList<String>();
     try (var sim =
         Simulation.seeded(1)
-            .config("troupe.saga.homes { stock = shop, payments = shop, shipping = shop }")
+            .config("troupe.saga.owners { stock = shop, payments = shop, shipping = shop }")
             .node("shop", node -> services(node, refused))
             .node("orders", node -> orders(node, heard))
             .start()) {
@@ -54,7 +54,7 @@ class ExamplesTest {
     var heard = new ArrayList<String>();
     try (var sim =
         Simulation.seeded(1)
-            .config("troupe.saga.homes { stock = shop, payments = shop, shipping = shop }")
+            .config("troupe.saga.owners { stock = shop, payments = shop, shipping = shop }")
             .node("shop", node -> players(node, refused))
             .node(
                 "orders",

@@ -76,8 +76,8 @@ final class Application implements AutoCloseable {
             .check(Check.READ_BACK)
             .config(
                 """
-                troupe.saga { homes { stock = stock, payments = payments }, shards = 1, snapshot-every = 10 }
-                troupe.outbox { patience = 1s, max-attempts = 3, snapshot-every = 10 }
+                troupe.saga { owners { stock = stock, payments = payments }, shards = 1, snapshot-every = 10 }
+                troupe.outbox { timeout = 1s, max-attempts = 3, snapshot-every = 10 }
                 """
                     + config);
     Stream.of(ORCHESTRATOR, OWNER, "stock", "payments").forEach(id -> world.node(id, this::node));

@@ -26,7 +26,7 @@ class ChangedCodeTest {
 
   @Test
   void choreographyEditedInPlaceKeepsOutcomesAndParksRunningSagas() {
-    try (var app = new Application("troupe.saga.most-running = 3")) {
+    try (var app = new Application("troupe.saga.max-running = 3")) {
       app.start(OWNER, "done", 3);
       app.ignored.add("charge");
       app.start(OWNER, "running", 1);

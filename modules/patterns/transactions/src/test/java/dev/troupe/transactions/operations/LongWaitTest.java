@@ -62,7 +62,7 @@ class LongWaitTest {
 
   @Test
   void deadlineIsKeptAlthoughTheClockWasAheadAtTheStartAndOthersRecoverFirst() {
-    try (var app = new Application("troupe.saga.most-recovering = 1")) {
+    try (var app = new Application("troupe.saga.max-recovering = 1")) {
       var quick = order(1).deadline(Duration.ofSeconds(5)).build();
       app.definitions = Definitions.of(loan(Duration.ofDays(7), Duration.ofHours(1)), quick);
       app.ignored.addAll(List.of("approve", "reserve"));

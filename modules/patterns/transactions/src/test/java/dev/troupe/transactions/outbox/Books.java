@@ -63,7 +63,7 @@ final class Books implements AutoCloseable {
   Books(long seed, String config, Consumer<TraceEvent> onEvent) {
     sim =
         Simulation.seeded(seed)
-            .config("troupe.outbox { snapshot-every = 10, patience = 1s }\n" + config)
+            .config("troupe.outbox { snapshot-every = 10, timeout = 1s }\n" + config)
             .onEvent(onEvent)
             .node("shop", this::shop)
             .node("world", Books::world)

@@ -119,7 +119,7 @@ class MovingOutboxTest {
                 pekko.persistence.journal.plugin = troupe.cluster-journal
                 pekko.persistence.snapshot-store.plugin = troupe.cluster-snapshot-store
                 troupe.outbox.read-journal = troupe.cluster-read-journal
-                troupe.replicated-log { heartbeat-interval = 500ms, shortest-timeout = 2s, longest-timeout = 4s, lease = 1800ms }
+                troupe.replicated-log { heartbeat-interval = 500ms, min-election-timeout = 2s, max-election-timeout = 4s, lease = 1800ms }
                 troupe.cluster-journal { nodes = [node-n1, node-n2, node-n3], groups = 1 }
                 """)
             .allowFailure(JournalFailureException.class);

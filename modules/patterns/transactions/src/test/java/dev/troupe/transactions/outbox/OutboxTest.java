@@ -307,7 +307,7 @@ class OutboxTest {
     "read-journal = none, read-journal",
     "max-in-flight = 0, max-in-flight",
     "max-waiting = 0, max-waiting",
-    "patience = 0s, patience",
+    "timeout = 0s, timeout",
     "max-attempts = 0, max-attempts",
     "exponential-max-wait-duration = 1ms, exponential-max-wait-duration",
     "progress-interval = 0s, progress-interval",

@@ -38,7 +38,7 @@ class MovingSagasTest {
         ? SagaOrchestrator.create(
             home,
             ShardDriver.settings(
-                "homes { stock = stock, payments = payments, shipping = shipping }, shards = 2"),
+                "owners { stock = stock, payments = payments, shipping = shipping }, shards = 2"),
             Definitions.of(Shop.ORDER))
         : Service.create(home, name, new Service.Troubles());
   }
@@ -67,7 +67,7 @@ class MovingSagasTest {
             pekko.cluster.split-brain-resolver { active-strategy = static-quorum, static-quorum.quorum-size = 3, stable-after = 7s }
             pekko.persistence.journal.plugin = %s
             pekko.persistence.snapshot-store.plugin = troupe.cluster-snapshot-store
-            troupe.replicated-log { heartbeat-interval = 500ms, shortest-timeout = 2s, longest-timeout = 4s, lease = 1800ms }
+            troupe.replicated-log { heartbeat-interval = 500ms, min-election-timeout = 2s, max-election-timeout = 4s, lease = 1800ms }
             troupe.cluster-journal { nodes = [node-n1, node-n2, node-n3, node-n4, node-n5], groups = 1 }
             """
                 .formatted(journal))

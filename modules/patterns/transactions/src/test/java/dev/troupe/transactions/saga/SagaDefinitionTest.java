@@ -111,8 +111,8 @@ class SagaDefinitionTest {
   @Test
   void participantWithoutANodeIsNamed() {
     assertThatExceptionOfType(SettingsException.class)
-        .isThrownBy(() -> ShardDriver.settings("homes { stock = n1 }").home("payments"))
-        .withMessageContainingAll("'payments'", "troupe.saga.homes", "[stock]");
+        .isThrownBy(() -> ShardDriver.settings("owners { stock = n1 }").home("payments"))
+        .withMessageContainingAll("'payments'", "troupe.saga.owners", "[stock]");
     assertThatExceptionOfType(SettingsException.class)
         .isThrownBy(() -> ShardDriver.settings("shards = 0"))
         .withMessageContaining("troupe.saga.shards = 0");

@@ -37,7 +37,7 @@ class SagaShardTest {
   private final TestProbe<Perform> service = kit.createTestProbe(Perform.class);
   private final SagaSettings settings =
       ShardDriver.settings(
-          "homes { service = n1 }, most-waiting = 1, snapshot-every = 10, most-recovering = 2");
+          "owners { service = n1 }, max-waiting = 1, snapshot-every = 10, max-recovering = 2");
 
   @AfterEach
   void stop() {

@@ -33,7 +33,7 @@ class SagaStartTest {
 
   @Test
   void duplicateStartAfterExpiryIsRejected() {
-    var small = new ShardDriver("most-ended = 1", Definitions.of(Plans.order(1)));
+    var small = new ShardDriver("max-finished = 1", Definitions.of(Plans.order(1)));
     for (int i = 1; i <= 2; i++) {
       small.start(i);
       small.refuse(i, "reserve");
@@ -51,13 +51,13 @@ class SagaStartTest {
 
   @Test
   void limitRejectsStartsAndCountsParkedSagas() {
-    var small = new ShardDriver("most-running = 2", Definitions.of(Plans.order(1)));
+    var small = new ShardDriver("max-running = 2", Definitions.of(Plans.order(1)));
     small.start(1);
     small.start(2);
     List.of("reserve", "charge").forEach(step -> small.done(1, step));
     small.silence(1, "ship");
     assertThat(small.start(3))
-        .isEqualTo(new Overloaded(ShardDriver.id(3), "troupe.saga.most-running = 2"));
+        .isEqualTo(new Overloaded(ShardDriver.id(3), "troupe.saga.max-running = 2"));
     small.abandon(1);
     assertThat(small.start(3)).isInstanceOf(Started.class);
   }

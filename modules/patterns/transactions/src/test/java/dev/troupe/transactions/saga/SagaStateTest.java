@@ -135,7 +135,7 @@ class SagaStateTest {
 
   @Test
   void keyIsNotReusedAfterItsSagaIsEvicted() {
-    var small = new ShardDriver("most-ended = 1", Definitions.of(Plans.order(1)));
+    var small = new ShardDriver("max-finished = 1", Definitions.of(Plans.order(1)));
     small.start(1);
     small.start(2);
     long highest = small.request(2, "reserve").key().sequence();

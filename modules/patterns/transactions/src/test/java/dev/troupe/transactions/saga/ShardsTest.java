@@ -44,7 +44,7 @@ class ShardsTest {
   private void set(String home, int shards, String... lists) {
     var settings =
         ShardDriver.settings(
-            "homes { stock = stock, payments = payments, shipping = shipping }, most-ended = 5, shards = "
+            "owners { stock = stock, payments = payments, shipping = shipping }, max-finished = 5, shards = "
                 + shards);
     var homes =
         new SagaHomes(

@@ -52,7 +52,7 @@ final class Shop implements AutoCloseable {
     SagaSettings settings =
         ShardDriver.settings(
             """
-            homes { stock = stock, payments = payments, shipping = shipping }
+            owners { stock = stock, payments = payments, shipping = shipping }
             shards = %d
             snapshot-every = 10
             """

@@ -131,20 +131,20 @@ class SagaSwarmTest {
         app.release = 1
         troupe.journal { segment-size = 8KiB, checkpoint-interval = 8KiB }
         troupe.saga {
-          homes { stock = n2, payments = n3, mail = n3 }
-          shards = %d, most-running = %d, most-ended = %d, most-recovering = %d, snapshot-every = 10
+          owners { stock = n2, payments = n3, mail = n3 }
+          shards = %d, max-running = %d, max-finished = %d, max-recovering = %d, snapshot-every = 10
           sessions { window = 10s, longest-retry = 5s, max-clients = %d }
         }
         troupe.outbox {
           max-in-flight = %d, max-waiting = %d, snapshot-every = 10
-          patience = 1s, max-attempts = 20, exponential-max-wait-duration = 2s
+          timeout = 1s, max-attempts = 20, exponential-max-wait-duration = 2s
         }
         """
         .formatted(
             swarm.pick("shards", 1, 2),
-            swarm.pick("most-running", 10, 1_000),
+            swarm.pick("max-running", 10, 1_000),
             evicts ? 3 : 1_000,
-            swarm.pick("most-recovering", 1, 10),
+            swarm.pick("max-recovering", 1, 10),
             swarm.enabled("few-clients", 0.4) ? 6 : 100_000,
             swarm.pick("max-in-flight", 2, 16),
             swarm.pick("max-waiting", 8, 10_000));

@@ -26,7 +26,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  */
 final class SagaWorkload implements Workload {
 
-  /** Equals {@code troupe.saga.sessions.longest-retry}. */
+  /** Equals {@code troupe.saga.sessions.max-retry-duration}. */
   private static final Duration LONGEST_RETRY = Duration.ofSeconds(5);
 
   private static final int PROBES = 10;
@@ -182,7 +182,7 @@ final class SagaWorkload implements Workload {
       case Saga.NoSuchSaga it -> missing(orders.get(it.id()));
       case Standing it -> observed(it);
       case Saga.Page page ->
-          // A lost disk can leave sagas that never finish, and that count towards most-running.
+          // A lost disk can leave sagas that never finish, and that count towards max-running.
           page.sagas().stream()
               .filter(it -> !it.status().ended() && !orders.get(it.id()).isProbe)
               .forEach(it -> operate(it.id(), true));

@@ -26,7 +26,7 @@ class DecisionsTest {
       Decisions.group(
               TwoPhaseSettings.from(
                   ConfigFactory.parseString(
-                          "troupe.two-phase { lifespan = 15s, max-decisions = 2 }")
+                          "troupe.two-phase { decision-ttl = 15s, max-decisions = 2 }")
                       .withFallback(ConfigFactory.load())))
           .empty();
 

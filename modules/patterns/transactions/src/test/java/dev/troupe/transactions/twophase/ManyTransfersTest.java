@@ -75,7 +75,7 @@ class ManyTransfersTest {
   @ValueSource(ints = {0, 1})
   void allCommitsAreAcknowledgedAndExpire(int featureLevel) {
     String forgetful =
-        "troupe.two-phase { in-doubt-after = 20s, lifespan = 4s, max-decisions = 40 }\n"
+        "troupe.two-phase { in-doubt-after = 20s, decision-ttl = 4s, max-decisions = 40 }\n"
             + "troupe.replicated-log.max-feature-level = "
             + featureLevel;
     try (var bank = new Tellers(1, event -> {}, forgetful)) {

@@ -98,7 +98,7 @@ class ResourceTest {
             .config(
                 """
         troupe.replicated-log.voters = [n1, n2, n3]
-        troupe.two-phase { patience = 1s, in-doubt-after = 2s, snapshot-every = 10 }
+        troupe.two-phase { timeout = 1s, in-doubt-after = 2s, snapshot-every = 10 }
         """);
     try (var sim = world.nodes(3, this::node).start().runFor(Duration.ofSeconds(1))) {
       sim.nemesis(

@@ -60,7 +60,7 @@ final class Tellers implements AutoCloseable {
             .config(
                 """
                 troupe.replicated-log.voters = [n1, n2, n3]
-                troupe.two-phase { patience = 1s, in-doubt-after = 2s, snapshot-every = 20 }
+                troupe.two-phase { timeout = 1s, in-doubt-after = 2s, snapshot-every = 20 }
                 """
                     + more)
             .onEvent(onEvent)

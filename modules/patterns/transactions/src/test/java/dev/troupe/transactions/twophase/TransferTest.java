@@ -66,7 +66,7 @@ class TransferTest {
 
   @Test
   void retryWithAnExpiredTicketIsReportedAndNotExecuted() {
-    try (var bank = new Tellers(5, event -> {}, "troupe.two-phase.lifespan = 5s")) {
+    try (var bank = new Tellers(5, event -> {}, "troupe.two-phase.decision-ttl = 5s")) {
       var rent = List.of(order("n1", "ada", -300), order("n2", "bob", 300));
       var ticket = await(bank, bank.nodes.get("n4").ticket());
       for (String node : List.of("n4", "n3")) {
@@ -150,9 +150,9 @@ class TransferTest {
 
   @ParameterizedTest
   @CsvSource({
-    "patience = 0s, patience",
+    "timeout = 0s, timeout",
     "in-doubt-after = 4s, in-doubt-after",
-    "lifespan = 14s, lifespan",
+    "decision-ttl = 14s, decision-ttl",
     "max-decisions = 0, max-decisions",
     "snapshot-every = 1, snapshot-every"
   })

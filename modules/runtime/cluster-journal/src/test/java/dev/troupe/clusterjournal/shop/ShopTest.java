@@ -79,9 +79,9 @@ class ShopTest {
             pekko.persistence.journal.plugin = troupe.cluster-journal
             pekko.persistence.snapshot-store.plugin = troupe.cluster-snapshot-store
             pekko.persistence.state.plugin = troupe.cluster-state-store
-            troupe.replicated-log { heartbeat-interval = 500ms, shortest-timeout = 2s, longest-timeout = 4s, lease = 1800ms }
+            troupe.replicated-log { heartbeat-interval = 500ms, min-election-timeout = 2s, max-election-timeout = 4s, lease = 1800ms }
             troupe.cluster-journal { nodes = [node-n1, node-n2, node-n3], groups = 2, snapshot-every = 16KiB }
-            troupe.cluster-read-journal.poll-every = 2s
+            troupe.cluster-read-journal.poll-interval = 2s
             """)
         .allowFailure(JournalFailureException.class)
         .onExit((node, why) -> node.restart());

@@ -12,11 +12,17 @@ public final class Keys {
   private final Config config;
 
   /**
-   * @throws SettingsException if there is an unknown key under {@code troupe}
+   * @throws SettingsException if there is an unknown key under {@code troupe}, or a setting has
+   *     different values under its current and its former name
    */
   public Keys(Config config) {
     KnownKeys.check(config);
-    this.config = config;
+    this.config = RenamedSettings.apply(config);
+  }
+
+  /** Returns the configuration, with all values under their current names. */
+  public Config config() {
+    return config;
   }
 
   /** Reads a duration of at least {@code least}. */

@@ -98,7 +98,7 @@ public final class KnownKeys {
     }
     for (String section : new TreeSet<>(given.keySet())) {
       ConfigValue known = KNOWN.get(section);
-      if (known != null) {
+      if (known != null && !RenamedSettings.isFormerDefault(known)) {
         check(ROOT + "." + section, given.get(section), known);
       } else if (!SECTIONS.contains(section) && !PROPERTIES.contains(section)) {
         throw unknown(ROOT, section, given, SECTIONS);
@@ -117,10 +117,16 @@ public final class KnownKeys {
     for (String key : new TreeSet<>(block.keySet())) {
       ConfigValue like = reference.getOrDefault(key, reference.get("default"));
       if (like == null) {
-        throw unknown(path, key, block, reference.keySet());
+        throw unknown(path, key, block, currentNames(reference));
       }
       check(path + "." + ConfigUtil.joinPath(key), block.get(key), like);
     }
+  }
+
+  private static List<String> currentNames(ConfigObject reference) {
+    return reference.keySet().stream()
+        .filter(key -> !RenamedSettings.isFormerDefault(reference.get(key)))
+        .toList();
   }
 
   private static SettingsException unknown(

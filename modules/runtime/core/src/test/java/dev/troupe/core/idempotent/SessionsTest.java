@@ -163,11 +163,11 @@ class SessionsTest {
   @Test
   void aWindowShorterThanTheLongestRetryIsRefusedByKey() {
     var config =
-        ConfigFactory.parseString("s { window = 1m, longest-retry = 5m, max-clients = 10 }");
+        ConfigFactory.parseString("s { window = 1m, max-retry-duration = 5m, max-clients = 10 }");
     assertThatThrownBy(() -> SessionSettings.from(config, "s"))
         .isInstanceOf(SettingsException.class)
         .hasMessageContaining("s.window")
-        .hasMessageContaining("s.longest-retry");
+        .hasMessageContaining("s.max-retry-duration");
   }
 
   @Test

@@ -33,15 +33,15 @@ public record Accounts(SortedMap<String, NodeId> homes, int opening) {
   public static Accounts from(Config config) {
     var keys = new Keys(config);
     var homes = new TreeMap<String, NodeId>();
-    for (String account : config.getObject(PATH + "homes").keySet()) {
-      String key = PATH + "homes." + ConfigUtil.joinPath(account);
+    for (String account : keys.config().getObject(PATH + "owners").keySet()) {
+      String key = PATH + "owners." + ConfigUtil.joinPath(account);
       try {
         homes.put(account, new NodeId(keys.text(key)));
       } catch (IllegalArgumentException e) {
         throw keys.refuse(key, e.getMessage());
       }
     }
-    return new Accounts(homes, keys.integer(PATH + "opening", 0, 1_000_000_000));
+    return new Accounts(homes, keys.integer(PATH + "opening-balance", 0, 1_000_000_000));
   }
 
   /** Returns the orders that add these amounts, in cents, to these accounts. */

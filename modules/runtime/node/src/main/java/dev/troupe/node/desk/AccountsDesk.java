@@ -74,7 +74,7 @@ public final class AccountsDesk {
   private String known(String field, String account) {
     if (account == null || !accounts.homes().containsKey(account)) {
       throw new BadRequest(
-          "%s: one of %s (troupe.accounts.homes), not %s"
+          "%s: one of %s (troupe.accounts.owners), not %s"
               .formatted(field, accounts.homes().keySet(), account));
     }
     return account;
@@ -107,7 +107,7 @@ public final class AccountsDesk {
               "unknown",
               "error",
               why
-                  + ": the transfer may or may not have committed; retry the same request within troupe.two-phase.lifespan, because a later retry is executed again");
+                  + ": the transfer may or may not have committed; retry the same request within troupe.two-phase.decision-ttl, because a later retry is executed again");
     };
   }
 
@@ -131,7 +131,7 @@ public final class AccountsDesk {
 
   private CompletionStage<Answer> read() {
     if (accounts.homes().isEmpty()) {
-      throw new BadRequest("there are no accounts: troupe.accounts.homes names none");
+      throw new BadRequest("there are no accounts: troupe.accounts.owners names none");
     }
     var nothing = new TreeMap<String, Long>();
     accounts.homes().keySet().forEach(account -> nothing.put(account, 0L));

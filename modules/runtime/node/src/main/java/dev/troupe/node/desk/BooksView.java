@@ -59,7 +59,7 @@ public final class BooksView {
     if (home == null) {
       return CompletableFuture.completedFuture(
           Answer.error(
-              404, "there is no %s: troupe.saga.homes does not name it".formatted(service)));
+              404, "there is no %s: troupe.saga.owners does not name it".formatted(service)));
     }
     return Inquiry.told(
         inquiry.ask(

@@ -7,6 +7,7 @@ import dev.troupe.coordination.Coordination;
 import dev.troupe.coordination.CoordinationSettings;
 import dev.troupe.coordination.fencing.Ledger;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.core.settings.RenamedSettings;
 import dev.troupe.node.StoreRole;
 import dev.troupe.node.accounts.Accounts;
 import dev.troupe.node.invoicing.Invoicing;
@@ -111,7 +112,7 @@ public record DeskSettings(
   }
 
   private static boolean names(Config config, String key) {
-    return !config.getStringList(key).isEmpty();
+    return !RenamedSettings.apply(config).getStringList(key).isEmpty();
   }
 
   /** Returns the store's nodes; empty if there is no store. */

@@ -42,7 +42,7 @@ final class LockAcquisition {
     wait = asked.duration("wait", Duration.ZERO);
     if (wait.compareTo(group.timeout()) > 0) {
       throw new BadRequest(
-          "wait: at most %d s (troupe.coordination.patience). To wait longer, use stay=true and repeat the request with the ticket"
+          "wait: at most %d s (troupe.coordination.timeout). To wait longer, use stay=true and repeat the request with the ticket"
               .formatted(group.timeout().toSeconds()));
     }
     givenTicket = asked.number("ticket", 1, Long.MAX_VALUE, 0);

@@ -64,7 +64,7 @@ public final class PaymentsDesk {
   private CompletionStage<Answer> at(Function<NodeId, CompletionStage<Reply>> question) {
     if (home.isEmpty()) {
       return CompletableFuture.completedFuture(
-          Answer.error(404, "there are no payments: troupe.saga.homes does not name them"));
+          Answer.error(404, "there are no payments: troupe.saga.owners does not name them"));
     }
     return Inquiry.told(
         question.apply(home.get()),

@@ -108,7 +108,7 @@ public final class SagaDesk {
 
   static void refuseWithoutHomes(OrdersSettings settings) {
     if (settings.homes().isEmpty()) {
-      throw new BadRequest("this cluster takes no orders: troupe.orders.homes names no node");
+      throw new BadRequest("this cluster takes no orders: troupe.orders.owners names no node");
     }
   }
 

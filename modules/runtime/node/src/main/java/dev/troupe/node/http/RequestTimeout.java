@@ -3,6 +3,7 @@ package dev.troupe.node.http;
 import com.typesafe.config.Config;
 import dev.troupe.coordination.fencing.Ledger;
 import dev.troupe.core.settings.Keys;
+import dev.troupe.core.settings.RenamedSettings;
 import dev.troupe.node.api.Answer;
 import dev.troupe.node.desk.GroupsDesk;
 import java.time.Duration;
@@ -20,6 +21,7 @@ final class RequestTimeout {
 
   static final String KEY = "pekko.http.server.request-timeout";
   private static final String LOG = "troupe.replicated-log.";
+  private static final String LEDGER = LOG + "groups." + Ledger.GROUP;
 
   /** A handler waits one second longer than its backend, and the response may take another. */
   private static final Duration GRACE = Duration.ofSeconds(2);
@@ -33,9 +35,9 @@ final class RequestTimeout {
    * @throws dev.troupe.core.settings.SettingsException if a timeout is too long; it names the key
    */
   static void check(Config config, Set<String> groups) {
-    var keys = new Keys(config);
+    var keys = new Keys(RenamedSettings.apply(config, LEDGER, "troupe.replicated-log"));
     Duration limit = keys.duration(KEY, GroupsDesk.LONGEST.plus(GRACE));
-    for (String key : patiences(config, groups)) {
+    for (String key : timeouts(keys.config(), groups)) {
       Duration most = limit.minus(GRACE);
       if (keys.duration(key, Duration.ofMillis(1)).compareTo(most) > 0) {
         throw keys.refuse(
@@ -47,13 +49,13 @@ final class RequestTimeout {
   }
 
   /** Returns the keys of the backends' timeouts. */
-  private static Set<String> patiences(Config config, Set<String> groups) {
+  private static Set<String> timeouts(Config config, Set<String> groups) {
     var keys =
         new TreeSet<>(
-            Set.of("troupe.registers.patience", "troupe.store.patience", "troupe.paxos.patience"));
+            Set.of("troupe.registers.timeout", "troupe.store.timeout", "troupe.paxos.timeout"));
     if (groups.contains(Ledger.GROUP)) {
-      String own = LOG + "groups." + Ledger.GROUP + ".patience";
-      keys.add(config.hasPath(own) ? own : LOG + "patience");
+      String own = LEDGER + ".timeout";
+      keys.add(config.hasPath(own) ? own : LOG + "timeout");
     }
     return keys;
   }

@@ -58,7 +58,7 @@ public final class HomesKeeper
 
     @Override
     public String toString() {
-      return "troupe.orders.homes = %s, former-homes = %s and troupe.saga.homes = %s"
+      return "troupe.orders.owners = %s, former-owners = %s and troupe.saga.owners = %s"
           .formatted(orders, former, services);
     }
   }
@@ -130,7 +130,7 @@ public final class HomesKeeper
       }
       if (stored.filter(before -> !now.finds(before)).isPresent()) {
         throw new SettingsException(
-            "%s, but the orders and books of this shop were begun with %s, and they do not move: set the homes back to those, or for other homes of orchestrated orders set troupe.orders.former-homes = %s"
+            "%s, but the data of this shop was stored with %s, and cannot move: set the owners back, or, to change the owners of orchestrated orders, set troupe.orders.former-owners = %s"
                 .formatted(now, stored.get(), stored.get().lists()));
       }
       return Effect().persist(now).thenRun(settled -> fits.run());

@@ -38,25 +38,25 @@ public record OrdersSettings(
   public static OrdersSettings from(Config config) {
     var keys = new Keys(config);
     var millisecond = Duration.ofMillis(1);
-    Duration first = keys.duration(PATH + "retry.first", millisecond);
+    Duration first = keys.duration(PATH + "retry.wait-duration", millisecond);
     return new OrdersSettings(
-        lists(config, keys),
+        lists(keys),
         keys.duration(PATH + "deadline", millisecond),
         new Retry(
-            keys.duration(PATH + "retry.patience", millisecond),
-            keys.integer(PATH + "retry.attempts", 1, 1_000),
+            keys.duration(PATH + "retry.timeout", millisecond),
+            keys.integer(PATH + "retry.max-attempts", 1, 1_000),
             first,
-            keys.number(PATH + "retry.factor", 1, 100),
-            keys.duration(PATH + "retry.most", first)),
+            keys.number(PATH + "retry.exponential-backoff-multiplier", 1, 100),
+            keys.duration(PATH + "retry.exponential-max-wait-duration", first)),
         keys.flag(PATH + "choreographed"));
   }
 
-  private static List<List<NodeId>> lists(Config config, Keys keys) {
-    String key = PATH + "former-homes";
-    var now = homes(keys, PATH + "homes", keys.texts(PATH + "homes"));
-    if (!(config.getAnyRef(key) instanceof List<?> former)
+  private static List<List<NodeId>> lists(Keys keys) {
+    String key = PATH + "former-owners";
+    var now = homes(keys, PATH + "owners", keys.texts(PATH + "owners"));
+    if (!(keys.config().getAnyRef(key) instanceof List<?> former)
         || !former.stream().allMatch(it -> it instanceof List<?> list && !list.isEmpty())) {
-      throw keys.refuse(key, "give a list of lists of homes, as [[node-1], [node-1, node-2]]");
+      throw keys.refuse(key, "give a list of lists of nodes, as [[node-1], [node-1, node-2]]");
     }
     if (!former.isEmpty() && (now.isEmpty() || keys.flag(PATH + "choreographed"))) {
       throw keys.refuse(key, "only an orchestrated shop can have former owners: use []");
@@ -85,7 +85,7 @@ public record OrdersSettings(
    */
   public NodeId home(RequestKey order) {
     if (lists.getLast().isEmpty()) {
-      throw new IllegalStateException(PATH + "homes names no node: this cluster takes no orders");
+      throw new IllegalStateException(PATH + "owners names no node: this cluster takes no orders");
     }
     return new SagaHomes(lists).first(order);
   }

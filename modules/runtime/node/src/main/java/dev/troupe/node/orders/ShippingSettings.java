@@ -19,10 +19,10 @@ public record ShippingSettings(List<String> unreachable, Duration fastest, Durat
    */
   public static ShippingSettings from(Config config) {
     var keys = new Keys(config);
-    Duration fastest = keys.duration("troupe.shipping.fastest", Duration.ZERO);
+    Duration fastest = keys.duration("troupe.shipping.min-duration", Duration.ZERO);
     return new ShippingSettings(
         keys.texts("troupe.shipping.unreachable"),
         fastest,
-        keys.duration("troupe.shipping.slowest", fastest));
+        keys.duration("troupe.shipping.max-duration", fastest));
   }
 }

@@ -15,13 +15,13 @@
  * parallel ones. The services are saga participants ({@link dev.troupe.node.orders.service}).
  *
  * <p><b>Owner nodes.</b> Each service runs on one node, and each client's orders on one of {@code
- * troupe.orders.homes}. The settings decide which, never reachability. Any node accepts requests
+ * troupe.orders.owners}. The settings decide which, never reachability. Any node accepts requests
  * and forwards them. Every node records the owners, and refuses to start if the settings omit one
  * ({@link dev.troupe.node.orders.HomesKeeper}). With the role {@code shop}, owners are logical
  * names that fail over between nodes ({@link dev.troupe.node.MovingShop}).
  *
  * <p><b>Not guaranteed.</b> An order can be queried only while its saga is retained ({@code
- * troupe.saga.most-ended}); the ledgers of the services are kept permanently. No real card is
+ * troupe.saga.max-finished}); the ledgers of the services are kept permanently. No real card is
  * checked or charged.
  *
  * <p><b>API.</b> HTTP: {@code /orders}, {@code /sagas}, {@code /stock}, {@code /payments}, {@code
@@ -31,7 +31,7 @@
  * every node.
  *
  * <p><b>Settings.</b> {@code troupe.orders}, {@code troupe.shop}, {@code troupe.payments} and
- * {@code troupe.shipping} in {@code reference.conf}. {@code troupe.saga.homes} names the nodes of
+ * {@code troupe.shipping} in {@code reference.conf}. {@code troupe.saga.owners} names the nodes of
  * the services.
  *
  * <p><b>Scenarios.</b> {@code order-saga}, whose naive twin makes the same calls in sequence and

@@ -48,7 +48,7 @@ public record RegistersSettings(
         keys.integer(PATH + ".max-keys", 1, 100_000_000),
         key,
         value,
-        keys.duration(PATH + ".patience", Duration.ofMillis(1)));
+        keys.duration(PATH + ".timeout", Duration.ofMillis(1)));
   }
 
   /** Returns the limits that must be the same on all members. */

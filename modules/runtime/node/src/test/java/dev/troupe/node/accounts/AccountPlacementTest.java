@@ -31,7 +31,8 @@ class AccountPlacementTest {
     var accounts =
         Accounts.from(
             ConfigFactory.parseString(
-                "troupe.accounts { homes { %s }, opening = %d }".formatted(homes, opening)));
+                "troupe.accounts { owners { %s }, opening-balance = %d }"
+                    .formatted(homes, opening)));
     var result = kit.createTestProbe(Object.class);
     var placement =
         AccountPlacement.create(new NodeId("n1"), accounts, () -> result.getRef().tell("verified"));

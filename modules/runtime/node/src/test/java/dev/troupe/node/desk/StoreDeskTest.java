@@ -61,7 +61,9 @@ class StoreDeskTest {
   private ActorRef<?> startBoth(String settings) {
     Config config =
         ConfigFactory.parseString(
-                "troupe.store { nodes = [n1, n2], copies = 2, patience = 200ms, " + settings + " }")
+                "troupe.store { nodes = [n1, n2], replication-factor = 2, timeout = 200ms, "
+                    + settings
+                    + " }")
             .withFallback(ConfigFactory.load());
     var store = StoreSettings.from(config);
     var others = HintsSettings.from(config);

@@ -86,7 +86,8 @@ class BusinessesTest {
   @Test
   void shippingRefusesUnreachableAddressesAndUnbookedParcels() {
     var shipping =
-        new Shipping(ShippingSettings.from(config("shipping { fastest = 1s, slowest = 3s }")));
+        new Shipping(
+            ShippingSettings.from(config("shipping { min-duration = 1s, max-duration = 3s }")));
     var home = Facts.of("address", "1 Main Street");
     assertThat(judge(shipping, "book", "a", Facts.of("address", "5 Atlantis"), NOON))
         .isEqualTo(no("no carrier goes to 5 Atlantis"));
@@ -109,8 +110,9 @@ class BusinessesTest {
         .isInstanceOf(SettingsException.class)
         .hasMessageContaining("troupe.payments.daily-limit = 0");
     assertThatThrownBy(
-            () -> ShippingSettings.from(config("shipping { fastest = 3s, slowest = 1s }")))
+            () ->
+                ShippingSettings.from(config("shipping { min-duration = 3s, max-duration = 1s }")))
         .isInstanceOf(SettingsException.class)
-        .hasMessageContaining("troupe.shipping.slowest");
+        .hasMessageContaining("troupe.shipping.max-duration");
   }
 }

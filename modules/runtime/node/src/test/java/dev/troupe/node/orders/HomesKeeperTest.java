@@ -39,7 +39,7 @@ class HomesKeeperTest {
   private static ShopSettings shop(String former, String orders, String services) {
     return ShopSettings.from(
         ConfigFactory.parseString(
-                "troupe { orders { former-homes = [%s], homes = [%s] }, saga.homes { %s } }"
+                "troupe { orders { former-owners = [%s], owners = [%s] }, saga.owners { %s } }"
                     .formatted(former, orders, services))
             .withFallback(ConfigFactory.load())
             .resolve());
@@ -85,11 +85,11 @@ class HomesKeeperTest {
               refused ->
                   assertThat(refused)
                       .hasMessageContainingAll(
-                          "troupe.orders.homes = " + moved.orders().homes(),
-                          "troupe.saga.homes = " + moved.services(),
-                          "begun with troupe.orders.homes = [n1, n2]",
+                          "troupe.orders.owners = " + moved.orders().homes(),
+                          "troupe.saga.owners = " + moved.services(),
+                          "stored with troupe.orders.owners = [n1, n2]",
                           "{stock=n1}",
-                          "set the homes back"));
+                          "set the owners back"));
     }
     assertThat(start(shop("n1, n2", STOCK))).isEqualTo("orders go on");
   }
@@ -121,7 +121,7 @@ class HomesKeeperTest {
     assertThat(start(shop("[n1]", "n1, n2", STOCK))).isEqualTo("orders go on");
     for (var forgetful :
         List.of(shop("n1", STOCK), shop("n1, n2", STOCK), shop("[n1]", "n3", STOCK))) {
-      assertThat(start(forgetful)).asString().endsWith("former-homes = [[n1], [n1, n2]]");
+      assertThat(start(forgetful)).asString().endsWith("former-owners = [[n1], [n1, n2]]");
     }
     assertThat(start(shop("[n1], [n1, n2]", "n1", STOCK))).isEqualTo("orders go on");
   }
@@ -131,7 +131,7 @@ class HomesKeeperTest {
     for (String former : List.of("n1", "[]", "[n1, n1]", "[[n1]]")) {
       assertThatThrownBy(() -> shop(former, "n1", STOCK))
           .isInstanceOf(SettingsException.class)
-          .hasMessageContaining("troupe.orders.former-homes");
+          .hasMessageContaining("troupe.orders.former-owners");
     }
   }
 }

@@ -35,7 +35,7 @@ record Case(Way way, int nodes, int batch, int batches, End end, double loss) {
   enum Way {
     PATTERN("the pattern", ""),
     NO_BUDGET("without budget", "budget = 1000000000"),
-    WHOLE_VIEWS("twin: whole views", "budget = 1000000000, message-limit = 200000");
+    WHOLE_VIEWS("twin: whole views", "budget = 1000000000, max-message-bytes = 200000");
 
     final String title;
     private final String overrides;

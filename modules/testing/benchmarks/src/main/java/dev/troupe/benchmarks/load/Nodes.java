@@ -41,7 +41,7 @@ public final class Nodes implements AutoCloseable {
       all.put("troupe.node.data", folder.resolve(names.get(i)).toString());
       all.put("troupe.node.http.port", 0);
       all.put("troupe.store.nodes", names);
-      all.put("troupe.store.copies", count);
+      all.put("troupe.store.replication-factor", count);
       all.put("pekko.remote.artery.canonical.port", ports.get(i));
       all.put("pekko.cluster.seed-nodes", List.of("pekko://troupe@127.0.0.1:" + ports.getFirst()));
       all.put("pekko.coordinated-shutdown.exit-jvm", "off");

@@ -46,11 +46,11 @@ final class RepairRun implements AutoCloseable {
             Map.of(
                 "troupe.store.partitions",
                 PARTITIONS,
-                "troupe.store.patience",
+                "troupe.store.timeout",
                 "15s",
                 "troupe.store.snapshot-every",
                 1_000_000,
-                "troupe.anti-entropy.every",
+                "troupe.anti-entropy.interval",
                 "30d",
                 "troupe.anti-entropy.bytes-per-second",
                 2_000_000_000,

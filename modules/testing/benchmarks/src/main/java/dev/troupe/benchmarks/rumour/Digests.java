@@ -70,7 +70,7 @@ final class Digests {
     GossipSettings settings =
         GossipSettings.from(
             ConfigFactory.parseString(
-                    "troupe.gossip { hotness = 0, message-limit = 200000, budget = 1000000000 }")
+                    "troupe.gossip { retransmit-multiplier = 0, max-message-bytes = 200000, bytes-per-second = 1000000000 }")
                 .withFallback(ConfigFactory.load()));
     var first = new GossipState(ONE, settings, 1, Profile.BLANK, View.of(one), 0, random);
     var second = new GossipState(OTHER, settings, 1, Profile.BLANK, View.of(other), 0, random);

@@ -57,14 +57,14 @@ final class ShopRun implements AutoCloseable {
   /** Returns the default settings, plus the items for sale and a carrier that takes no time. */
   private static Map<String, Object> settings(List<NodeSpec> nodes) {
     var settings = new TreeMap<String, Object>();
-    settings.put("troupe.orders.homes", nodes.stream().map(NodeSpec::id).toList());
+    settings.put("troupe.orders.owners", nodes.stream().map(NodeSpec::id).toList());
     for (int i = 0; i < SERVICES.size(); i++) {
-      settings.put("troupe.saga.homes." + SERVICES.get(i), nodes.get(i).id());
+      settings.put("troupe.saga.owners." + SERVICES.get(i), nodes.get(i).id());
     }
     settings.put("troupe.shop.items.anvil.pieces", 1_000_000_000);
     settings.put("troupe.shop.items.anvil.cents", 1);
-    settings.put("troupe.shipping.fastest", "0ms");
-    settings.put("troupe.shipping.slowest", "0ms");
+    settings.put("troupe.shipping.min-duration", "0ms");
+    settings.put("troupe.shipping.max-duration", "0ms");
     return settings;
   }
 

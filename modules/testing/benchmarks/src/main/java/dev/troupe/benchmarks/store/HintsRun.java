@@ -80,7 +80,7 @@ final class HintsRun {
     Map<String, Object> settings = new TreeMap<>();
     var ids = nodes.stream().map(NodeSpec::id).toList();
     settings.put("troupe.store.nodes", ids);
-    settings.put("troupe.store.copies", 2);
+    settings.put("troupe.store.replication-factor", 2);
     settings.put("troupe.heartbeat.nodes", ids);
     bytesPerSecond.ifPresent(limit -> settings.put("troupe.hints.bytes-per-second", limit));
     var flags = new ArrayList<>(jvmFlags);

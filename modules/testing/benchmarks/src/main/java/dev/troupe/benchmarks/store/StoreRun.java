@@ -53,7 +53,7 @@ final class StoreRun implements AutoCloseable {
         Map.of(
             "troupe.store.nodes",
             NODES,
-            "troupe.store.patience",
+            "troupe.store.timeout",
             patience,
             "troupe.heartbeat.nodes",
             NODES);

@@ -94,8 +94,8 @@ public final class TransfersMain {
     int most = CLIENTS.getLast();
     Map<String, Object> settings = new TreeMap<>();
     for (int i = 0; i < most; i++) {
-      settings.put("troupe.accounts.homes." + account(i, true), NODES.get(i % 3));
-      settings.put("troupe.accounts.homes." + account(i, false), NODES.get((i + 1) % 3));
+      settings.put("troupe.accounts.owners." + account(i, true), NODES.get(i % 3));
+      settings.put("troupe.accounts.owners." + account(i, false), NODES.get((i + 1) % 3));
     }
     settings.put("troupe.replicated-log.groups.transactions.voters", NODES);
     var nodes = NODES.stream().map(id -> new NodeSpec(id, List.of("accounts"))).toList();

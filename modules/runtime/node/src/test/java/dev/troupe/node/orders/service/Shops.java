@@ -39,7 +39,8 @@ final class Shops {
 
   /** Parcels take between one second and three. */
   static Business shipping() {
-    return new Shipping(ShippingSettings.from(config("shipping { fastest = 1s, slowest = 3s }")));
+    return new Shipping(
+        ShippingSettings.from(config("shipping { min-duration = 1s, max-duration = 3s }")));
   }
 
   /** Of everything that any of them wants to know. */
