@@ -39,8 +39,8 @@
       <groupId>dev.troupe</groupId>
       <artifactId>troupe-membership</artifactId>
     </dependency>
+    <!-- For its plots, and its cluster of JVMs. -->
     <dependency>
-      <!-- For its plots, and its cluster of JVMs. -->
       <groupId>dev.troupe</groupId>
       <artifactId>troupe-harness</artifactId>
     </dependency>
