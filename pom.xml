@@ -34,6 +34,7 @@
     <module>modules/patterns/transactions</module>
     <module>modules/patterns/replication</module>
     <module>modules/runtime/node</module>
+    <module>modules/demos/demo-apps</module>
     <module>modules/testing/harness</module>
     <module>modules/demos/scenarios</module>
     <module>modules/cli</module>
@@ -303,6 +304,17 @@
       <dependency>
         <groupId>dev.troupe</groupId>
         <artifactId>troupe-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>troupe-node</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>troupe-demo-apps</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

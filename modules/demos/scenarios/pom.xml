@@ -27,6 +27,10 @@
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
+      <artifactId>troupe-demo-apps</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
       <artifactId>troupe-cluster-journal</artifactId>
     </dependency>
     <dependency>

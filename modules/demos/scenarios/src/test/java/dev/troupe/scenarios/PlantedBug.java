@@ -3,7 +3,7 @@ package dev.troupe.scenarios;
 import dev.troupe.coordination.fencing.Fence;
 import dev.troupe.coordination.fencing.FencingToken;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.node.GroupRole;
+import dev.troupe.demos.invoicing.LedgerRole;
 import dev.troupe.node.Roles;
 import dev.troupe.scenarios.shrink.Trial;
 import dev.troupe.scenarios.stage.Cast;
@@ -29,7 +29,7 @@ public final class PlantedBug {
     return Roles.standard()
         .with(
             "ledger",
-            GroupRole.ledger(
+            new LedgerRole(
                 new LowFence(
                     Fence.lowered(), Fence.lowered().highest(), Fence.lowered().holder())));
   }

@@ -8,18 +8,15 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.core.trace.Trace;
 import dev.troupe.journal.JournalFailureSetup;
-import dev.troupe.node.desk.DeskSettings;
+import dev.troupe.node.endpoints.EndpointSettings;
 import dev.troupe.node.formation.Formation;
 import dev.troupe.node.http.Api;
+import dev.troupe.node.http.RequestTimeout;
 import dev.troupe.node.metrics.Metrics;
-import dev.troupe.node.wiretap.WireTap;
-import dev.troupe.node.wiretap.WireTapSetup;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,8 +48,6 @@ public final class Node {
   /** If joining takes longer, the API starts anyway and can report what the node is waiting for. */
   private static final Duration JOINING_FIRST = Duration.ofSeconds(3);
 
-  private static final String INSTRUMENTS = "pekko.remote.artery.advanced.instruments";
-
   private final ActorSystem<Void> system;
   private final ServerBinding http;
 
@@ -72,7 +67,7 @@ public final class Node {
    *     unusable; nothing is left running
    */
   public static Node start(Config config, Roles roles, Guardian.TerminationListener listener) {
-    return start(config, roles, listener, Faults.NONE);
+    return start(config, roles, listener, Instrumentation.load());
   }
 
   /**
@@ -81,11 +76,14 @@ public final class Node {
    * @throws SettingsException as above
    */
   static Node start(
-      Config config, Roles roles, Guardian.TerminationListener listener, Faults faults) {
+      Config config,
+      Roles roles,
+      Guardian.TerminationListener listener,
+      Instrumentation instrumentation) {
     var settings = NodeSettings.from(config, roles);
     var starters = roles.starters(settings.id(), settings.roles(), config);
-    var desks = DeskSettings.from(config);
-    Api.check(config, desks);
+    var endpoints = EndpointSettings.from(config);
+    RequestTimeout.check(config);
     TlsStores.check(config);
     settings.data().check(config);
     Addresses.check(settings, config);
@@ -94,8 +92,9 @@ public final class Node {
     var messages = open(settings, "troupe.node.messages", settings.messages());
 
     var context = new CompletableFuture<NodeContext>();
-    var guardian = guardian(settings, trace, faults, starters, listener, context);
-    var system = createSystem(guardian, settings, messages, config, listener, metrics, faults);
+    var guardian = guardian(settings, trace, instrumentation, starters, listener, context);
+    var system =
+        createSystem(guardian, settings, messages, config, listener, metrics, instrumentation);
     Formation.start(system, config);
     var member = new CountDownLatch(1);
     HandOver.install(system, context.join(), config);
@@ -107,7 +106,7 @@ public final class Node {
             });
     try {
       member.await(JOINING_FIRST.toMillis(), TimeUnit.MILLISECONDS);
-      var routes = Api.routes(system, context.join(), desks, metrics);
+      var routes = Api.routes(system, context.join(), endpoints, metrics);
       return new Node(system, bind(system, settings, routes));
     } catch (SettingsException e) {
       system.terminate();
@@ -123,13 +122,13 @@ public final class Node {
   private static Behavior<Void> guardian(
       NodeSettings settings,
       Trace trace,
-      Faults faults,
+      Instrumentation instrumentation,
       List<Roles.Starter> starters,
       Guardian.TerminationListener listener,
       CompletableFuture<NodeContext> made) {
     return Behaviors.setup(
         context -> {
-          var node = faults.over(LiveNode.of(settings.id(), context.getSystem(), trace));
+          var node = instrumentation.over(LiveNode.of(settings.id(), context.getSystem(), trace));
           made.complete(node);
           trace.emit("node-started");
           return Guardian.create(node, starters, listener);
@@ -143,7 +142,7 @@ public final class Node {
       Config config,
       Guardian.TerminationListener listener,
       Metrics metrics,
-      Faults faults) {
+      Instrumentation instrumentation) {
     // Cluster roles publish the node's id and roles to the other members.
     var roles = new ArrayList<>(settings.roles());
     roles.add("id-" + settings.id());
@@ -156,31 +155,22 @@ public final class Node {
                     Formation.seeds(config),
                     HandOver.PHASE,
                     HandOver.phase(config)))
-            .withFallback(settings.messages().isPresent() ? wireTap(config) : ConfigFactory.empty())
-            .withFallback(settings.data().plugins());
+            .withFallback(settings.data().plugins())
+            .withFallback(config);
     try {
+      var base =
+          settings.messages().isPresent()
+              ? instrumentation.recordingMessages(own, settings.id(), messages)
+              : ActorSystemSetup.create(BootstrapSetup.create(own));
       var setup =
-          ActorSystemSetup.create(
-              BootstrapSetup.create(own.withFallback(config)),
-              new JournalFailureSetup(cause -> listener.ended("journal", cause)),
-              settings.data().storage(metrics, faults),
-              new WireTapSetup(
-                  settings.id(),
-                  messages,
-                  ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now())));
+          base.and(new JournalFailureSetup(cause -> listener.ended("journal", cause)))
+              .and(settings.data().storage(metrics, instrumentation));
       return ActorSystem.create(guardian, "troupe", setup);
     } catch (RemoteTransportException e) {
       throw Addresses.artery(config, e);
     } catch (ConfigException e) {
       throw new SettingsException("invalid Pekko setting: " + e.getMessage());
     }
-  }
-
-  /** Adds the wire tap to the configured remote instruments. */
-  private static Config wireTap(Config config) {
-    var instruments = new ArrayList<>(config.getStringList(INSTRUMENTS));
-    instruments.add(WireTap.class.getName());
-    return ConfigFactory.parseMap(Map.of(INSTRUMENTS, instruments));
   }
 
   /** The API stops before the node leaves its cluster, and requests in flight are completed. */

@@ -58,11 +58,11 @@ record NodeData(Path folder) {
    * Returns the setup that opens these folders for the plugins.
    *
    * @param metrics counts fsyncs and bytes written
-   * @param faults injects disk faults
+   * @param instrumentation may wrap the folders
    */
-  JournalStorageSetup storage(Metrics metrics, Faults faults) {
+  JournalStorageSetup storage(Metrics metrics, Instrumentation instrumentation) {
     return new JournalStorageSetup(
-        plugin -> storage(folderOf(plugin), metrics, faults), System::nanoTime);
+        plugin -> storage(folderOf(plugin), metrics, instrumentation), System::nanoTime);
   }
 
   private static String folderOf(String plugin) {
@@ -73,10 +73,10 @@ record NodeData(Path folder) {
     };
   }
 
-  private Storage storage(String name, Metrics metrics, Faults faults) {
+  private Storage storage(String name, Metrics metrics, Instrumentation instrumentation) {
     try {
       var files = FileStorage.open(folder.resolve(name));
-      return metrics.counting(name, faults.over(files, folder, name));
+      return metrics.counting(name, instrumentation.over(files, folder, name));
     } catch (IOException e) {
       throw unusable(e);
     }

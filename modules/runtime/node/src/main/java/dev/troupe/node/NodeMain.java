@@ -31,11 +31,7 @@ import org.slf4j.LoggerFactory;
  * </ul>
  *
  * <p>With {@code -Dtroupe.exit-on-stdin-end=true}, the node exits immediately with 1 when its
- * standard input is closed.
- *
- * <p>For tests, {@code -Dtroupe.faulty-clocks="PT-30S 1.05"} enables {@link FaultyClocks}, and
- * {@code -Dtroupe.faulty-disk="disk full=false failing=false latency=PT0S"} a {@link FaultyDisk}.
- * Lines of the same form on standard input change them.
+ * standard input is closed. Until then, it passes each line to its {@link Instrumentation}.
  */
 public final class NodeMain {
 
@@ -62,11 +58,12 @@ public final class NodeMain {
     }
     try {
       Thread.setDefaultUncaughtExceptionHandler(NodeMain::uncaught);
-      var faults = Faults.ofThisProcess();
+      var instrumentation = Instrumentation.load();
       if (Boolean.getBoolean("troupe.exit-on-stdin-end")) {
-        endWithStandardInput(faults::change);
+        endWithStandardInput(instrumentation::change);
       }
-      var node = Node.start(NodeConfig.load(Path.of(args[0])), roles, NodeMain::end, faults);
+      var node =
+          Node.start(NodeConfig.load(Path.of(args[0])), roles, NodeMain::end, instrumentation);
       endOnRequestWithZero(node.system());
       LOG.info("The API is at {}", node.url());
     } catch (SettingsException e) {

@@ -1,13 +1,8 @@
 package dev.troupe.node;
 
 import com.typesafe.config.Config;
-import dev.troupe.consensus.replicatedlog.NoCommands;
-import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
-import dev.troupe.consensus.replicatedlog.Replicator;
-import dev.troupe.coordination.fencing.Fence;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.core.settings.RenamedSettings;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.membership.emergent.EmergentKeeper;
 import dev.troupe.membership.gossip.Gossip;
@@ -19,14 +14,12 @@ import dev.troupe.membership.health.HealthState;
 import dev.troupe.membership.heartbeat.Heartbeat;
 import dev.troupe.membership.heartbeat.HeartbeatKeeper;
 import dev.troupe.membership.heartbeat.HeartbeatSettings;
-import dev.troupe.node.desk.GossipView;
+import dev.troupe.node.endpoints.GossipEndpoints;
 import dev.troupe.node.gossip.MembershipTrace;
-import dev.troupe.node.invoicing.Invoicing;
-import dev.troupe.node.invoicing.InvoicingKeeper;
-import dev.troupe.node.invoicing.InvoicingSettings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -78,29 +71,28 @@ public record Roles(SortedMap<String, Role> byName, Health.Start health, Member 
     byName = Collections.unmodifiableSortedMap(new TreeMap<>(byName));
   }
 
-  /**
-   * Returns the standard roles, which {@code troupe.node.roles} in {@code reference.conf} and the
-   * node's manual page describe.
-   */
+  /** Returns the node's own roles, and those of each installed {@link Application}. */
   public static Roles standard() {
-    return ShopRoles.STANDARD.in(
-        new Roles(new TreeMap<>(), HealthState::new, GossipKeeper::create)
-            .with("contender", Roles::contender)
-            .with("ledger", GroupRole.ledger(Fence.lowered()))
-            .with("accounts", AccountsRole.STANDARD)
-            .with("store", StoreRole.STANDARD)
-            .with("registers", new RegistersRole(RegistersRole.STANDARD))
-            .with("coordination", CoordinationRole.STANDARD)
-            .with("decrees", DecreesRole.standard())
-            .with("mailer", new MailerRole(MailerRole.STANDARD))
-            .with("watcher", Roles::nothing)
-            .with("member", Roles::nothing));
+    var roles = new TreeMap<String, Role>();
+    roles.put("store", StoreRole.STANDARD);
+    roles.put("registers", new RegistersRole(RegistersRole.STANDARD));
+    roles.put("coordination", CoordinationRole.STANDARD);
+    roles.put("decrees", DecreesRole.standard());
+    roles.put("watcher", Roles::nothing);
+    roles.put("member", Roles::nothing);
+    Application.installed().forEach(application -> roles.putAll(application.roles()));
+    return new Roles(roles, HealthState::new, GossipKeeper::create);
   }
 
   /** Returns these roles with one added or replaced. */
   public Roles with(String name, Role role) {
+    return with(Map.of(name, role));
+  }
+
+  /** Returns these roles with several added or replaced. */
+  public Roles with(Map<String, Role> roles) {
     var more = new TreeMap<>(byName);
-    more.put(name, role);
+    more.putAll(roles);
     return new Roles(more, health, member);
   }
 
@@ -121,11 +113,6 @@ public record Roles(SortedMap<String, Role> byName, Health.Start health, Member 
    * @throws SettingsException if a setting is invalid; it names the key
    */
   public List<Starter> starters(NodeId id, List<String> names, Config config) {
-    if (names.contains("contender") && !names.contains("ledger")) {
-      throw new SettingsException(
-          "troupe.node.roles = %s cannot work: a contender books invoices through its own node's ledger member, so add ledger"
-              .formatted(names));
-    }
     var starters = new ArrayList<Starter>();
     names.forEach(name -> starters.add(byName.get(name).prepare(id, config)));
     if (names.contains("store") && !names.contains("coordination") && StoreRole.isAgreed(config)) {
@@ -144,11 +131,7 @@ public record Roles(SortedMap<String, Role> byName, Health.Start health, Member 
     if (!config.getStringList("troupe.gossip.contacts").isEmpty()) {
       starters.add(gossip(id, roles, config));
     }
-    if (!RenamedSettings.apply(config).getStringList("troupe.orders.owners").isEmpty()
-        && !roles.contains("orders")
-        && !roles.contains(MovingShop.NAME)) {
-      starters.add(ShopRoles.noOrders(id, config));
-    }
+    Application.installed().forEach(it -> starters.addAll(it.prepare(id, roles, config)));
     return starters;
   }
 
@@ -176,7 +159,7 @@ public record Roles(SortedMap<String, Role> byName, Health.Start health, Member 
     return (node, spawner) -> {
       var gossip = spawner.spawn(member.create(node, settings, profile), "gossip");
       var leader = spawner.spawn(EmergentKeeper.create(node, gossip), "emergent");
-      node.discovery().announce(GossipView.EMERGENT, leader);
+      node.discovery().announce(GossipEndpoints.EMERGENT, leader);
       gossip.tell(
           new Gossip.Subscribe(spawner.spawn(MembershipTrace.create(node), "membership-trace")));
     };
@@ -184,16 +167,5 @@ public record Roles(SortedMap<String, Role> byName, Health.Start health, Member 
 
   private static Starter nothing(NodeId id, Config config) {
     return (node, spawner) -> {};
-  }
-
-  private static Starter contender(NodeId id, Config config) {
-    var settings = ReplicatedLogSettings.from(config, Invoicing.GROUP);
-    var invoicing = InvoicingSettings.from(config);
-    return (node, spawner) -> {
-      var member =
-          spawner.spawn(
-              Replicator.create(node, Invoicing.GROUP, NoCommands::new, settings), Invoicing.GROUP);
-      spawner.spawn(InvoicingKeeper.create(node, invoicing, member), "invoicing");
-    };
   }
 }

@@ -8,9 +8,10 @@
  *       parent actor of all protocols, in a cluster and in a simulation.
  *   <li>{@link dev.troupe.node.Roles} defines the protocols of each role.
  *   <li>{@code formation} bootstraps the Pekko cluster, initially and after failures.
- *   <li>{@code desk} has the endpoint handlers, {@code http} the server, and {@code metrics} the
- *       Prometheus metrics. {@code invoicing}, {@code mailing}, {@code orders} and {@code
- *       registers} are applications.
+ *   <li>{@code endpoints} has the endpoint handlers, {@code http} the server, and {@code metrics}
+ *       the Prometheus metrics. {@code registers} is a key-value map on a replicated log.
+ *   <li>Other jars add roles and endpoints as an {@link dev.troupe.node.Application}. Test tools
+ *       inject faults through {@link dev.troupe.node.Instrumentation}.
  * </ul>
  *
  * <p><b>Startup.</b> Settings, data, addresses and key stores are checked before the actor system

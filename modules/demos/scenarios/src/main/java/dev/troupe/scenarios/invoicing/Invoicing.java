@@ -5,8 +5,8 @@ import static dev.troupe.node.invoicing.Invoicing.GROUP;
 import dev.troupe.checkers.invoicing.EveryInvoiceOnce;
 import dev.troupe.checkers.invoicing.NothingAcknowledgedIsLost;
 import dev.troupe.checkers.invoicing.OneWriterPerGeneration;
+import dev.troupe.demos.invoicing.LedgerRole;
 import dev.troupe.harness.report.Marks;
-import dev.troupe.node.GroupRole;
 import dev.troupe.node.Roles;
 import dev.troupe.scenarios.stage.AskingClients;
 import dev.troupe.scenarios.stage.Job;
@@ -29,7 +29,7 @@ public final class Invoicing {
         .twin(
             "fencing",
             "the ledger does not check fencing tokens",
-            Roles.standard().with("ledger", GroupRole.ledger(OpenGate.lowered())))
+            Roles.standard().with("ledger", new LedgerRole(OpenGate.lowered())))
         .judges(
             new EveryInvoiceOnce(), new OneWriterPerGeneration(), new NothingAcknowledgedIsLost())
         .reached("second-generation-elected", run -> new RunStatistics(run).elections())

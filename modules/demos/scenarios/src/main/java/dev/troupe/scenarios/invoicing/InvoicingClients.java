@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.invoicing;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.troupe.node.desk.Submission;
+import dev.troupe.demos.invoicing.InvoiceRequest;
 import dev.troupe.scenarios.stage.AskingClients;
 import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
@@ -27,10 +27,11 @@ final class InvoicingClients extends AskingClients {
   protected Consumer<Caller> next(RandomGenerator random) {
     String customer = CUSTOMERS[random.nextInt(CUSTOMERS.length)];
     long cents = 100 + random.nextInt(99_900);
-    return caller -> submit(caller, new Submission(caller.name(), caller.next(), customer, cents));
+    return caller ->
+        submit(caller, new InvoiceRequest(caller.name(), caller.next(), customer, cents));
   }
 
-  private static void submit(Caller caller, Submission invoice) {
+  private static void submit(Caller caller, InvoiceRequest invoice) {
     caller.ask(
         "submit",
         JSON.createObjectNode()

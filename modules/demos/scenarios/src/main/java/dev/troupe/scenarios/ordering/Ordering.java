@@ -9,11 +9,11 @@ import dev.troupe.checkers.store.EverybodyIsServed;
 import dev.troupe.checkers.views.ViewEqualsEvents;
 import dev.troupe.checkers.views.ViewKeepsAnswering;
 import dev.troupe.checkers.views.ViewNeverGoesBack;
+import dev.troupe.demos.shop.PaymentsRole;
+import dev.troupe.demos.shop.ShopRoles;
 import dev.troupe.harness.cluster.NodeSpec;
 import dev.troupe.harness.run.Clients;
-import dev.troupe.node.PaymentsRole;
 import dev.troupe.node.Roles;
-import dev.troupe.node.ShopRoles;
 import dev.troupe.scenarios.stage.AskingClients;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.Job;
@@ -63,7 +63,7 @@ public final class Ordering {
         .twin(
             "choreography",
             "each event is sent once, without retries",
-            new ShopRoles(Ordering::once).in(Roles.standard()));
+            Roles.standard().with(new ShopRoles(Ordering::once).byName()));
   }
 
   private static Sink once(Sink others) {

@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.ordering;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.troupe.node.desk.OrderForm;
+import dev.troupe.demos.shop.OrderRequest;
 import dev.troupe.scenarios.stage.AskingClients;
 import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
@@ -44,7 +44,7 @@ class OrderingClients extends AskingClients {
     return caller ->
         place(
             caller,
-            new OrderForm(
+            new OrderRequest(
                 caller.name(),
                 caller.next(),
                 item,
@@ -53,7 +53,7 @@ class OrderingClients extends AskingClients {
                 street + (unreachable ? Ordering.UNREACHABLE : "Main Street")));
   }
 
-  private static void place(Caller caller, OrderForm order) {
+  private static void place(Caller caller, OrderRequest order) {
     caller.ask(
         "place",
         JSON.createObjectNode()

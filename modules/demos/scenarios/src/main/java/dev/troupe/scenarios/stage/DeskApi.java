@@ -7,8 +7,8 @@ import dev.troupe.harness.simulated.SimulatedWorld;
 import dev.troupe.node.api.Answer;
 import dev.troupe.node.api.Endpoints;
 import dev.troupe.node.api.Json;
-import dev.troupe.node.desk.DeskSettings;
-import dev.troupe.node.desk.Desks;
+import dev.troupe.node.endpoints.EndpointSettings;
+import dev.troupe.node.endpoints.NodeEndpoints;
 import dev.troupe.simulation.network.Latency;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -53,7 +53,7 @@ final class DeskApi implements NodeApi {
   private static final byte[] NOTHING = {};
 
   private final SimulatedWorld world;
-  private final Map<String, DeskSettings> settings;
+  private final Map<String, EndpointSettings> settings;
   private final Map<String, Served> served = new TreeMap<>();
   private final RandomGenerator random;
 
@@ -64,7 +64,7 @@ final class DeskApi implements NodeApi {
    * @param settings each node's settings, by id
    * @param random chooses the latency of requests and responses
    */
-  DeskApi(SimulatedWorld world, Map<String, DeskSettings> settings, RandomGenerator random) {
+  DeskApi(SimulatedWorld world, Map<String, EndpointSettings> settings, RandomGenerator random) {
     this.world = world;
     this.settings = settings;
     this.random = random;
@@ -107,7 +107,7 @@ final class DeskApi implements NodeApi {
   private Endpoints endpoints(String node, ActorSystem<?> system, NodeContext host) {
     var now = served.get(node);
     if (now == null || now.system() != system) {
-      now = new Served(system, Desks.of(system, found(host, system), settings.get(node)));
+      now = new Served(system, NodeEndpoints.of(system, found(host, system), settings.get(node)));
       served.put(node, now);
     }
     return now.endpoints();

@@ -2,7 +2,7 @@ package dev.troupe.scenarios.stage;
 
 import dev.troupe.harness.simulated.SimulatedWorld;
 import dev.troupe.harness.world.World;
-import dev.troupe.node.desk.DeskSettings;
+import dev.troupe.node.endpoints.EndpointSettings;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
@@ -32,7 +32,7 @@ public record Scene(
      *
      * @param desks each node's endpoint settings, by id
      */
-    record Direct(SimulatedWorld world, Map<String, DeskSettings> desks) implements Access {}
+    record Direct(SimulatedWorld world, Map<String, EndpointSettings> desks) implements Access {}
   }
 
   /**

@@ -6,7 +6,7 @@ import dev.troupe.core.node.NodeId;
 import dev.troupe.harness.cluster.NodeSpec;
 import dev.troupe.node.Guardian;
 import dev.troupe.node.Roles;
-import dev.troupe.node.desk.DeskSettings;
+import dev.troupe.node.endpoints.EndpointSettings;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,9 +22,9 @@ final class SimulatedNodes {
 
   private final Stage.Side side;
   private final Map<String, Prepared> nodes = new LinkedHashMap<>();
-  private final Map<String, DeskSettings> desks;
+  private final Map<String, EndpointSettings> desks;
 
-  SimulatedNodes(Stage.Side side, Config config, Map<String, DeskSettings> desks) {
+  SimulatedNodes(Stage.Side side, Config config, Map<String, EndpointSettings> desks) {
     this.side = side;
     this.desks = new TreeMap<>(desks);
     side.nodes().forEach(node -> nodes.put(node.id(), prepare(node, config)));
@@ -38,7 +38,7 @@ final class SimulatedNodes {
   }
 
   /** Returns a live view of each node's endpoint settings. */
-  Map<String, DeskSettings> desks() {
+  Map<String, EndpointSettings> desks() {
     return Collections.unmodifiableMap(desks);
   }
 
@@ -51,7 +51,7 @@ final class SimulatedNodes {
   Config reconfigure(String id, Config changes) {
     Prepared before = nodes.get(id);
     Prepared after = prepare(before.spec(), changes.withFallback(before.config()));
-    desks.put(id, DeskSettings.from(after.config(), after.spec().roles()));
+    desks.put(id, EndpointSettings.from(after.config(), after.spec().roles()));
     nodes.put(id, after);
     return SimulatedMember.journal(changes).withFallback(changes);
   }

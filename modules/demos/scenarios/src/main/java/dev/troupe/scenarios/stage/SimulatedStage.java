@@ -7,7 +7,7 @@ import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.simulated.SimulatedWorld;
 import dev.troupe.harness.world.DiskChange;
 import dev.troupe.node.NodeConfig;
-import dev.troupe.node.desk.DeskSettings;
+import dev.troupe.node.endpoints.EndpointSettings;
 import dev.troupe.simulation.network.LinkSettings;
 import dev.troupe.simulation.network.Messages;
 import java.io.IOException;
@@ -41,11 +41,11 @@ public final class SimulatedStage implements Stage {
   private final Messages messages;
 
   /** The parsed settings. */
-  private record Settings(Config config, Map<String, DeskSettings> desks) {
+  private record Settings(Config config, Map<String, EndpointSettings> desks) {
 
     static Settings of(Config config, List<NodeSpec> nodes) {
-      var desks = new TreeMap<String, DeskSettings>();
-      nodes.forEach(node -> desks.put(node.id(), DeskSettings.from(config, node.roles())));
+      var desks = new TreeMap<String, EndpointSettings>();
+      nodes.forEach(node -> desks.put(node.id(), EndpointSettings.from(config, node.roles())));
       return new Settings(config, desks);
     }
   }

@@ -2,7 +2,7 @@ package dev.troupe.scenarios.transferring;
 
 import dev.troupe.checkers.bank.Bank;
 import dev.troupe.checkers.history.Operation.Type;
-import dev.troupe.node.AccountsRole;
+import dev.troupe.demos.accounts.AccountsRole;
 import dev.troupe.node.Roles;
 import dev.troupe.scenarios.stage.AskingClients;
 import dev.troupe.scenarios.stage.Job;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.troupe.demos.invoicing.InvoiceRequest;
 import dev.troupe.harness.simulated.SimulatedWorld;
-import dev.troupe.node.desk.Submission;
 import dev.troupe.scenarios.invoicing.Invoicing;
 import dev.troupe.scenarios.stage.NodeApi.Question;
 import dev.troupe.scenarios.stage.NodeApi.Reply;
@@ -90,7 +90,7 @@ class DeskApiTest {
   }
 
   private void submit(String client, long sequence) {
-    var submission = new Submission(client, sequence, "Ada", 100);
+    var submission = new InvoiceRequest(client, sequence, "Ada", 100);
     var body = new ObjectMapper().<JsonNode>valueToTree(submission);
     api.ask("node-1", Question.post("submit", "/invoices", body), replies::add);
   }

@@ -1,6 +1,5 @@
 package dev.troupe.node.http;
 
-import com.typesafe.config.Config;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.node.api.Answer;
@@ -9,8 +8,8 @@ import dev.troupe.node.api.Endpoint;
 import dev.troupe.node.api.Endpoints;
 import dev.troupe.node.api.Endpoints.Call;
 import dev.troupe.node.api.Json;
-import dev.troupe.node.desk.DeskSettings;
-import dev.troupe.node.desk.Desks;
+import dev.troupe.node.endpoints.EndpointSettings;
+import dev.troupe.node.endpoints.NodeEndpoints;
 import dev.troupe.node.metrics.Metrics;
 import java.util.List;
 import java.util.Locale;
@@ -54,15 +53,6 @@ public final class Api {
     this.longPolls = new LongPolls(system.settings().config());
   }
 
-  /**
-   * Checks the settings that the server depends on.
-   *
-   * @throws dev.troupe.core.settings.SettingsException if one is invalid; it names the key
-   */
-  public static void check(Config config, DeskSettings settings) {
-    RequestTimeout.check(config, settings.groups().keySet());
-  }
-
   /** Returns the server settings that the API needs. */
   public static ServerSettings settings(ActorSystem<?> system) {
     return ServerSettings.create(system.settings().config())
@@ -72,10 +62,10 @@ public final class Api {
 
   /** Returns the node's API. */
   public static Route routes(
-      ActorSystem<?> system, NodeContext node, DeskSettings settings, Metrics metrics) {
+      ActorSystem<?> system, NodeContext node, EndpointSettings settings, Metrics metrics) {
     var endpoints =
-        Desks.of(system, node, settings)
-            .with(ClusterDesk.ENDPOINTS, new ClusterDesk(system, node, settings, metrics))
+        NodeEndpoints.of(system, node, settings)
+            .with(ClusterEndpoints.ENDPOINTS, new ClusterEndpoints(system, node, settings, metrics))
             .with(INDEX, node.id());
     return route(system, endpoints);
   }
@@ -84,8 +74,8 @@ public final class Api {
   public static List<String> listed() {
     return Stream.of(
             INDEX.stream().map(Object::toString),
-            ClusterDesk.ENDPOINTS.stream().map(Object::toString),
-            Desks.listed().stream())
+            ClusterEndpoints.ENDPOINTS.stream().map(Object::toString),
+            NodeEndpoints.listed().stream())
         .flatMap(Function.identity())
         .toList();
   }

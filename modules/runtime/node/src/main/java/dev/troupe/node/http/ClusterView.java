@@ -1,19 +1,14 @@
 package dev.troupe.node.http;
 
-import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
-import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.coordination.Coordination;
-import dev.troupe.coordination.fencing.Ledger;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.core.node.Peers;
+import dev.troupe.node.Application;
 import dev.troupe.node.api.Answer;
-import dev.troupe.node.desk.DeskSettings;
-import dev.troupe.node.invoicing.Invoicing;
-import dev.troupe.node.orders.service.Service;
+import dev.troupe.node.endpoints.EndpointSettings;
+import dev.troupe.node.endpoints.GroupProbe;
 import dev.troupe.replication.store.Level;
 import dev.troupe.replication.store.Store;
-import dev.troupe.transactions.saga.Saga;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,26 +29,26 @@ final class ClusterView {
   private final ActorSystem<?> system;
   private final NodeContext node;
   private final Cluster cluster;
-  private final DeskSettings settings;
-  private final SortedMap<String, GroupInSight> groups = new TreeMap<>();
+  private final EndpointSettings settings;
+  private final SortedMap<String, GroupProbe> groups = new TreeMap<>();
 
   /** Whether the store of this node has answered a read. */
   private volatile boolean hasServed;
 
-  ClusterView(ActorSystem<?> system, NodeContext node, DeskSettings settings) {
+  ClusterView(ActorSystem<?> system, NodeContext node, EndpointSettings settings) {
     this.system = system;
     this.node = node;
     this.cluster = Cluster.get(system);
     this.settings = settings;
     settings
         .groups()
-        .forEach((name, group) -> groups.put(name, new GroupInSight(system, node, name, group)));
+        .forEach((name, group) -> groups.put(name, new GroupProbe(system, node, name, group)));
   }
 
   /** What this node still waits for before it can serve; empty when it is ready. */
   CompletionStage<List<String>> waitingFor() {
     CompletionStage<List<String>> missing = CompletableFuture.completedFuture(ownCluster());
-    for (GroupInSight group : groups.values()) {
+    for (GroupProbe group : groups.values()) {
       missing = missing.thenCombine(group.missing(), ClusterView::with);
     }
     if (settings.sharesRing() && !hasServed) {
@@ -61,28 +56,13 @@ final class ClusterView {
     }
     return missing.thenApply(
         soFar -> {
-          if (groups.containsKey(Ledger.GROUP)
-              && node.discovery().peers(StateGroup.key(Ledger.GROUP)).find(node.id()).isEmpty()) {
-            soFar.add("this node's ledger client");
-          }
           if (groups.containsKey(Coordination.GROUP)
               && !Coordination.of(system).toCompletableFuture().isDone()) {
             soFar.add("a first lease from the group " + Coordination.GROUP);
           }
-          settings.shop().orders().homes().stream()
-              .filter(home -> node.discovery().peers(Saga.KEY).find(home).isEmpty())
-              .forEach(home -> soFar.add("the orders on " + home));
-          if (cluster.selfMember().hasRole("shop")) { // parts of it open one after the other
-            settings.shop().services().entrySet().stream()
-                .filter(it -> peers(it.getKey()).find(it.getValue()).isEmpty())
-                .forEach(it -> soFar.add("the " + it.getKey()));
-          }
+          Application.installed().forEach(it -> soFar.addAll(it.waitingFor(node, settings)));
           return soFar;
         });
-  }
-
-  private Peers<Service.Command> peers(String service) {
-    return node.discovery().peers(Service.key(service));
   }
 
   /**
@@ -112,7 +92,7 @@ final class ClusterView {
                         own,
                         (ActorRef<Store.GetReply> replyTo) ->
                             new Store.Get("ready", Level.QUORUM, replyTo),
-                        GroupInSight.QUESTION)
+                        GroupProbe.QUESTION)
                     .handle((reply, none) -> reply instanceof Store.Found))
         .orElse(CompletableFuture.completedFuture(false));
   }
@@ -128,12 +108,6 @@ final class ClusterView {
   private static List<String> with(List<String> missing, Optional<String> more) {
     more.ifPresent(missing::add);
     return missing;
-  }
-
-  /** Whoever leads the nightly job; empty when nobody is known to, or this node has no part. */
-  CompletionStage<Optional<Status>> leader() {
-    var jobs = groups.get(Invoicing.GROUP);
-    return jobs == null ? CompletableFuture.completedFuture(Optional.empty()) : jobs.leader();
   }
 
   /** All members that this node knows of, also those that it cannot reach. */

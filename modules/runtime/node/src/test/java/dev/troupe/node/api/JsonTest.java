@@ -3,15 +3,16 @@ package dev.troupe.node.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.troupe.node.desk.CoordinationForms.Writes;
-import dev.troupe.node.desk.Description;
-import dev.troupe.node.desk.Submission;
+import dev.troupe.node.endpoints.CoordinationForms.Writes;
+import dev.troupe.node.endpoints.Description;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class JsonTest {
+
+  record InvoiceRequest(String client, long sequence, String customer, long cents) {}
 
   private static <T extends Record> T read(String json, Class<T> type) {
     return Json.read(json.getBytes(StandardCharsets.UTF_8), type);
@@ -26,10 +27,10 @@ class JsonTest {
   @Test
   void halfACharacterIsRefusedAndItsFieldNamed() {
     String invoice = "{'client':'w','sequence':1,'customer':'J\\u%s','cents':1}".replace('\'', '"');
-    assertThat(read(invoice.formatted("d83c\\udf83"), Submission.class).customer())
+    assertThat(read(invoice.formatted("d83c\\udf83"), InvoiceRequest.class).customer())
         .isEqualTo("J🎃");
     assertRefused(
-        Submission.class, invoice.formatted("d83c"), "customer: ", "send the whole character");
+        InvoiceRequest.class, invoice.formatted("d83c"), "customer: ", "send the whole character");
     String profile = "{\"properties\":{\"zone\":\"\\udf83\"}}";
     assertRefused(Description.class, profile, "properties/zone: ", "send the whole character");
     assertRefused(
@@ -56,7 +57,7 @@ class JsonTest {
         "`` | the body: an object, not nothing: {'client', 'sequence', 'customer', 'cents'}"
       })
   void invalidBodyIsRejectedWithTheField(String json, String message) {
-    assertThatThrownBy(() -> read(json.replace('\'', '"'), Submission.class))
+    assertThatThrownBy(() -> read(json.replace('\'', '"'), InvoiceRequest.class))
         .isInstanceOf(BadRequest.class)
         .extracting(e -> e.getMessage().replace('"', '\''))
         .isEqualTo(message);
@@ -72,13 +73,13 @@ class JsonTest {
 
   @Test
   void aBodyThatIsNullIsNoObject() {
-    assertRefused(Submission.class, "null", "an object, not null");
+    assertRefused(InvoiceRequest.class, "null", "an object, not null");
   }
 
   @Test
   void bytesThatAreNoUtf8AreNotGuessedAt() {
     byte[] latin = "{\"client\":\"w\",\"customer\":\"é\"}".getBytes(StandardCharsets.ISO_8859_1);
-    assertThatThrownBy(() -> Json.read(latin, Submission.class))
+    assertThatThrownBy(() -> Json.read(latin, InvoiceRequest.class))
         .isInstanceOf(BadRequest.class)
         .hasMessageContainingAll("the body: ", "'é' in Windows-1252", "Save it as UTF-8");
   }

@@ -3,7 +3,7 @@ package dev.troupe.benchmarks.store;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.benchmarks.load.Api;
 import dev.troupe.benchmarks.load.ClosedLoop;
-import dev.troupe.node.desk.StoreContext;
+import dev.troupe.node.endpoints.StoreContext;
 import dev.troupe.time.version.VersionVector;
 import java.io.IOException;
 import java.util.Arrays;

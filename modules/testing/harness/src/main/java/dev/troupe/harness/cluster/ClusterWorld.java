@@ -2,6 +2,8 @@ package dev.troupe.harness.cluster;
 
 import com.typesafe.config.Config;
 import dev.troupe.core.trace.TraceEvent;
+import dev.troupe.harness.injection.FaultyClocks.Change;
+import dev.troupe.harness.injection.FaultyDisk;
 import dev.troupe.harness.proxy.Endpoint;
 import dev.troupe.harness.proxy.FaultProxy;
 import dev.troupe.harness.proxy.LinkFigures;
@@ -12,8 +14,6 @@ import dev.troupe.harness.world.Traffic;
 import dev.troupe.harness.world.UserCodeFault;
 import dev.troupe.harness.world.World;
 import dev.troupe.harness.world.WorldException;
-import dev.troupe.node.FaultyClocks.Change;
-import dev.troupe.node.FaultyDisk;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

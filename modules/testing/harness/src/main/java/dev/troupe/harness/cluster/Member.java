@@ -1,9 +1,9 @@
 package dev.troupe.harness.cluster;
 
 import com.typesafe.config.Config;
+import dev.troupe.harness.injection.FaultyClocks;
+import dev.troupe.harness.injection.FaultyDisk;
 import dev.troupe.harness.world.DiskCondition;
-import dev.troupe.node.FaultyClocks;
-import dev.troupe.node.FaultyDisk;
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;

@@ -82,7 +82,7 @@ class ClusterWorldTest {
     String host = world.http("node-2").getHost();
     Config conf = ConfigFactory.parseFile(folder.resolve("node-2/node.conf").toFile());
     assertThat(conf.getString("troupe.node.id")).isEqualTo("node-2");
-    assertThat(conf.getStringList("troupe.node.roles")).containsExactly("contender");
+    assertThat(conf.getStringList("troupe.node.roles")).containsExactly("member");
     assertThat(Path.of(conf.getString("troupe.node.data"))).isDirectory();
     assertThat(conf.getString("pekko.remote.artery.canonical.hostname")).isEqualTo(host);
     assertThat(conf.getInt("pekko.remote.artery.canonical.port")).isEqualTo(25_520);

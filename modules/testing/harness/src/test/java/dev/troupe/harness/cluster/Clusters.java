@@ -25,7 +25,7 @@ final class Clusters {
   static ClusterSpec of(Path folder, Class<?> main, int count) {
     List<NodeSpec> nodes =
         IntStream.rangeClosed(1, count)
-            .mapToObj(i -> new NodeSpec("node-" + i, List.of("contender")))
+            .mapToObj(i -> new NodeSpec("node-" + i, List.of("member")))
             .toList();
     return ClusterSpec.of(folder, main.getName(), nodes).withHttpPort(28_080);
   }

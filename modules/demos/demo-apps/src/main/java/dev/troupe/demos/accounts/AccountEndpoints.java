@@ -1,0 +1,161 @@
+package dev.troupe.demos.accounts;
+
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.node.accounts.Accounts;
+import dev.troupe.node.api.Answer;
+import dev.troupe.node.api.BadRequest;
+import dev.troupe.node.api.Endpoint;
+import dev.troupe.node.endpoints.ActorClient;
+import dev.troupe.node.endpoints.StateMachineClient;
+import dev.troupe.transactions.twophase.Decision;
+import dev.troupe.transactions.twophase.TwoPhase;
+import dev.troupe.transactions.twophase.TwoPhase.Aborted;
+import dev.troupe.transactions.twophase.TwoPhase.Committed;
+import dev.troupe.transactions.twophase.TwoPhase.End;
+import dev.troupe.transactions.twophase.TwoPhase.Unknown;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** The endpoints for transfers and balances. */
+public final class AccountEndpoints {
+
+  /**
+   * @param id the same in every retry
+   * @param cents more than 0
+   */
+  record Transfer(String id, String from, String to, long cents) {}
+
+  static final List<Endpoint<AccountEndpoints>> ENDPOINTS =
+      List.of(
+          Endpoint.keyed(
+              Endpoint.post(
+                  "/transfers", Transfer.class, (desk, asked, form) -> desk.transfer(form)),
+              "id"),
+          Endpoint.get("/transfers/{id}", (desk, asked) -> desk.find(asked.part("id"))),
+          Endpoint.get("/accounts", (desk, asked) -> desk.read()),
+          Endpoint.get("/transactions/in-doubt", (desk, asked) -> desk.inDoubt()));
+
+  private final ActorSystem<?> system;
+  private final Accounts accounts;
+  private final StateMachineClient decisions;
+
+  /**
+   * @param patience the timeout for a request to the group that records decisions
+   */
+  public AccountEndpoints(
+      ActorSystem<?> system, NodeContext node, Accounts accounts, Duration patience) {
+    this.system = system;
+    this.accounts = accounts;
+    this.decisions =
+        new StateMachineClient(
+            system, node, TwoPhase.GROUP, "this node's client of the group transactions", patience);
+  }
+
+  private CompletionStage<Answer> transfer(Transfer wanted) {
+    if (wanted.id() == null || wanted.cents() < 1 || wanted.cents() > 1_000_000_000_000L) {
+      throw new BadRequest("a transfer needs an id of your choice, and cents from 1 to 10^12");
+    }
+    var changes = new TreeMap<String, Long>();
+    changes.put(known("from", wanted.from()), -wanted.cents());
+    if (changes.put(known("to", wanted.to()), wanted.cents()) != null) {
+      throw new BadRequest("to: must differ from the account in from");
+    }
+    return started(
+        transactions ->
+            transactions
+                .run(wanted.id(), accounts.orders(changes))
+                .thenApply(end -> answer(end, done -> done(wanted.id()))));
+  }
+
+  private String known(String field, String account) {
+    if (account == null || !accounts.homes().containsKey(account)) {
+      throw new BadRequest(
+          "%s: one of %s (troupe.accounts.owners), not %s"
+              .formatted(field, accounts.homes().keySet(), account));
+    }
+    return account;
+  }
+
+  private CompletionStage<Answer> started(Function<TwoPhase, CompletionStage<Answer>> then) {
+    var transactions = TwoPhase.of(system).toCompletableFuture();
+    if (!transactions.isDone()) {
+      return CompletableFuture.completedFuture(
+          Answer.error(503, "this node has no role accounts: nothing was done, ask another"));
+    }
+    try {
+      return then.apply(transactions.join());
+    } catch (IllegalArgumentException e) {
+      throw new BadRequest(e.getMessage());
+    }
+  }
+
+  private static Answer answer(End end, Function<Committed, Answer> done) {
+    return switch (end) {
+      case Committed committed -> done.apply(committed);
+      case Aborted aborted ->
+          Answer.error(
+              aborted.isNameTaken() ? 422 : 409,
+              aborted.why() + ": nothing was done; to try again, take a new id");
+      case Unknown(String why) ->
+          Answer.of(
+              504,
+              "outcome",
+              "unknown",
+              "error",
+              why
+                  + ": the transfer may or may not have committed; retry the same request within troupe.two-phase.decision-ttl, because a later retry is executed again");
+    };
+  }
+
+  private static Answer done(String id) {
+    return Answer.of(200, "transfer", id, "state", "done");
+  }
+
+  private CompletionStage<Answer> find(String id) {
+    return decisions.ask(
+        new Decision.Find(id),
+        reply ->
+            switch (reply) {
+              case Decision.Decided(var same, var attempt, var why) when attempt.isEmpty() ->
+                  Answer.of(200, "transfer", id, "state", "aborted", "why", why);
+              case Decision.Decided decided -> done(id);
+              default ->
+                  Answer.error(
+                      404, "transfer " + id + " is not decided, or its decision has expired");
+            });
+  }
+
+  private CompletionStage<Answer> read() {
+    if (accounts.homes().isEmpty()) {
+      throw new BadRequest("there are no accounts: troupe.accounts.owners names none");
+    }
+    var nothing = new TreeMap<String, Long>();
+    accounts.homes().keySet().forEach(account -> nothing.put(account, 0L));
+    return started(
+        transactions ->
+            transactions
+                .run(accounts.orders(nothing))
+                .thenApply(end -> answer(end, AccountEndpoints::balances)));
+  }
+
+  private static Answer balances(Committed read) {
+    SortedMap<String, Object> balances = new TreeMap<>();
+    read.values()
+        .values()
+        .forEach(here -> here.forEach((account, it) -> balances.put(account, Long.valueOf(it))));
+    return Answer.of(200, "balances", balances);
+  }
+
+  private CompletionStage<Answer> inDoubt() {
+    return started(
+        transactions ->
+            ActorClient.told(
+                transactions.inDoubt(), locked -> Answer.of(200, "transactions", locked)));
+  }
+}

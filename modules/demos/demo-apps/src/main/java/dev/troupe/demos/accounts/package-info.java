@@ -1,0 +1,4 @@
+/**
+ * The role and endpoints of the bank demo. The accounts are in {@link dev.troupe.node.accounts}.
+ */
+package dev.troupe.demos.accounts;

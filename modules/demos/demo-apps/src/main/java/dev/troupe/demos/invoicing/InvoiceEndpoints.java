@@ -1,0 +1,176 @@
+package dev.troupe.demos.invoicing;
+
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
+import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
+import dev.troupe.coordination.fencing.Ledger;
+import dev.troupe.coordination.fencing.Ledger.Conflict;
+import dev.troupe.coordination.fencing.Ledger.Entry;
+import dev.troupe.coordination.fencing.Ledger.Found;
+import dev.troupe.coordination.fencing.Ledger.Overloaded;
+import dev.troupe.coordination.fencing.Ledger.Page;
+import dev.troupe.coordination.fencing.Ledger.Submitted;
+import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.node.api.Answer;
+import dev.troupe.node.api.BadRequest;
+import dev.troupe.node.api.Endpoint;
+import dev.troupe.node.endpoints.GroupProbe;
+import dev.troupe.node.endpoints.StateMachineClient;
+import dev.troupe.node.invoicing.Invoicing;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** The endpoints that submit invoices and read the ledger. */
+public final class InvoiceEndpoints {
+
+  static final List<Endpoint<InvoiceEndpoints>> ENDPOINTS =
+      List.of(
+          Endpoint.get("/leader", (desk, asked) -> desk.leader()),
+          Endpoint.keyed(
+              Endpoint.post(
+                  "/invoices",
+                  InvoiceRequest.class,
+                  (desk, asked, invoice) -> desk.submit(invoice)),
+              "client",
+              "sequence"),
+          Endpoint.get(
+              "/invoices/{client}/{sequence}",
+              (desk, asked) -> desk.find(asked.part("client"), asked.number("sequence"))),
+          Endpoint.get(
+              "/ledger?from=1&limit=100",
+              (desk, asked) ->
+                  desk.ledger.ask(
+                      new Ledger.Read(
+                          asked.number("from", 1, Long.MAX_VALUE, 1),
+                          (int) asked.number("limit", 1, Ledger.MOST_PER_ANSWER, 100)),
+                      InvoiceEndpoints::page)));
+
+  /** Lets the reply to the group's own timeout arrive first. */
+  private static final Duration GRACE = Duration.ofSeconds(1);
+
+  private final ActorSystem<?> system;
+  private final NodeContext node;
+  private final Optional<ReplicatedLogSettings> jobs;
+  private final StateMachineClient ledger;
+
+  /**
+   * @param timeout the request timeout of the ledger's group
+   * @param jobs the settings of the group that elects the nightly job, if this node is a member
+   */
+  InvoiceEndpoints(
+      ActorSystem<?> system,
+      NodeContext node,
+      Duration timeout,
+      Optional<ReplicatedLogSettings> jobs) {
+    this.system = system;
+    this.node = node;
+    this.jobs = jobs;
+    this.ledger =
+        new StateMachineClient(
+            system, node, Ledger.GROUP, "this node's ledger client", timeout.plus(GRACE));
+  }
+
+  /** Returns the leader of the nightly job; 503 if none is known, or this node is no contender. */
+  private CompletionStage<Answer> leader() {
+    return jobs.map(settings -> new GroupProbe(system, node, Invoicing.GROUP, settings).leader())
+        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()))
+        .thenApply(InvoiceEndpoints::leader);
+  }
+
+  private static Answer leader(Optional<Status> leader) {
+    return leader
+        .map(
+            status ->
+                Answer.of(
+                    200,
+                    "leader",
+                    status.node().name(),
+                    "generation",
+                    status.term(),
+                    "lease_ms",
+                    status.lease().toMillis()))
+        .orElseGet(() -> Answer.error(503, "nobody is known to lead now; ask again"));
+  }
+
+  private CompletionStage<Answer> submit(InvoiceRequest submission) {
+    return ledger.ask(
+        new Ledger.Submit(submission.invoice(), node.wall().now()),
+        reply ->
+            switch (reply) {
+              case Submitted(var id) ->
+                  Answer.of(
+                      202, "invoice", id.toString(), "state", "due", "see", "/invoices/" + id);
+              case Conflict(var id, var first) ->
+                  Answer.error(
+                      422,
+                      "%s was submitted before for %s, %d cents: take a new sequence for another invoice"
+                          .formatted(id, first.customer(), first.cents()));
+              case Overloaded(var id, var due) ->
+                  Answer.error(429, due + " invoices are due: nothing was done, try again later");
+              default ->
+                  throw new IllegalStateException("unexpected reply from the ledger: " + reply);
+            });
+  }
+
+  private CompletionStage<Answer> find(String client, long sequence) {
+    if (client.isBlank()) {
+      throw new BadRequest("client: name the one that submitted, /invoices/CLIENT/SEQUENCE");
+    }
+    if (sequence < 1) {
+      throw new BadRequest("sequence: starts at 1, not " + sequence);
+    }
+    var id = new RequestKey(client, sequence);
+    return ledger.ask(new Ledger.Find(id), reply -> found(id, (Found) reply));
+  }
+
+  private static Answer found(RequestKey id, Found found) {
+    return found.invoice().isEmpty() && found.entries().isEmpty()
+        ? Answer.error(404, "no invoice was submitted as " + id)
+        : Answer.of(
+            200,
+            "invoice",
+            id.toString(),
+            "state",
+            found.entries().isEmpty() ? "due" : "booked",
+            "entries",
+            found.entries().stream().map(InvoiceEndpoints::entry).toList());
+  }
+
+  private static Answer page(Ledger.ReadReply reply) {
+    var page = (Page) reply;
+    return Answer.of(
+        200,
+        "highest_token",
+        page.highest().number(),
+        "total",
+        page.total(),
+        "due_total",
+        page.dueTotal(),
+        "due",
+        page.due().stream()
+            .map(invoice -> Answer.object("invoice", invoice.id().toString()))
+            .toList(),
+        "booked",
+        page.entries().stream().map(InvoiceEndpoints::entry).toList());
+  }
+
+  private static Object entry(Entry entry) {
+    return Answer.object(
+        "number",
+        entry.number(),
+        "invoice",
+        entry.invoice().id().toString(),
+        "customer",
+        entry.invoice().customer(),
+        "cents",
+        entry.invoice().cents(),
+        "generation",
+        entry.token().number(),
+        "writer",
+        entry.writer().name());
+  }
+}

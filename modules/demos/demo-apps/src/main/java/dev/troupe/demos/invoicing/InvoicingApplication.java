@@ -1,0 +1,92 @@
+package dev.troupe.demos.invoicing;
+
+import com.typesafe.config.Config;
+import dev.troupe.consensus.replicatedlog.NoCommands;
+import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
+import dev.troupe.consensus.replicatedlog.Replicator;
+import dev.troupe.consensus.state.StateGroup;
+import dev.troupe.coordination.fencing.Fence;
+import dev.troupe.coordination.fencing.Ledger;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.core.settings.RenamedSettings;
+import dev.troupe.core.settings.SettingsException;
+import dev.troupe.node.Application;
+import dev.troupe.node.Roles;
+import dev.troupe.node.Roles.Starter;
+import dev.troupe.node.endpoints.EndpointGroup;
+import dev.troupe.node.endpoints.EndpointSettings;
+import dev.troupe.node.http.RequestTimeout;
+import dev.troupe.node.invoicing.Invoicing;
+import dev.troupe.node.invoicing.InvoicingKeeper;
+import dev.troupe.node.invoicing.InvoicingSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** Registers the invoicing demo with a node. */
+public final class InvoicingApplication implements Application {
+
+  @Override
+  public Map<String, Roles.Role> roles() {
+    return Map.of(
+        "contender", InvoicingApplication::contender, "ledger", new LedgerRole(Fence.lowered()));
+  }
+
+  @Override
+  public Map<String, String> groups() {
+    return Map.of("contender", Invoicing.GROUP, "ledger", Ledger.GROUP);
+  }
+
+  @Override
+  public List<EndpointGroup<?>> endpoints() {
+    return List.of(EndpointGroup.small(InvoiceEndpoints.ENDPOINTS, InvoicingApplication::handler));
+  }
+
+  private static InvoiceEndpoints handler(
+      ActorSystem<?> system, NodeContext node, EndpointSettings settings) {
+    var ledger = settings.groups().get(Ledger.GROUP);
+    return new InvoiceEndpoints(
+        system,
+        node,
+        ledger == null ? Duration.ZERO : ledger.waiting().patience(),
+        Optional.ofNullable(settings.groups().get(Invoicing.GROUP)));
+  }
+
+  @Override
+  public List<Starter> prepare(NodeId id, List<String> roles, Config config) {
+    if (roles.contains("ledger")) {
+      String defaults = "troupe.replicated-log";
+      String group = defaults + ".groups." + Ledger.GROUP;
+      var renamed = RenamedSettings.apply(config, group, defaults);
+      RequestTimeout.check(
+          renamed, (renamed.hasPath(group + ".timeout") ? group : defaults) + ".timeout");
+    } else if (roles.contains("contender")) {
+      throw new SettingsException(
+          "troupe.node.roles = %s cannot work: a contender books invoices through its own node's ledger member, so add ledger"
+              .formatted(roles));
+    }
+    return List.of();
+  }
+
+  @Override
+  public List<String> waitingFor(NodeContext node, EndpointSettings settings) {
+    return settings.roles().contains("ledger")
+            && node.discovery().peers(StateGroup.key(Ledger.GROUP)).find(node.id()).isEmpty()
+        ? List.of("this node's ledger client")
+        : List.of();
+  }
+
+  private static Starter contender(NodeId id, Config config) {
+    var settings = ReplicatedLogSettings.from(config, Invoicing.GROUP);
+    var invoicing = InvoicingSettings.from(config);
+    return (node, spawner) -> {
+      var member =
+          spawner.spawn(
+              Replicator.create(node, Invoicing.GROUP, NoCommands::new, settings), Invoicing.GROUP);
+      spawner.spawn(InvoicingKeeper.create(node, invoicing, member), "invoicing");
+    };
+  }
+}

@@ -1,0 +1,21 @@
+package dev.troupe.demos.shop;
+
+import dev.troupe.node.api.BadRequest;
+
+/**
+ * The body of {@code POST /sagas/ID/abandon}.
+ *
+ * @param by who says so; at most 64 characters
+ * @param reason what was put right by hand; at most 500 characters
+ */
+public record AbandonRequest(String by, String reason) {
+
+  /**
+   * @throws BadRequest naming the field that cannot be used
+   */
+  AbandonRequest checked() {
+    ResumeRequest.text("by", by, 64, "say who you are");
+    ResumeRequest.text("reason", reason, 500, "say what was put right by hand");
+    return this;
+  }
+}

@@ -1,0 +1,109 @@
+package dev.troupe.demos.shop;
+
+import com.typesafe.config.Config;
+import dev.troupe.core.live.ClusterDiscovery;
+import dev.troupe.core.live.LiveNode;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.core.settings.SettingsException;
+import dev.troupe.node.Guardian;
+import dev.troupe.node.Roles;
+import dev.troupe.node.Roles.Starter;
+import dev.troupe.node.orders.OrdersSettings;
+import dev.troupe.node.orders.ShopSettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.ShardedDaemonProcessSettings;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ShardedDaemonProcess;
+
+/**
+ * The role {@code shop}: all of it. Each home is on one of the nodes that have this role, and on
+ * another when that one is gone.
+ *
+ * @param parts the roles of a shop, by their names
+ */
+public record FailoverShopRole(SortedMap<String, Roles.Role> parts) implements Roles.Role {
+
+  static final String NAME = "shop";
+  private static final String JOURNAL = "pekko.persistence.journal.plugin";
+
+  @Override
+  public Starter prepare(NodeId id, Config config) {
+    if (config.getString(JOURNAL).equals("troupe.journal")) {
+      throw SettingsException.of(
+          config,
+          JOURNAL,
+          "who has the role shop finds on its disk what another node has written: use troupe.cluster-journal, or a database's");
+    }
+    var homes = homes(config);
+    return (node, spawner) -> spawner.spawn(moving(node, homes), NAME);
+  }
+
+  /**
+   * What each home of the shop hosts.
+   *
+   * @throws SettingsException naming the key of a setting that cannot work
+   */
+  public SortedMap<NodeId, List<Starter>> homes(Config config) {
+    var orders = OrdersSettings.from(config);
+    if (orders.choreographed()) {
+      throw SettingsException.of(
+          config,
+          "troupe.orders.choreographed",
+          "a shop that moves has an orchestrator: set it to false, or give the nodes the roles orders, stock, payments and shipping");
+    }
+    var homes = new TreeMap<NodeId, List<Starter>>();
+    orders.homes().forEach(home -> add("orders", home, config, homes));
+    ShopSettings.from(config).services().forEach((name, home) -> add(name, home, config, homes));
+    return homes;
+  }
+
+  private void add(
+      String part, NodeId home, Config config, SortedMap<NodeId, List<Starter>> homes) {
+    homes
+        .computeIfAbsent(home, first -> new ArrayList<>())
+        .add(parts.get(part).prepare(home, config));
+  }
+
+  private static Behavior<Void> moving(NodeContext node, SortedMap<NodeId, List<Starter>> homes) {
+    var names = List.copyOf(homes.keySet());
+    return Behaviors.setup(
+        context -> {
+          var system = context.getSystem();
+          ShardedDaemonProcess.get(system)
+              .init(
+                  Void.class,
+                  NAME,
+                  names.size(),
+                  number -> home(node, names.get(number), homes.get(names.get(number))),
+                  ShardedDaemonProcessSettings.create(system).withRole(NAME),
+                  Optional.empty());
+          return Behaviors.empty();
+        });
+  }
+
+  /** A home that is on this node now. It ends with whatever it hosts, and is opened again. */
+  public static Behavior<Void> home(NodeContext node, NodeId name, List<Starter> hosted) {
+    return Behaviors.setup(
+        context -> {
+          var home =
+              new LiveNode(
+                  name,
+                  node.monotonic(),
+                  node.wall(),
+                  new ClusterDiscovery(context.getSystem(), name),
+                  node.trace());
+          node.trace().emit("home-opened", "home", name);
+          return Guardian.create(
+              home,
+              hosted,
+              (protocol, cause) ->
+                  node.trace().emit("home-closed", "home", name, "cause", protocol + ": " + cause));
+        });
+  }
+}

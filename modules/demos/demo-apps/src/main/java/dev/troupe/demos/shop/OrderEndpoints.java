@@ -1,0 +1,98 @@
+package dev.troupe.demos.shop;
+
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.node.api.Answer;
+import dev.troupe.node.api.BadRequest;
+import dev.troupe.node.api.Endpoint;
+import dev.troupe.node.endpoints.ActorClient;
+import dev.troupe.node.orders.Catalog;
+import dev.troupe.node.orders.OrderSaga;
+import dev.troupe.node.orders.OrdersSettings;
+import dev.troupe.transactions.saga.Facts;
+import dev.troupe.transactions.saga.Saga;
+import dev.troupe.transactions.saga.Saga.AlreadyStarted;
+import dev.troupe.transactions.saga.Saga.Conflict;
+import dev.troupe.transactions.saga.Saga.NoSuchDefinition;
+import dev.troupe.transactions.saga.Saga.Overloaded;
+import dev.troupe.transactions.saga.Saga.StartExpired;
+import dev.troupe.transactions.saga.Saga.StartReply;
+import dev.troupe.transactions.saga.Saga.Started;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** The endpoint that places orders. {@link SagaEndpoints} reports their outcome. */
+public final class OrderEndpoints {
+
+  static final List<Endpoint<OrderEndpoints>> ENDPOINTS =
+      List.of(
+          Endpoint.keyed(
+              Endpoint.post(
+                  "/orders", OrderRequest.class, (desk, asked, order) -> desk.place(order)),
+              "client",
+              "sequence"));
+
+  /** Long enough for the orchestrator's write, or a short pause. */
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  private final ActorClient inquiry;
+  private final OrdersSettings settings;
+  private final Catalog catalog;
+
+  /**
+   * @param system of this node
+   */
+  public OrderEndpoints(
+      ActorSystem<?> system, NodeContext node, OrdersSettings settings, Catalog catalog) {
+    this.inquiry = new ActorClient(system, node, PATIENCE);
+    this.settings = settings;
+    this.catalog = catalog;
+    settings.homes().forEach(home -> inquiry.lookFor(Saga.KEY, home));
+  }
+
+  /**
+   * Places an order: 202 when it is persisted and running, 422 if its id belongs to another order,
+   * 410 if its session has expired, 429 if too many are running.
+   *
+   * @throws BadRequest if a field is invalid
+   */
+  public CompletionStage<Answer> place(OrderRequest form) {
+    SagaEndpoints.refuseWithoutHomes(settings);
+    var id = form.id();
+    Facts facts = form.order(catalog).facts();
+    CompletionStage<StartReply> reply =
+        inquiry.ask(
+            Saga.KEY,
+            settings.home(id),
+            "the orchestrator",
+            (ActorRef<StartReply> replyTo) -> new Saga.Start(id, OrderSaga.NAME, facts, replyTo));
+    return ActorClient.told(reply, OrderEndpoints::answer);
+  }
+
+  private static Answer answer(StartReply reply) {
+    return switch (reply) {
+      case Started it -> accepted(it.id().toString());
+      case AlreadyStarted it -> accepted(it.id().toString());
+      case Conflict(var id, var definition, var facts) ->
+          Answer.error(
+              422,
+              "%s was placed before for %s: take a new sequence for another order"
+                  .formatted(id, facts.entries()));
+      case StartExpired(var id) ->
+          Answer.error(
+              410,
+              id
+                  + "  has an expired session: this request had no effect, but an earlier one may have placed the order");
+      case Overloaded(var id, var limit) ->
+          Answer.error(429, limit + ": nothing was done, try again later");
+      case NoSuchDefinition(var id, var definition) ->
+          Answer.error(503, "its owner node takes no orders: give that node the role orders");
+    };
+  }
+
+  private static Answer accepted(String id) {
+    return Answer.of(202, "order", id, "state", "accepted", "see", "/orders/" + id);
+  }
+}

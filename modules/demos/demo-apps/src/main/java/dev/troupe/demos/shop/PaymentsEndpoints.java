@@ -1,0 +1,106 @@
+package dev.troupe.demos.shop;
+
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.node.api.Answer;
+import dev.troupe.node.api.Endpoint;
+import dev.troupe.node.endpoints.ActorClient;
+import dev.troupe.node.orders.report.PaymentsReport;
+import dev.troupe.node.orders.report.PaymentsReport.Line;
+import dev.troupe.node.orders.report.PaymentsReport.Page;
+import dev.troupe.node.orders.report.PaymentsReport.Read;
+import dev.troupe.node.orders.report.PaymentsReport.Rebuild;
+import dev.troupe.node.orders.report.PaymentsReport.Rebuilding;
+import dev.troupe.node.orders.report.PaymentsReport.Reply;
+import dev.troupe.node.orders.report.PaymentsReport.Unavailable;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** The endpoints of the payments report. */
+public final class PaymentsEndpoints {
+
+  private static final String WHAT = "the payments by day";
+
+  static final List<Endpoint<PaymentsEndpoints>> ENDPOINTS =
+      List.of(
+          Endpoint.get(
+              "/payments/by-day?customer=me&from=1&limit=100",
+              (desk, asked) -> {
+                String customer = asked.query("customer").orElse("");
+                long from = asked.number("from", 1, Long.MAX_VALUE, 1);
+                int limit = (int) asked.number("limit", 1, PaymentsReport.MOST_PER_ANSWER, 100);
+                return desk.at(
+                    home ->
+                        desk.inquiry.look(
+                            PaymentsReport.KEY,
+                            home,
+                            WHAT,
+                            to -> new Read(customer, from, limit, to)));
+              }),
+          Endpoint.post(
+              "/payments/by-day/rebuild",
+              (desk, asked) ->
+                  desk.at(home -> desk.inquiry.ask(PaymentsReport.KEY, home, WHAT, Rebuild::new))));
+
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  private final ActorClient inquiry;
+  private final Optional<NodeId> home;
+
+  /**
+   * @param home the node of the payments service, if there is one
+   */
+  public PaymentsEndpoints(ActorSystem<?> system, NodeContext node, Optional<NodeId> home) {
+    this.inquiry = new ActorClient(system, node, PATIENCE);
+    this.home = home;
+    home.ifPresent(it -> inquiry.lookFor(PaymentsReport.KEY, it));
+  }
+
+  private CompletionStage<Answer> at(Function<NodeId, CompletionStage<Reply>> question) {
+    if (home.isEmpty()) {
+      return CompletableFuture.completedFuture(
+          Answer.error(404, "there are no payments: troupe.saga.owners does not name them"));
+    }
+    return ActorClient.told(
+        question.apply(home.get()),
+        reply ->
+            switch (reply) {
+              case Page page ->
+                  Answer.of(
+                      200,
+                      "generation",
+                      page.generation(),
+                      "events",
+                      page.events(),
+                      "total",
+                      page.total(),
+                      "days",
+                      page.lines().stream().map(PaymentsEndpoints::line).toList());
+              case Rebuilding begun ->
+                  Answer.of(202, "state", "building", "see", "/payments/by-day");
+              case Unavailable(String why) -> Answer.error(503, why);
+            });
+  }
+
+  private static Map<String, Object> line(Line line) {
+    return Answer.object(
+        "day",
+        line.day(),
+        "customer",
+        line.customer(),
+        "payments",
+        line.payments(),
+        "charged",
+        line.charged(),
+        "refunds",
+        line.refunds(),
+        "refunded",
+        line.refunded());
+  }
+}

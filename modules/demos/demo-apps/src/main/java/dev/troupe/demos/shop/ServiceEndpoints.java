@@ -1,0 +1,102 @@
+package dev.troupe.demos.shop;
+
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.node.api.Answer;
+import dev.troupe.node.api.Endpoint;
+import dev.troupe.node.endpoints.ActorClient;
+import dev.troupe.node.orders.service.Service;
+import dev.troupe.node.orders.service.Service.Entry;
+import dev.troupe.node.orders.service.Service.Level;
+import dev.troupe.node.orders.service.Service.Page;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** The endpoints that serve the ledgers of the shop's services, for users and checkers. */
+public final class ServiceEndpoints {
+
+  static final List<Endpoint<ServiceEndpoints>> ENDPOINTS =
+      List.of(
+          page("/stock", "stock"), page("/payments", "payments"), page("/shipments", "shipping"));
+
+  private static Endpoint<ServiceEndpoints> page(String path, String service) {
+    return Endpoint.get(
+        path + "?from=1&limit=50",
+        (books, asked) ->
+            books.read(
+                service,
+                asked.number("from", 1, Long.MAX_VALUE, 1),
+                (int) asked.number("limit", 1, Service.MOST_PER_ANSWER, 50)));
+  }
+
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  private final ActorClient inquiry;
+  private final SortedMap<String, NodeId> homes;
+
+  /**
+   * @param homes the owner node of each service
+   */
+  public ServiceEndpoints(
+      ActorSystem<?> system, NodeContext node, SortedMap<String, NodeId> homes) {
+    this.inquiry = new ActorClient(system, node, PATIENCE);
+    this.homes = homes;
+    homes.forEach((service, home) -> inquiry.lookFor(Service.key(service), home));
+  }
+
+  /**
+   * Returns a page of a service's ledger; 404 if the service has no owner node.
+   *
+   * @param from the number of the first entry, from 1
+   * @param limit the page size, from 1 to {@link Service#MOST_PER_ANSWER}
+   */
+  public CompletionStage<Answer> read(String service, long from, int limit) {
+    NodeId home = homes.get(service);
+    if (home == null) {
+      return CompletableFuture.completedFuture(
+          Answer.error(
+              404, "there is no %s: troupe.saga.owners does not name it".formatted(service)));
+    }
+    return ActorClient.told(
+        inquiry.ask(
+            Service.key(service),
+            home,
+            "the " + service,
+            (ActorRef<Page> to) -> new Service.Read(from, limit, to)),
+        page ->
+            Answer.of(
+                200,
+                "total",
+                page.total(),
+                "under_way",
+                page.underWay(),
+                "levels",
+                page.levels().stream().map(ServiceEndpoints::level).toList(),
+                "entries",
+                page.entries().stream().map(ServiceEndpoints::entry).toList()));
+  }
+
+  private static Map<String, Object> level(Level level) {
+    return Answer.object("item", level.of(), "initial", level.initial(), "left", level.left());
+  }
+
+  private static Map<String, Object> entry(Entry entry) {
+    return Answer.object(
+        "number",
+        entry.number(),
+        "kind",
+        entry.kind(),
+        "order",
+        entry.step().saga(),
+        "at",
+        entry.at().toString(),
+        "facts",
+        entry.facts().entries());
+  }
+}

@@ -1,0 +1,78 @@
+package dev.troupe.demos.shop;
+
+import com.typesafe.config.Config;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.node.Application;
+import dev.troupe.node.Roles;
+import dev.troupe.node.Roles.Starter;
+import dev.troupe.node.endpoints.EndpointGroup;
+import dev.troupe.node.endpoints.EndpointSettings;
+import dev.troupe.node.orders.Catalog;
+import dev.troupe.node.orders.OrdersSettings;
+import dev.troupe.node.orders.ShopSettings;
+import dev.troupe.node.orders.service.Service;
+import dev.troupe.transactions.saga.Saga;
+import dev.troupe.transactions.saga.SagaSettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Registers the shop demo with a node. */
+public final class ShopApplication implements Application {
+
+  @Override
+  public Map<String, Roles.Role> roles() {
+    return ShopRoles.STANDARD.byName();
+  }
+
+  @Override
+  public List<EndpointGroup<?>> endpoints() {
+    return List.of(
+        EndpointGroup.small(
+            OrderEndpoints.ENDPOINTS,
+            (system, node, it) ->
+                new OrderEndpoints(
+                    system, node, OrdersSettings.from(it.config()), Catalog.from(it.config()))),
+        EndpointGroup.small(
+            SagaEndpoints.ENDPOINTS,
+            (system, node, it) ->
+                new SagaEndpoints(system, node, OrdersSettings.from(it.config()))),
+        EndpointGroup.small(
+            ServiceEndpoints.ENDPOINTS,
+            (system, node, it) ->
+                new ServiceEndpoints(system, node, SagaSettings.from(it.config()).homes())),
+        EndpointGroup.small(
+            PaymentsEndpoints.ENDPOINTS,
+            (system, node, it) ->
+                new PaymentsEndpoints(
+                    system,
+                    node,
+                    Optional.ofNullable(SagaSettings.from(it.config()).homes().get("payments")))));
+  }
+
+  @Override
+  public List<Starter> prepare(NodeId id, List<String> roles, Config config) {
+    boolean hasShop = !ShopSettings.from(config).orders().homes().isEmpty();
+    return hasShop && !roles.contains("orders") && !roles.contains(FailoverShopRole.NAME)
+        ? List.of(ShopRoles.noOrders(id, config))
+        : List.of();
+  }
+
+  @Override
+  public List<String> waitingFor(NodeContext node, EndpointSettings settings) {
+    var shop = ShopSettings.from(settings.config());
+    var missing = new ArrayList<String>();
+    shop.orders().homes().stream()
+        .filter(owner -> node.discovery().peers(Saga.KEY).find(owner).isEmpty())
+        .forEach(owner -> missing.add("the orders on " + owner));
+    if (settings.roles().contains(FailoverShopRole.NAME)) { // its services start one by one
+      shop.services().entrySet().stream()
+          .filter(
+              it -> node.discovery().peers(Service.key(it.getKey())).find(it.getValue()).isEmpty())
+          .forEach(it -> missing.add("the " + it.getKey()));
+    }
+    return missing;
+  }
+}

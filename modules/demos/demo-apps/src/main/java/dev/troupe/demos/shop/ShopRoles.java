@@ -1,0 +1,117 @@
+package dev.troupe.demos.shop;
+
+import com.typesafe.config.Config;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.core.settings.RenamedSettings;
+import dev.troupe.core.settings.SettingsException;
+import dev.troupe.node.Roles;
+import dev.troupe.node.Roles.Starter;
+import dev.troupe.node.orders.Catalog;
+import dev.troupe.node.orders.HomesKeeper;
+import dev.troupe.node.orders.OrderSaga;
+import dev.troupe.node.orders.OrdersSettings;
+import dev.troupe.node.orders.Shipping;
+import dev.troupe.node.orders.ShippingSettings;
+import dev.troupe.node.orders.ShopSettings;
+import dev.troupe.node.orders.Stock;
+import dev.troupe.node.orders.report.PaymentsReport;
+import dev.troupe.node.orders.service.Business;
+import dev.troupe.node.orders.service.ServiceKeeper;
+import dev.troupe.node.orders.service.ServiceSettings;
+import dev.troupe.transactions.choreography.Ensemble;
+import dev.troupe.transactions.outbox.Sink;
+import dev.troupe.transactions.saga.SagaHomes;
+import dev.troupe.transactions.saga.SagaOrchestrator;
+import dev.troupe.transactions.saga.SagaSettings;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * The roles of a shop's nodes. A node has them where the settings say that its home is; or all
+ * nodes have {@link FailoverShopRole all of it}.
+ *
+ * @param sinks how the events of a shop without orchestrator go on
+ */
+public record ShopRoles(UnaryOperator<Sink> sinks) {
+
+  /** As it should be. */
+  public static final ShopRoles STANDARD = new ShopRoles(UnaryOperator.identity());
+
+  /** Returns the shop's roles by name. */
+  public Map<String, Roles.Role> byName() {
+    var parts = new TreeMap<String, Roles.Role>();
+    parts.put("orders", this::orders);
+    parts.put("stock", this::stock);
+    parts.put("payments", new PaymentsRole(this, PaymentsReport::create));
+    parts.put("shipping", this::shipping);
+    var all = new TreeMap<>(parts);
+    all.put(FailoverShopRole.NAME, new FailoverShopRole(parts));
+    return all;
+  }
+
+  public Starter orders(NodeId id, Config config) {
+    var orders = OrdersSettings.from(config);
+    if (!orders.homes().contains(id)) {
+      throw SettingsException.of(
+          RenamedSettings.apply(config),
+          "troupe.orders.owners",
+          "a node with the role orders must be an owner: add this node, " + id);
+    }
+    var sagas = SagaSettings.from(config);
+    var definitions = OrderSaga.definitions(orders);
+    var shop = ShopSettings.from(config);
+    return (node, spawner) ->
+        spawner.spawn(
+            HomesKeeper.before(
+                orders.choreographed()
+                    ? ensemble(orders, sagas).home(node)
+                    : SagaOrchestrator.create(
+                        node, sagas, definitions, new SagaHomes(orders.lists())),
+                id,
+                shop),
+            "sagas");
+  }
+
+  private Ensemble ensemble(OrdersSettings orders, SagaSettings sagas) {
+    return new Ensemble(
+        OrderSaga.CHOREOGRAPHY, sagas, orders::home, orders.retry().patience(), sinks);
+  }
+
+  /** What a node of the shop's cluster hosts that has no orders itself. */
+  static Starter noOrders(NodeId id, Config config) {
+    var shop = ShopSettings.from(config);
+    return (node, spawner) -> spawner.spawn(HomesKeeper.create(id, shop), "shop-homes");
+  }
+
+  public Starter stock(NodeId id, Config config) {
+    var catalog = Catalog.from(config);
+    return service(id, config, () -> new Stock(catalog));
+  }
+
+  Starter shipping(NodeId id, Config config) {
+    var settings = ShippingSettings.from(config);
+    return service(id, config, () -> new Shipping(settings));
+  }
+
+  Starter service(NodeId id, Config config, Supplier<Business> business) {
+    String name = business.get().name();
+    NodeId home = SagaSettings.from(config).home(name);
+    if (!home.equals(id)) {
+      throw SettingsException.of(
+          RenamedSettings.apply(config),
+          "troupe.saga.owners." + name,
+          "there is one %s: take that role from %s, or name it here".formatted(name, id));
+    }
+    var settings = ServiceSettings.from(config);
+    var orders = OrdersSettings.from(config);
+    return (node, spawner) -> {
+      spawner.spawn(ServiceKeeper.create(node, settings, business), name);
+      if (orders.choreographed()) {
+        var ensemble = ensemble(orders, SagaSettings.from(config));
+        spawner.spawn(ensemble.participant(node, name), name + "-events");
+      }
+    };
+  }
+}

@@ -1,0 +1,111 @@
+package dev.troupe.node.endpoints;
+
+import dev.troupe.consensus.state.Ask;
+import dev.troupe.consensus.state.Ask.Change;
+import dev.troupe.consensus.state.Outcome;
+import dev.troupe.consensus.state.Outcome.Answered;
+import dev.troupe.consensus.state.Outcome.NotDone;
+import dev.troupe.consensus.state.Outcome.Refused;
+import dev.troupe.consensus.state.Outcome.Unknown;
+import dev.troupe.consensus.state.StateClient;
+import dev.troupe.consensus.state.StateGroup;
+import dev.troupe.coordination.Coordination;
+import dev.troupe.coordination.Requests;
+import dev.troupe.coordination.config.Key;
+import dev.troupe.coordination.jobs.Job;
+import dev.troupe.coordination.lock.Lock;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.ProtocolKey;
+import dev.troupe.node.api.Answer;
+import dev.troupe.node.api.Asked;
+import dev.troupe.node.api.Json;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** Sends requests to the coordination group, and turns their outcomes into HTTP responses. */
+final class CoordinationClient {
+
+  private static final ProtocolKey<StateClient.Message> GROUP = StateGroup.key(Coordination.GROUP);
+
+  private final NodeContext node;
+  private final Duration timeout;
+  private final ActorClient inquiry;
+
+  CoordinationClient(ActorSystem<?> system, NodeContext node, Duration timeout) {
+    this.node = node;
+    this.timeout = timeout;
+    // One second longer, because the group's client reports a timeout with a better reason.
+    this.inquiry = new ActorClient(system, node, timeout.plusSeconds(1)).lookFor(GROUP, node.id());
+  }
+
+  Duration timeout() {
+    return timeout;
+  }
+
+  /** Returns the outcome of a request. The stage may fail; see {@link ActorClient#told}. */
+  <R> CompletionStage<Outcome<R>> outcome(Ask<R> request, Duration within) {
+    return inquiry.ask(
+        GROUP,
+        node.id(),
+        "the coordination group",
+        (ActorRef<Outcome<R>> replyTo) -> new StateClient.Asked<>(request, within, replyTo));
+  }
+
+  CompletionStage<Answer> ask(Ask<?> request) {
+    return ActorClient.told(outcome(request, timeout), CoordinationClient::response);
+  }
+
+  /** Applies a command, at most once per idempotency key if the HTTP request has one. */
+  CompletionStage<Answer> change(Asked asked, Change<?> command) {
+    return ask(keyed(asked, command));
+  }
+
+  static Change<?> keyed(Asked asked, Change<?> command) {
+    return asked
+        .idempotencyKey()
+        .<Change<?>>map(key -> Requests.Once.of(key, command))
+        .orElse(command);
+  }
+
+  static Answer response(Outcome<?> outcome) {
+    return switch (outcome) {
+      case Answered<?>(Requests.KeyReused reused) ->
+          Answer.error(
+              422,
+              "this Idempotency-Key was used for a different request. Nothing was changed. Use a new key");
+      case Answered<?>(var reply) ->
+          conflict(reply)
+              .map(reason -> new Answer(409, Json.object(reply, "error", reason)))
+              .orElseGet(() -> new Answer(200, Json.object(reply)));
+      case Refused<?>(String reason) -> Answer.error(409, reason);
+      case NotDone<?>(String reason) -> Answer.error(503, reason + ": nothing was done, try again");
+      case Unknown<?>(String reason) ->
+          Answer.of(
+              504,
+              "outcome",
+              "unknown",
+              "error",
+              reason
+                  + ": the request may have been applied, or may still be. A retry is safe if both have the same Idempotency-Key");
+    };
+  }
+
+  /** Returns the message for a negative reply. */
+  private static Optional<String> conflict(Object reply) {
+    return Optional.ofNullable(
+        switch (reply) {
+          case Lock.Busy busy -> "the lock is held by another lease: nothing was done";
+          case Lock.Gone gone -> "the lease has ended, or the lock was released";
+          case Key.Different different -> "a condition does not hold: nothing was written";
+          case Key.Compacted compacted ->
+              "the changes after this revision are no longer available: read the keys again";
+          case Job.Empty empty -> "no job is ready";
+          case Job.Lost lost ->
+              "the job does not exist, is in another state, or belongs to a later attempt";
+          default -> null;
+        });
+  }
+}

@@ -1,0 +1,137 @@
+package dev.troupe.node.endpoints;
+
+import dev.troupe.consensus.paxos.Paxos;
+import dev.troupe.consensus.paxos.Paxos.Chosen;
+import dev.troupe.consensus.paxos.Paxos.Overloaded;
+import dev.troupe.consensus.paxos.Paxos.Unknown;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.node.api.Answer;
+import dev.troupe.node.api.BadRequest;
+import dev.troupe.node.api.Endpoint;
+import dev.troupe.node.api.Endpoints.BodyLimit;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** The endpoints for Paxos decrees, which choose one permanent value per name. */
+public final class DecreeEndpoints {
+
+  static final List<Endpoint<DecreeEndpoints>> ENDPOINTS =
+      List.of(
+          Endpoint.get("/decrees/{name}", (desk, asked) -> desk.find(asked.part("name"))),
+          Endpoint.put(
+              "/decrees/{name}",
+              Proposal.class,
+              (desk, asked, proposal) -> desk.propose(asked.part("name"), proposal)),
+          Endpoint.get("/decrees/{name}/status", (desk, asked) -> desk.status(asked.part("name"))));
+
+  static final BodyLimit LIMIT = BodyLimit.ofTexts(65_536, "a value has at most 65,536 characters");
+
+  /** Lets the reply to Paxos's own timeout arrive first. */
+  private static final Duration GRACE = Duration.ofSeconds(1);
+
+  private final NodeContext node;
+  private final Optional<ActorClient> inquiry;
+
+  /**
+   * @param system this node's actor system
+   * @param patience the Paxos timeout; empty if this node does not run Paxos
+   */
+  public DecreeEndpoints(ActorSystem<?> system, NodeContext node, Optional<Duration> patience) {
+    this.node = node;
+    this.inquiry =
+        patience.map(
+            time -> new ActorClient(system, node, time.plus(GRACE)).lookFor(Paxos.KEY, node.id()));
+  }
+
+  /**
+   * Returns 200 with the chosen value, which may be an earlier proposal. Returns 504 if no quorum
+   * responded in time; this value may then still be chosen.
+   *
+   * @throws BadRequest if the request is invalid
+   */
+  public CompletionStage<Answer> propose(String decree, Proposal proposal) {
+    String value = proposal.value();
+    if (value == null) {
+      throw new BadRequest("value: a string is required");
+    }
+    return ask(
+        replyTo -> new Paxos.Propose(decree, value, replyTo),
+        Answer.of(
+            504,
+            "outcome",
+            "unknown",
+            "error",
+            "no quorum answered in time: the value may yet be chosen; propose it again, or "
+                + "read the decree"));
+  }
+
+  /**
+   * Returns 200 with the chosen value, or 404 if no quorum reported one in time. Proposes nothing.
+   *
+   * @throws BadRequest if the request is invalid
+   */
+  public CompletionStage<Answer> find(String decree) {
+    return ask(
+        replyTo -> new Paxos.Ask(decree, replyTo),
+        Answer.error(404, "no value is known to be chosen for " + decree));
+  }
+
+  private CompletionStage<Answer> ask(
+      Function<ActorRef<Paxos.Answer>, Paxos.Command> question, Answer unknown) {
+    return ActorClient.told(
+        keeper().ask(Paxos.KEY, node.id(), "Paxos", question),
+        reply ->
+            switch (reply) {
+              case Chosen(var decree, var value) ->
+                  Answer.of(200, "decree", decree, "value", value);
+              case Unknown none -> unknown;
+              case Overloaded full ->
+                  Answer.error(
+                      429,
+                      "too many requests are in flight on this node: nothing was done, try later");
+            });
+  }
+
+  /** Returns this node's local state of the decree, for operators. */
+  public CompletionStage<Answer> status(String decree) {
+    return ActorClient.told(
+        keeper()
+            .ask(
+                Paxos.KEY,
+                node.id(),
+                "Paxos",
+                (ActorRef<Paxos.Status> replyTo) -> new Paxos.GetStatus(decree, replyTo)),
+        status ->
+            Answer.of(
+                200,
+                "node",
+                status.node().name(),
+                "decree",
+                status.decree(),
+                "phase",
+                status.phase().name().toLowerCase(Locale.ROOT),
+                "promised",
+                status.promised().map(Object::toString),
+                "accepted",
+                status
+                    .accepted()
+                    .map(
+                        it -> Answer.object("ballot", it.ballot().toString(), "value", it.value())),
+                "chosen",
+                status.chosen()));
+  }
+
+  private ActorClient keeper() {
+    return inquiry.orElseThrow(
+        () -> new BadRequest("this node takes no part in Paxos: ask one with the role decrees"));
+  }
+
+  /** The body of {@code PUT /decrees/NAME}. */
+  public record Proposal(String value) {}
+}

@@ -1,0 +1,124 @@
+package dev.troupe.node.endpoints;
+
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.node.api.Answer;
+import dev.troupe.node.api.BadRequest;
+import dev.troupe.node.api.Endpoint;
+import dev.troupe.replication.hints.Hints;
+import dev.troupe.replication.hints.Hints.Figures;
+import dev.troupe.replication.hints.Hints.LeftOver;
+import dev.troupe.replication.hints.Hints.TargetFigures;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** The HTTP endpoints that show this node's hints. */
+public final class HintEndpoints {
+
+  static final List<Endpoint<HintEndpoints>> ENDPOINTS =
+      List.of(
+          Endpoint.get("/hints", (hints, asked) -> hints.figures()),
+          Endpoint.get("/hints/{node}", (hints, asked) -> hints.leftOver(asked.part("node"))));
+
+  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final String WHO = "hinted handoff";
+
+  private final NodeId self;
+  private final ActorClient inquiry;
+  private final List<NodeId> homes;
+
+  /**
+   * @param homes the nodes of the store; empty if this cluster has none
+   */
+  public HintEndpoints(ActorSystem<?> system, NodeContext node, List<NodeId> homes) {
+    this.self = node.id();
+    this.inquiry = new ActorClient(system, node, PATIENCE);
+    this.homes = List.copyOf(homes);
+    if (!homes.isEmpty()) {
+      inquiry.lookFor(Hints.KEY, self);
+    }
+  }
+
+  /**
+   * Returns the metrics of the hints for each target, or 503 if this node runs no hinted handoff.
+   *
+   * @throws BadRequest if this cluster has no store
+   */
+  public CompletionStage<Answer> figures() {
+    refuseWithoutStore();
+    return ActorClient.told(
+        inquiry.ask(
+            Hints.KEY,
+            self,
+            WHO,
+            (ActorRef<Figures> to) -> (Hints.Command) new Hints.GetFigures(to)),
+        found ->
+            Answer.of(
+                200,
+                "node",
+                found.node().name(),
+                "targets",
+                found.targets().stream().map(HintEndpoints::target).toList()));
+  }
+
+  private static Map<String, Object> target(TargetFigures it) {
+    return Answer.object(
+        "target",
+        it.target().name(),
+        "waiting",
+        it.waiting(),
+        "bytes",
+        it.bytes(),
+        "stored",
+        it.stored(),
+        "replayed",
+        it.replayed(),
+        "expired",
+        it.expired(),
+        "left_over",
+        it.marked());
+  }
+
+  /**
+   * Returns the keys that wait for anti-entropy because their hints for this target were dropped,
+   * or 404 if it is not a node of the store.
+   *
+   * @throws BadRequest if this cluster has no store
+   */
+  public CompletionStage<Answer> leftOver(String target) {
+    refuseWithoutStore();
+    var found = homes.stream().filter(node -> node.name().equals(target)).findFirst();
+    if (found.isEmpty()) {
+      return CompletableFuture.completedFuture(
+          Answer.error(
+              404, "'%s' is not a node of the store. Its nodes are %s.".formatted(target, homes)));
+    }
+    NodeId home = found.get();
+    return ActorClient.told(
+        inquiry.ask(
+            Hints.KEY,
+            self,
+            WHO,
+            (ActorRef<LeftOver> to) -> (Hints.Command) new Hints.GetLeftOver(home, to)),
+        missed ->
+            Answer.of(
+                200,
+                "target",
+                missed.target().name(),
+                "keys",
+                missed.keys(),
+                "partitions",
+                missed.partitions()));
+  }
+
+  private void refuseWithoutStore() {
+    if (homes.isEmpty()) {
+      throw new BadRequest("This cluster has no store: troupe.store.nodes is empty.");
+    }
+  }
+}

@@ -1,0 +1,146 @@
+package dev.troupe.node.endpoints;
+
+import dev.troupe.consensus.state.Ask.Change;
+import dev.troupe.consensus.state.Outcome;
+import dev.troupe.consensus.state.Outcome.Answered;
+import dev.troupe.consensus.state.Outcome.NotDone;
+import dev.troupe.consensus.state.Outcome.Refused;
+import dev.troupe.consensus.state.Outcome.Unknown;
+import dev.troupe.coordination.Requests;
+import dev.troupe.coordination.lock.Lock;
+import dev.troupe.node.api.Answer;
+import dev.troupe.node.api.Asked;
+import dev.troupe.node.api.BadRequest;
+import dev.troupe.node.endpoints.CoordinationForms.Claim;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** One {@code PUT /locks/NAME}: acquires the lock, or waits in its queue for a limited time. */
+final class LockAcquisition {
+
+  /** Long enough to learn whether a ticket has been served already. */
+  private static final Duration MIN_WAIT = Duration.ofMillis(200);
+
+  private final CoordinationClient group;
+  private final Asked asked;
+  private final Lock.Acquire acquire;
+  private final Duration wait;
+  private final long givenTicket;
+  private final boolean staysInQueue;
+
+  /**
+   * Reads the request.
+   *
+   * @throws BadRequest if a parameter is invalid
+   */
+  LockAcquisition(CoordinationClient group, Asked asked, Claim form) {
+    this.group = group;
+    this.asked = asked;
+    wait = asked.duration("wait", Duration.ZERO);
+    if (wait.compareTo(group.timeout()) > 0) {
+      throw new BadRequest(
+          "wait: at most %d s (troupe.coordination.timeout). To wait longer, use stay=true and repeat the request with the ticket"
+              .formatted(group.timeout().toSeconds()));
+    }
+    givenTicket = asked.number("ticket", 1, Long.MAX_VALUE, 0);
+    staysInQueue = asked.flag("stay") || givenTicket > 0;
+    acquire =
+        new Lock.Acquire(
+            asked.part("name"),
+            form.lease(),
+            form.note(),
+            (int) asked.number("places", 1, 1_000_000, 1),
+            wait.isPositive() || staysInQueue,
+            asked.duration("delay", Duration.ZERO).toMillis());
+  }
+
+  CompletionStage<Answer> run() {
+    boolean reentrant = asked.flag("reentrant");
+    var response =
+        givenTicket > 0
+            ? awaitTurn(givenTicket)
+            : (reentrant ? send(acquire) : hold()).thenCompose(this::awaitIfQueued);
+    return ActorClient.told(response, it -> it);
+  }
+
+  private CompletionStage<Outcome<?>> send(Change<?> command) {
+    return group
+        .outcome(CoordinationClient.keyed(asked, command), group.timeout())
+        .thenApply(it -> it);
+  }
+
+  /** A group that is being upgraded rejects {@code Hold}. Any other rejection is just repeated. */
+  private CompletionStage<Outcome<?>> hold() {
+    return send(new Requests.Hold(acquire))
+        .thenCompose(
+            outcome ->
+                outcome instanceof Refused
+                    ? send(acquire)
+                    : CompletableFuture.completedFuture(outcome));
+  }
+
+  private CompletionStage<Answer> awaitIfQueued(Outcome<?> outcome) {
+    return outcome instanceof Answered<?>(Lock.Queued queued)
+        ? awaitTurn(queued.ticket())
+        : CompletableFuture.completedFuture(CoordinationClient.response(outcome));
+  }
+
+  private CompletionStage<Answer> awaitTurn(long ticket) {
+    Duration within = Collections.max(List.of(wait, MIN_WAIT));
+    return group
+        .outcome(new Lock.AwaitTurn(acquire.name(), ticket), within)
+        .thenCompose(
+            turn ->
+                switch (turn) {
+                  case NotDone<Lock.Reply> timedOut when staysInQueue ->
+                      CompletableFuture.completedFuture(
+                          Answer.of(
+                              409,
+                              "ticket",
+                              ticket,
+                              "error",
+                              "the lock is still held by another lease"));
+                  case NotDone<Lock.Reply> timedOut -> leaveQueue();
+                  case Answered<Lock.Reply>(Lock.Acquired acquired) when givenTicket > 0 ->
+                      confirmOwner(acquired);
+                  default -> CompletableFuture.completedFuture(CoordinationClient.response(turn));
+                });
+  }
+
+  /** If the release is not confirmed, the lease may still be queued, or hold the lock. */
+  private CompletionStage<Answer> leaveQueue() {
+    return group
+        .outcome(new Lock.Release(acquire.name(), acquire.lease()), group.timeout())
+        .thenApply(
+            outcome ->
+                outcome instanceof Answered
+                    ? Answer.error(
+                        409,
+                        "the lock is still held by another lease: this lease has left the queue")
+                    : CoordinationClient.response(
+                        new Unknown<>("the lease could not leave the queue")));
+  }
+
+  /** The ticket came from the client, so it may be another lease's. */
+  private CompletionStage<Answer> confirmOwner(Lock.Acquired acquired) {
+    return group
+        .outcome(new Lock.Look(acquire.name()), group.timeout())
+        .thenApply(
+            outcome -> {
+              if (!(outcome instanceof Answered<Lock.View>(Lock.View view))) {
+                return CoordinationClient.response(outcome);
+              }
+              return view.holders().stream()
+                      .anyMatch(
+                          it -> it.token() == acquired.token() && it.lease() != acquire.lease())
+                  ? Answer.error(
+                      409,
+                      "ticket %d does not belong to lease %d: use the ticket that this lease was given"
+                          .formatted(givenTicket, acquire.lease()))
+                  : CoordinationClient.response(new Answered<>(acquired));
+            });
+  }
+}

@@ -1,0 +1,94 @@
+package dev.troupe.node.endpoints;
+
+import static dev.troupe.node.endpoints.EndpointGroup.small;
+
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.node.Application;
+import dev.troupe.node.api.Endpoints;
+import dev.troupe.node.api.Endpoints.BodyLimit;
+import dev.troupe.node.registers.RegistersSettings;
+import dev.troupe.replication.store.StoreSettings;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** The list of all endpoint handlers of a node, shared by real and simulated nodes. */
+public final class NodeEndpoints {
+
+  private static final List<EndpointGroup<?>> OWN =
+      List.of(
+          small(
+              PeerEndpoints.ENDPOINTS,
+              (system, node, it) -> new PeerEndpoints(system, node, it.beats())),
+          small(
+              GossipEndpoints.ENDPOINTS,
+              (system, node, it) -> new GossipEndpoints(system, node, it.gossips())),
+          new EndpointGroup<>(
+              StoreEndpoints.ENDPOINTS,
+              it -> it.store().map(NodeEndpoints::limit).orElse(BodyLimit.SMALL),
+              (system, node, it) ->
+                  new StoreEndpoints(system, node, it.store().map(StoreSettings::patience))),
+          small(
+              HintEndpoints.ENDPOINTS,
+              (system, node, it) -> new HintEndpoints(system, node, it.homes())),
+          small(
+              RepairEndpoints.ENDPOINTS,
+              (system, node, it) ->
+                  new RepairEndpoints(system, node, it.homes().contains(node.id()))),
+          small(
+              RingEndpoints.ENDPOINTS,
+              (system, node, it) -> new RingEndpoints(system, node, it.sharesRing())),
+          new EndpointGroup<>(
+              RegisterEndpoints.ENDPOINTS,
+              it -> limit(it.registers()),
+              (system, node, it) -> new RegisterEndpoints(system, node, it.registers())),
+          new EndpointGroup<>(
+              DecreeEndpoints.ENDPOINTS,
+              it -> DecreeEndpoints.LIMIT,
+              (system, node, it) -> new DecreeEndpoints(system, node, it.paxos())),
+          new EndpointGroup<>(
+              CoordinationEndpoints.ENDPOINTS,
+              it -> CoordinationEndpoints.LIMIT,
+              (system, node, it) ->
+                  new CoordinationEndpoints(
+                      system, node, it.coordination().patience(), it.ringChanges())),
+          small(OutboxEndpoints.ENDPOINTS, (system, node, it) -> new OutboxEndpoints(system)),
+          small(
+              GroupEndpoints.ENDPOINTS,
+              (system, node, it) ->
+                  new GroupEndpoints(system, node, List.copyOf(it.groups().keySet()))));
+
+  private NodeEndpoints() {}
+
+  private static Stream<EndpointGroup<?>> all() {
+    return Stream.concat(
+        OWN.stream(), Application.installed().stream().flatMap(it -> it.endpoints().stream()));
+  }
+
+  /** Returns all endpoints of a node, except those about its Pekko cluster. */
+  public static Endpoints of(ActorSystem<?> system, NodeContext node, EndpointSettings settings) {
+    var endpoints = Endpoints.none();
+    for (EndpointGroup<?> group : all().toList()) {
+      endpoints = group.addTo(endpoints, system, node, settings);
+    }
+    return endpoints;
+  }
+
+  /** Returns a one-line summary of each of those endpoints. */
+  public static List<String> listed() {
+    return all().flatMap(group -> group.endpoints().stream()).map(Object::toString).toList();
+  }
+
+  private static BodyLimit limit(StoreSettings store) {
+    return limit(store.maxValueBytes(), 1, "troupe.store.max-value-bytes");
+  }
+
+  private static BodyLimit limit(RegistersSettings registers) {
+    return limit(registers.maxValueBytes(), 2, "troupe.registers.max-value-bytes");
+  }
+
+  private static BodyLimit limit(int bytes, int values, String key) {
+    return BodyLimit.ofTexts(
+        (long) values * bytes, "a value has at most %d bytes in UTF-8 (%s)".formatted(bytes, key));
+  }
+}

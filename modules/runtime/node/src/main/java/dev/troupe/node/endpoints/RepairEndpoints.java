@@ -1,0 +1,68 @@
+package dev.troupe.node.endpoints;
+
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.node.api.Answer;
+import dev.troupe.node.api.BadRequest;
+import dev.troupe.node.api.Endpoint;
+import dev.troupe.replication.antientropy.AntiEntropy;
+import dev.troupe.replication.antientropy.AntiEntropy.GetProgress;
+import dev.troupe.replication.antientropy.AntiEntropy.Progress;
+import dev.troupe.replication.antientropy.AntiEntropy.Repair;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** The HTTP endpoints that start anti-entropy on this node and show its progress. */
+public final class RepairEndpoints {
+
+  static final List<Endpoint<RepairEndpoints>> ENDPOINTS =
+      List.of(
+          Endpoint.post("/repair", (desk, asked) -> desk.ask(Repair::new)),
+          Endpoint.get("/repair", (desk, asked) -> desk.ask(GetProgress::new)));
+
+  private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+  private final NodeId self;
+  private final ActorClient inquiry;
+  private final boolean isHome;
+
+  /**
+   * @param isHome whether this node stores keys
+   */
+  public RepairEndpoints(ActorSystem<?> system, NodeContext node, boolean isHome) {
+    this.self = node.id();
+    this.inquiry = new ActorClient(system, node, PATIENCE);
+    this.isHome = isHome;
+    if (isHome) {
+      inquiry.lookFor(AntiEntropy.KEY, self);
+    }
+  }
+
+  private CompletionStage<Answer> ask(Function<ActorRef<Progress>, AntiEntropy.Command> question) {
+    if (!isHome) {
+      throw new BadRequest(
+          "%s stores no keys: ask one of the nodes in troupe.store.nodes".formatted(self));
+    }
+    return ActorClient.told(
+        inquiry.ask(AntiEntropy.KEY, self, "anti-entropy", question),
+        progress ->
+            Answer.of(
+                200,
+                "node",
+                self.name(),
+                "comparisons",
+                progress.comparisons(),
+                "done",
+                progress.done(),
+                "brought",
+                progress.brought(),
+                "sent",
+                progress.sent(),
+                "silent",
+                progress.silent().stream().map(NodeId::name).toList()));
+  }
+}

@@ -1,0 +1,165 @@
+package dev.troupe.node.endpoints;
+
+import dev.troupe.consensus.replicatedlog.Forwarder;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog;
+import dev.troupe.coordination.Coordination;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.node.api.Answer;
+import dev.troupe.node.api.Asked;
+import dev.troupe.node.api.BadRequest;
+import dev.troupe.node.api.Endpoint;
+import dev.troupe.replication.partition.Partitioning;
+import dev.troupe.replication.partition.Partitioning.GetRing;
+import dev.troupe.replication.partition.Partitioning.Join;
+import dev.troupe.replication.partition.Partitioning.Leave;
+import dev.troupe.replication.partition.Partitioning.Ring;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** The HTTP endpoints that show and change an agreed ring. */
+public final class RingEndpoints {
+
+  static final List<Endpoint<RingEndpoints>> ENDPOINTS =
+      List.of(
+          Endpoint.get("/ring", (desk, asked) -> desk.get()),
+          Endpoint.post("/ring/{node}", (desk, asked) -> desk.join(node(asked))),
+          Endpoint.delete(
+              "/ring/{node}?gone=false",
+              (desk, asked) -> desk.leave(node(asked), asked.flag("gone"))));
+
+  /** Equal to the time for which a node retries a change of the ring. */
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  private static final String STILL_VOTING =
+      "Nodes %s were removed from the ring but are still voters of the group coordination, and the ring cannot change without a majority of its voters. Before you stop them, start another node with the role coordination, add it with PUT /groups/coordination/members/NEW, and remove the old voter with DELETE /groups/coordination/members/OLD.";
+
+  private final NodeId self;
+  private final ActorClient inquiry;
+  private final ActorClient glance;
+  private final boolean isAgreed;
+
+  /**
+   * @param isAgreed whether this node is part of an agreed ring
+   */
+  public RingEndpoints(ActorSystem<?> system, NodeContext node, boolean isAgreed) {
+    this.self = node.id();
+    this.inquiry = new ActorClient(system, node, PATIENCE);
+    this.glance = new ActorClient(system, node, Duration.ofSeconds(1));
+    this.isAgreed = isAgreed;
+    if (isAgreed) {
+      inquiry.lookFor(Partitioning.KEY, self);
+      glance.lookFor(Forwarder.key(Coordination.GROUP), self);
+    }
+  }
+
+  private static NodeId node(Asked asked) {
+    try {
+      return new NodeId(asked.part("node"));
+    } catch (IllegalArgumentException e) {
+      throw new BadRequest("node: " + e.getMessage());
+    }
+  }
+
+  private CompletionStage<Answer> get() {
+    check();
+    return ask(GetRing::new);
+  }
+
+  private CompletionStage<Answer> join(NodeId node) {
+    check();
+    return inquiry
+        .isHeardOf(Partitioning.KEY, node)
+        .thenCompose(
+            heard ->
+                heard
+                    ? ask(to -> new Join(node, to))
+                    : CompletableFuture.completedFuture(
+                        Answer.error(
+                            404,
+                            "No store node named %s was discovered: start it first"
+                                .formatted(node))));
+  }
+
+  private CompletionStage<Answer> leave(NodeId node, boolean gone) {
+    check();
+    var answer =
+        inquiry
+            .ask(Partitioning.KEY, self, "the ring", GetRing::new)
+            .thenCompose(
+                ring ->
+                    ring.kept().stream().anyMatch(kept -> kept.node().equals(node))
+                        ? ask(to -> new Leave(node, gone, to))
+                        : CompletableFuture.completedFuture(
+                            Answer.error(404, "%s is not in the ring".formatted(node))));
+    return ActorClient.told(answer, Function.identity());
+  }
+
+  private void check() {
+    if (!isAgreed) {
+      throw new BadRequest(
+          "%s stores no keys, or its ring is fixed. Set troupe.store.ring = agreed to let nodes join and leave."
+              .formatted(self));
+    }
+  }
+
+  private CompletionStage<Answer> ask(Function<ActorRef<Ring>, Partitioning.Command> question) {
+    var answer =
+        inquiry
+            .ask(Partitioning.KEY, self, "the ring", question)
+            .thenCompose(ring -> leavingVoters(ring).thenApply(voters -> answer(ring, voters)));
+    return ActorClient.told(answer, Function.identity());
+  }
+
+  /**
+   * Returns the nodes that leave the ring but still vote on it; none if the group does not reply.
+   */
+  private CompletionStage<List<NodeId>> leavingVoters(Ring ring) {
+    var leaving =
+        ring.kept().stream()
+            .filter(it -> it.part() != Partitioning.Part.IN)
+            .map(Partitioning.Kept::node)
+            .toList();
+    if (leaving.isEmpty()) {
+      return CompletableFuture.completedFuture(leaving);
+    }
+    CompletionStage<ReplicatedLog.Reply> status =
+        glance.look(
+            Forwarder.key(Coordination.GROUP),
+            self,
+            Coordination.GROUP,
+            to -> new ReplicatedLog.GetStatus(0, to));
+    return status.handle(
+        (reply, timeout) ->
+            reply instanceof ReplicatedLog.Status group
+                ? leaving.stream().filter(group.members()::isVoter).toList()
+                : List.of());
+  }
+
+  private static Answer answer(Ring ring, List<NodeId> leavingVoters) {
+    var nodes =
+        ring.kept().stream()
+            .map(
+                kept ->
+                    Answer.object(
+                        "node",
+                        kept.node().name(),
+                        "part",
+                        kept.part().name().toLowerCase(Locale.ROOT),
+                        "partitions",
+                        kept.partitions()))
+            .toList();
+    var answer =
+        Answer.of(200, "partitions", ring.partitions(), "moving", ring.moving(), "nodes", nodes);
+    if (!leavingVoters.isEmpty()) {
+      answer.fields().put("warning", STILL_VOTING.formatted(leavingVoters));
+    }
+    return answer;
+  }
+}

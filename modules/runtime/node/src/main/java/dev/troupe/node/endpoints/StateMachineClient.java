@@ -1,0 +1,56 @@
+package dev.troupe.node.endpoints;
+
+import dev.troupe.consensus.state.Ask;
+import dev.troupe.consensus.state.Outcome.Answered;
+import dev.troupe.consensus.state.Outcome.NotDone;
+import dev.troupe.consensus.state.Outcome.Refused;
+import dev.troupe.consensus.state.Outcome.Unknown;
+import dev.troupe.consensus.state.StateGroup;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.node.api.Answer;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * Asks a replicated state machine through this node's client of its group.
+ *
+ * @param client describes that client for error messages: {@code this node's ledger client}
+ * @param patience the timeout
+ */
+public record StateMachineClient(
+    ActorSystem<?> system, NodeContext node, String group, String client, Duration patience) {
+
+  public StateMachineClient {
+    node.discovery().peers(StateGroup.key(group)).find(node.id()); // start discovery now
+  }
+
+  /** Maps the reply, or the lack of one, to the response. */
+  public <R> CompletionStage<Answer> ask(Ask<R> ask, Function<R, Answer> answer) {
+    var found = node.discovery().peers(StateGroup.key(group)).find(node.id());
+    if (found.isEmpty()) {
+      return CompletableFuture.completedFuture(nothing(client + " is not found"));
+    }
+    return StateGroup.ask(system, found.get(), ask, patience)
+        .thenApply(
+            outcome ->
+                switch (outcome) {
+                  case Answered<R>(R reply) -> answer.apply(reply);
+                  case Refused<R>(String why) -> Answer.error(409, why);
+                  case NotDone<R>(String why) -> nothing(why);
+                  case Unknown<R>(String why) ->
+                      Answer.of(
+                          504,
+                          "outcome",
+                          "unknown",
+                          "error",
+                          why + ": it may or may not have acted; repeat the request as it is");
+                });
+  }
+
+  private static Answer nothing(String why) {
+    return Answer.error(503, why + ": nothing was done, try again");
+  }
+}
