@@ -36,7 +36,9 @@
     <module>modules/runtime/node</module>
     <module>modules/demos/demo-apps</module>
     <module>modules/testing/harness</module>
+    <module>modules/testing/reports</module>
     <module>modules/demos/scenarios</module>
+    <module>modules/testing/mutants</module>
     <module>modules/cli</module>
     <module>modules/testing/benchmarks</module>
   </modules>
@@ -236,6 +238,12 @@
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
+        <artifactId>troupe-checkers</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
         <artifactId>troupe-core</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -324,6 +332,17 @@
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
+        <artifactId>troupe-reports</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>troupe-reports</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
         <artifactId>troupe-harness</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
@@ -332,6 +351,17 @@
         <groupId>dev.troupe</groupId>
         <artifactId>troupe-scenarios</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>troupe-mutants</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>troupe-mutants</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
     </dependencies>
   </dependencyManagement>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>troupe-harness</artifactId>
   <name>Troupe :: harness</name>
-  <description>World, fault proxy, script, history, report.</description>
+  <description>Runs fault scripts on real JVMs behind a fault proxy, or in the simulation.</description>
 
   <properties>
     <!-- No library: nobody programs against it. -->
@@ -30,10 +30,6 @@
     <dependency>
       <groupId>dev.troupe</groupId>
       <artifactId>troupe-checkers</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.j2html</groupId>
-      <artifactId>j2html</artifactId>
     </dependency>
     <dependency>
       <groupId>com.typesafe</groupId>

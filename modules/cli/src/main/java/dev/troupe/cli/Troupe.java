@@ -1,11 +1,27 @@
 package dev.troupe.cli;
 
-import dev.troupe.cli.mutants.MutantException;
+import dev.troupe.cli.catalog.ListCommand;
+import dev.troupe.cli.catalog.PatternsCommand;
+import dev.troupe.cli.check.CheckCommand;
+import dev.troupe.cli.detector.DetectorCommand;
+import dev.troupe.cli.install.PackageCommand;
+import dev.troupe.cli.install.PrepareCommand;
+import dev.troupe.cli.lock.LockCommand;
+import dev.troupe.cli.log.LogCommand;
+import dev.troupe.cli.mutation.MutantsCommand;
+import dev.troupe.cli.node.EndpointsCommand;
+import dev.troupe.cli.node.GroupCommand;
+import dev.troupe.cli.node.NodeCommand;
+import dev.troupe.cli.run.RunCommand;
 import dev.troupe.cli.saga.SagaCommand;
 import dev.troupe.cli.store.StoreCommand;
+import dev.troupe.cli.support.Home;
+import dev.troupe.cli.support.Memory;
+import dev.troupe.cli.up.UpCommand;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.harness.script.ScriptException;
 import dev.troupe.harness.world.WorldException;
+import dev.troupe.mutants.MutantException;
 import dev.troupe.node.Node;
 import dev.troupe.scenarios.UnknownScenarioException;
 import java.io.OutputStream;
@@ -111,14 +127,14 @@ public final class Troupe implements Runnable {
     return new PrintWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8), true);
   }
 
-  static CommandLine commandLine() {
+  public static CommandLine commandLine() {
     return new CommandLine(new Troupe())
         .setParameterExceptionHandler(Troupe::badParameter)
         .setExecutionExceptionHandler((e, command, parsed) -> failed(e, command));
   }
 
   /** Also catches {@link Error}, which bypasses picocli's handlers. */
-  static int execute(CommandLine troupe, String... args) {
+  public static int execute(CommandLine troupe, String... args) {
     // An argument of a locked command, such as curl's @body.json, is not a file of options.
     if (args.length > 0 && args[0].equals("lock") && List.of(args).contains("--")) {
       troupe.setExpandAtFiles(false);
@@ -151,7 +167,7 @@ public final class Troupe implements Runnable {
 
   private static int badParameter(ParameterException e, String[] args) {
     var command = e.getCommandLine();
-    String unknown = e instanceof UnmatchedArgumentException un ? Unknown.told(un) : "";
+    String unknown = e instanceof UnmatchedArgumentException un ? UnknownArguments.told(un) : "";
     command.getErr().println("troupe: " + (unknown.isEmpty() ? e.getMessage() : unknown));
     command.getErr().println("See: " + called(command) + " --help");
     return ExitCode.USAGE;

@@ -1,7 +1,5 @@
 package dev.troupe.cli;
 
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -9,19 +7,21 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchCondition;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Checks the dependencies between modules, and what pattern code must not call. */
@@ -48,7 +48,7 @@ class ArchitectureTest {
     ARROWS.put("membership", List.of("core", "text", "time"));
     ARROWS.put("consensus", List.of("core", "text", "log", "time"));
     ARROWS.put("coordination", List.of("consensus", "core", "text", "log", "time"));
-    ARROWS.put("clusterjournal", List.of("consensus", "journal", "core", "log"));
+    ARROWS.put("cluster-journal", List.of("consensus", "journal", "core", "log"));
     ARROWS.put(
         "transactions",
         List.of("consensus", "resilience", "journal", "core", "text", "log", "time"));
@@ -67,10 +67,26 @@ class ArchitectureTest {
             "text",
             "log",
             "time"));
-    ARROWS.put("harness", List.of("node", "simulation", "checkers", "core", "text"));
+    ARROWS.put(
+        "demo-apps",
+        List.of(
+            "node",
+            "coordination",
+            "consensus",
+            "transactions",
+            "resilience",
+            "journal",
+            "core",
+            "text",
+            "time"));
+    ARROWS.put("harness", List.of("node", "simulation", "checkers", "core", "text", "log"));
+    ARROWS.put("reports", List.of("harness", "node", "checkers", "core", "text"));
+    ARROWS.put("mutants", List.of("scenarios", "harness", "text"));
     ARROWS.put(
         "scenarios",
         List.of(
+            "reports",
+            "demo-apps",
             "harness",
             "node",
             "simulation",
@@ -88,6 +104,8 @@ class ArchitectureTest {
     ARROWS.put(
         "cli",
         List.of(
+            "mutants",
+            "reports",
             "scenarios",
             "harness",
             "node",
@@ -107,6 +125,8 @@ class ArchitectureTest {
     "dev.troupe.time..",
     "dev.troupe.text..",
     "dev.troupe.checkers..",
+    "dev.troupe.scenarios.*.checkers..",
+    "dev.troupe.scenarios.timeline..",
     "dev.troupe.core..",
     "dev.troupe.journal..",
     "dev.troupe.membership..",
@@ -120,48 +140,47 @@ class ArchitectureTest {
     "dev.troupe.node.registers.."
   };
 
+  /** Matches the folder or jar of a module. */
+  private static final Pattern MODULE =
+      Pattern.compile("/([a-z-]+)/target/classes/|/troupe-([a-z-]+)-\\d[^/]*\\.jar");
+
+  /** Returns the module of a class. Its package may mislead: stored classes keep their names. */
+  private static String moduleOf(JavaClass type) {
+    return MODULE
+        .matcher(type.getSource().orElseThrow().getUri().toString())
+        .results()
+        .map(found -> found.group(found.group(1) == null ? 2 : 1))
+        .toList()
+        .getLast();
+  }
+
   @Test
-  void arrowsBetweenModulesPointOneWay() {
-    ARROWS.forEach(
-        (module, uses) -> {
-          var allowed = new ArrayList<>(uses);
-          allowed.add(module);
-          classes()
-              .that()
-              .resideInAPackage("dev.troupe." + module + "..")
-              .should()
-              .onlyDependOnClassesThat(
-                  resideOutsideOfPackages("dev.troupe..")
-                      .or(
-                          resideInAnyPackage(
-                              allowed.stream()
-                                  .map(name -> "dev.troupe." + name + "..")
-                                  .toArray(String[]::new))))
-              .check(TROUPE);
-        });
+  void modulesUseOnlyTheModulesThatTheyMay() {
+    var violations = new TreeSet<String>();
+    for (JavaClass type : TROUPE) {
+      String module = moduleOf(type);
+      for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
+        JavaClass target = dependency.getTargetClass().getBaseComponentType();
+        if (TROUPE.contain(target.getName())) {
+          String used = moduleOf(target);
+          if (!used.equals(module) && !ARROWS.get(module).contains(used)) {
+            violations.add("%s -> %s: %s".formatted(module, used, type.getName()));
+          }
+        }
+      }
+    }
+    assertThat(violations).isEmpty();
   }
 
   @Test
   void everyModuleHasItsArrows() {
-    var modules =
-        TROUPE.stream()
-            .map(c -> c.getPackageName().split("\\."))
-            .map(path -> path[2])
-            .distinct()
-            .toList();
-    assertThat(ARROWS.keySet()).containsExactlyInAnyOrderElementsOf(modules);
+    assertThat(TROUPE.stream().map(ArchitectureTest::moduleOf).distinct())
+        .containsExactlyInAnyOrderElementsOf(ARROWS.keySet());
   }
 
   @Test
   void packagesHaveNoCycles() {
-    for (String module : ARROWS.keySet()) {
-      slices()
-          .matching("dev.troupe." + module + ".(*)..")
-          .should()
-          .beFreeOfCycles()
-          .allowEmptyShould(true)
-          .check(TROUPE);
-    }
+    slices().matching("dev.troupe.(*).(*)..").should().beFreeOfCycles().check(TROUPE);
   }
 
   /** Pekko's ask can receive another request's reply; see the Javadoc of {@code core.ask}. */

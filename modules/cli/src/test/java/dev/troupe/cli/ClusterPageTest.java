@@ -3,8 +3,8 @@ package dev.troupe.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.troupe.cli.mutants.ProjectCopy;
-import dev.troupe.harness.live.Browser;
+import dev.troupe.mutants.ProjectCopy;
+import dev.troupe.reports.live.Browser;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Runs each kind of cluster on real JVMs, and injects and undoes faults by clicks in a browser. It
  * leaves a screenshot of each in {@code target/pages}. The one of invoices is the README's, {@code
- * modules/testing/harness/docs/page.png}.
+ * modules/testing/reports/docs/page.png}.
  */
 @Tag("cluster")
 @Timeout(300)

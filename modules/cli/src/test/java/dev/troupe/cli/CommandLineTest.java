@@ -2,6 +2,7 @@ package dev.troupe.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.cli.support.Home;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

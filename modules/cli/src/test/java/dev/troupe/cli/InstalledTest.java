@@ -2,7 +2,7 @@ package dev.troupe.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.cli.mutants.ProjectCopy;
+import dev.troupe.mutants.ProjectCopy;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

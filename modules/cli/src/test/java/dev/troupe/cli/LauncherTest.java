@@ -6,7 +6,7 @@ import static dev.troupe.cli.BareMachine.setWritable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.cli.BareMachine.Ended;
-import dev.troupe.cli.mutants.ProjectCopy;
+import dev.troupe.mutants.ProjectCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.cli.catalog.Catalog;
 import dev.troupe.node.NodeConfig;
 import dev.troupe.node.http.Api;
 import dev.troupe.scenarios.Scripts;

@@ -1,7 +1,7 @@
 package dev.troupe.cli;
 
-import dev.troupe.cli.mutants.Modules;
-import dev.troupe.cli.mutants.ProjectCopy;
+import dev.troupe.mutants.Modules;
+import dev.troupe.mutants.ProjectCopy;
 import java.io.IOException;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Constructor;
@@ -26,7 +26,17 @@ final class Signatures {
 
   /** Whose classes are nobody else's to use; every other module is a library. */
   static final List<String> APPLICATION =
-      List.of("node", "harness", "scenarios", "cli", "benchmarks", "benchmarks-peers", "bom");
+      List.of(
+          "node",
+          "demo-apps",
+          "harness",
+          "reports",
+          "scenarios",
+          "mutants",
+          "cli",
+          "benchmarks",
+          "benchmarks-peers",
+          "bom");
 
   private static final List<String> OF_ANY_ENUM = List.of("values", "valueOf");
 

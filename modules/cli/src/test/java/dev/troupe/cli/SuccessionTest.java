@@ -2,11 +2,12 @@ package dev.troupe.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.cli.mutants.ProjectCopy;
+import dev.troupe.cli.up.DemoCluster;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.Target;
+import dev.troupe.mutants.ProjectCopy;
 import dev.troupe.scenarios.Player;
 import dev.troupe.scenarios.Scripts;
 import dev.troupe.scenarios.stage.SimulatedStage;
@@ -44,9 +45,9 @@ class SuccessionTest {
 
   @ParameterizedTest
   @EnumSource(
-      value = Play.class,
+      value = DemoCluster.class,
       names = {"INVOICES", "REGISTERS", "COORDINATION"})
-  void anotherLeadsWithinASecond(Play play, @TempDir Path folder) throws Exception {
+  void anotherLeadsWithinASecond(DemoCluster play, @TempDir Path folder) throws Exception {
     int nodes = script(play, List.of(), folder).nodes();
     var script = script(play, eachInTurn(nodes), folder);
     var run = Player.pattern(script, SimulatedStage.fast(), 1).result().recording();
@@ -58,7 +59,8 @@ class SuccessionTest {
         .isLessThan(1_000);
   }
 
-  private static Script script(Play play, List<Fault> faults, Path folder) throws IOException {
+  private static Script script(DemoCluster play, List<Fault> faults, Path folder)
+      throws IOException {
     Files.writeString(folder.resolve("paused.conf"), play.script(faults));
     return Scripts.named("paused", folder);
   }

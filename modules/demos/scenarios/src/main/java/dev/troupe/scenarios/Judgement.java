@@ -2,10 +2,10 @@ package dev.troupe.scenarios;
 
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.Checker;
-import dev.troupe.harness.report.Judged;
-import dev.troupe.harness.report.RunVerdict;
 import dev.troupe.harness.run.Run;
 import dev.troupe.harness.script.Script;
+import dev.troupe.reports.html.Judged;
+import dev.troupe.reports.html.RunVerdict;
 import dev.troupe.scenarios.stage.Job;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

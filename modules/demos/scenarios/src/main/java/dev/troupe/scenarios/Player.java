@@ -1,14 +1,14 @@
 package dev.troupe.scenarios;
 
 import dev.troupe.checkers.history.HistoryRecorder;
-import dev.troupe.harness.live.Replay;
-import dev.troupe.harness.report.Judged;
-import dev.troupe.harness.report.Outcome;
-import dev.troupe.harness.report.Report;
-import dev.troupe.harness.report.ReportInput;
 import dev.troupe.harness.run.Run;
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.Script;
+import dev.troupe.reports.html.Judged;
+import dev.troupe.reports.html.Outcome;
+import dev.troupe.reports.html.Report;
+import dev.troupe.reports.html.ReportInput;
+import dev.troupe.reports.live.Replay;
 import dev.troupe.scenarios.stage.Cast;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.Job;

@@ -1,7 +1,7 @@
 package dev.troupe.scenarios;
 
 import dev.troupe.core.trace.TraceEvent;
-import dev.troupe.harness.report.Recording;
+import dev.troupe.harness.recording.Recording;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;

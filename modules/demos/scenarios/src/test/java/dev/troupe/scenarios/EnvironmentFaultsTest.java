@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.checkers.history.Call;
 import dev.troupe.core.trace.TraceEvent;
-import dev.troupe.harness.report.RunVerdict;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.ScriptException;
 import dev.troupe.harness.world.WorldException;
+import dev.troupe.reports.html.RunVerdict;
 import dev.troupe.scenarios.Player.Played;
 import dev.troupe.scenarios.stage.ClusterStage;
 import dev.troupe.scenarios.stage.SimulatedStage;

@@ -4,7 +4,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.checkers.history.History;
 import dev.troupe.checkers.history.Operation;
 import dev.troupe.core.trace.TraceEvent;
-import dev.troupe.harness.report.Recording;
+import dev.troupe.harness.recording.Recording;
 import dev.troupe.harness.run.Run;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.Workload;

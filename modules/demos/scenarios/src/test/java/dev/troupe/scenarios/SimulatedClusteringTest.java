@@ -2,9 +2,9 @@ package dev.troupe.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.harness.report.RunVerdict;
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.Target;
+import dev.troupe.reports.html.RunVerdict;
 import dev.troupe.scenarios.stage.Cast;
 import dev.troupe.scenarios.stage.SimulatedStage;
 import dev.troupe.scenarios.stage.Stage;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.troupe.harness.report.Outcome;
-import dev.troupe.harness.report.RunVerdict;
 import dev.troupe.harness.script.Script;
+import dev.troupe.reports.html.Outcome;
+import dev.troupe.reports.html.RunVerdict;
 import dev.troupe.scenarios.stage.SimulatedStage;
 import dev.troupe.scenarios.stage.Stage;
 import java.nio.file.Files;

@@ -20,8 +20,7 @@
  *   <li>{@code laws}: the checkers other than linearizability, by name.
  * </ul>
  *
- * <p>{@code register}, {@code form} and {@code graph} hold shared code. The other packages check
- * particular scenarios.
+ * <p>{@code register}, {@code form} and {@code graph} hold shared code.
  *
  * <p><b>Sources.</b> Jepsen's checkers and their {@code :valid? :unknown}; Herlihy and Wing (1990).
  */

@@ -1,8 +1,5 @@
 package dev.troupe.scenarios.calling;
 
-import dev.troupe.checkers.calls.RetriesStayFew;
-import dev.troupe.checkers.calls.Served;
-import dev.troupe.checkers.calls.WorkIsOfUse;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.node.Roles;
 import dev.troupe.resilience.Dependency;
@@ -13,6 +10,9 @@ import dev.troupe.resilience.deadline.TimeLimiter;
 import dev.troupe.resilience.retry.Retry;
 import dev.troupe.scenarios.calling.Service.Room;
 import dev.troupe.scenarios.calling.Users.Wants;
+import dev.troupe.scenarios.calling.checkers.RetriesStayFew;
+import dev.troupe.scenarios.calling.checkers.Served;
+import dev.troupe.scenarios.calling.checkers.WorkIsOfUse;
 import dev.troupe.scenarios.stage.Job;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;

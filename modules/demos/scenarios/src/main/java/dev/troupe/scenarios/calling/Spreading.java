@@ -1,7 +1,6 @@
 package dev.troupe.scenarios.calling;
 
 import com.typesafe.config.Config;
-import dev.troupe.checkers.calls.Served;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.node.Roles;
@@ -13,6 +12,7 @@ import dev.troupe.scenarios.calling.Service.Answer;
 import dev.troupe.scenarios.calling.Service.One;
 import dev.troupe.scenarios.calling.Service.Others;
 import dev.troupe.scenarios.calling.Users.Wants;
+import dev.troupe.scenarios.calling.checkers.Served;
 import dev.troupe.scenarios.stage.Job;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.troupe.scenarios.clustering;
 
-import dev.troupe.checkers.coordination.CountsRise;
-import dev.troupe.checkers.coordination.OneLeader;
 import dev.troupe.coordination.pekko.TroupeLease;
-import dev.troupe.harness.report.Marks;
-import dev.troupe.harness.report.Recording;
+import dev.troupe.harness.recording.Marks;
+import dev.troupe.harness.recording.Recording;
 import dev.troupe.harness.run.Clients;
 import dev.troupe.node.Roles;
 import dev.troupe.scenarios.clustering.Clerk.Right;
+import dev.troupe.scenarios.coordinating.checkers.CountsRise;
+import dev.troupe.scenarios.coordinating.checkers.OneLeader;
 import dev.troupe.scenarios.stage.Children;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.Job;

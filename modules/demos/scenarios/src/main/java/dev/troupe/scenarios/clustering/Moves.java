@@ -1,6 +1,6 @@
 package dev.troupe.scenarios.clustering;
 
-import dev.troupe.harness.report.Recording;
+import dev.troupe.harness.recording.Recording;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;

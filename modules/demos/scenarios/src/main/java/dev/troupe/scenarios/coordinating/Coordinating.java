@@ -1,13 +1,5 @@
 package dev.troupe.scenarios.coordinating;
 
-import dev.troupe.checkers.coordination.EachJobDone;
-import dev.troupe.checkers.coordination.EveryChangeOnce;
-import dev.troupe.checkers.coordination.LockGoesOn;
-import dev.troupe.checkers.coordination.NoUpdateLost;
-import dev.troupe.checkers.coordination.OneLeader;
-import dev.troupe.checkers.coordination.TokensRise;
-import dev.troupe.checkers.coordination.WithinLimit;
-import dev.troupe.checkers.group.LinearizableClients;
 import dev.troupe.checkers.history.Operation.Type;
 import dev.troupe.coordination.Coordination;
 import dev.troupe.coordination.CoordinationSettings;
@@ -17,6 +9,14 @@ import dev.troupe.harness.script.Workload.Setting;
 import dev.troupe.node.CoordinationRole;
 import dev.troupe.node.Roles;
 import dev.troupe.scenarios.coordinating.Naive.Lack;
+import dev.troupe.scenarios.coordinating.checkers.EachJobDone;
+import dev.troupe.scenarios.coordinating.checkers.EveryChangeOnce;
+import dev.troupe.scenarios.coordinating.checkers.LockGoesOn;
+import dev.troupe.scenarios.coordinating.checkers.NoUpdateLost;
+import dev.troupe.scenarios.coordinating.checkers.OneLeader;
+import dev.troupe.scenarios.coordinating.checkers.TokensRise;
+import dev.troupe.scenarios.coordinating.checkers.WithinLimit;
+import dev.troupe.scenarios.registering.checkers.LinearizableClients;
 import dev.troupe.scenarios.stage.AskingClients;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.Job;

@@ -1,11 +1,11 @@
 package dev.troupe.scenarios.dating;
 
-import dev.troupe.checkers.dates.AnswersAfterQuestions;
-import dev.troupe.checkers.dates.DatesRise;
-import dev.troupe.checkers.dates.LaterIsLater;
 import dev.troupe.core.clock.ClockStamps;
 import dev.troupe.harness.run.Clients;
 import dev.troupe.node.Roles;
+import dev.troupe.scenarios.dating.checkers.AnswersAfterQuestions;
+import dev.troupe.scenarios.dating.checkers.DatesRise;
+import dev.troupe.scenarios.dating.checkers.LaterIsLater;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.scenarios.stage.Listener;

@@ -1,13 +1,13 @@
 package dev.troupe.scenarios.deciding;
 
-import dev.troupe.checkers.decree.DuelsEnd;
-import dev.troupe.checkers.decree.OneValuePerDecree;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.Operation.Type;
 import dev.troupe.consensus.paxos.PaxosSettings;
-import dev.troupe.harness.report.Recording;
+import dev.troupe.harness.recording.Recording;
 import dev.troupe.node.DecreesRole;
 import dev.troupe.node.Roles;
+import dev.troupe.scenarios.deciding.checkers.DuelsEnd;
+import dev.troupe.scenarios.deciding.checkers.OneValuePerDecree;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.scenarios.stage.Latencies;
 import dev.troupe.scenarios.stage.Turns;

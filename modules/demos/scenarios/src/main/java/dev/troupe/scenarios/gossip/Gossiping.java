@@ -1,11 +1,5 @@
 package dev.troupe.scenarios.gossip;
 
-import dev.troupe.checkers.membership.EveryRumourArrives;
-import dev.troupe.checkers.membership.NobodyComesBack;
-import dev.troupe.checkers.membership.NobodyFailedNeedlessly;
-import dev.troupe.checkers.membership.OnlyItself;
-import dev.troupe.checkers.membership.ViewsAgree;
-import dev.troupe.checkers.membership.WithinBudget;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.harness.cluster.NodeSpec;
 import dev.troupe.membership.gossip.Gossip;
@@ -13,6 +7,12 @@ import dev.troupe.membership.gossip.GossipKeeper;
 import dev.troupe.membership.gossip.GossipSettings;
 import dev.troupe.membership.gossip.Profile;
 import dev.troupe.node.Roles;
+import dev.troupe.scenarios.gossip.checkers.EveryRumourArrives;
+import dev.troupe.scenarios.gossip.checkers.NobodyComesBack;
+import dev.troupe.scenarios.gossip.checkers.NobodyFailedNeedlessly;
+import dev.troupe.scenarios.gossip.checkers.OnlyItself;
+import dev.troupe.scenarios.gossip.checkers.ViewsAgree;
+import dev.troupe.scenarios.gossip.checkers.WithinBudget;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.scenarios.stage.Turns;
 import java.time.Duration;

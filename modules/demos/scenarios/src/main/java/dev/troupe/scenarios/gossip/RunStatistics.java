@@ -3,7 +3,7 @@ package dev.troupe.scenarios.gossip;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.Operation.Type;
 import dev.troupe.core.trace.TraceEvent;
-import dev.troupe.harness.report.Recording;
+import dev.troupe.harness.recording.Recording;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

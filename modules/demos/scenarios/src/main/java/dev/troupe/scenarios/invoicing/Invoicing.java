@@ -2,12 +2,12 @@ package dev.troupe.scenarios.invoicing;
 
 import static dev.troupe.node.invoicing.Invoicing.GROUP;
 
-import dev.troupe.checkers.invoicing.EveryInvoiceOnce;
-import dev.troupe.checkers.invoicing.NothingAcknowledgedIsLost;
-import dev.troupe.checkers.invoicing.OneWriterPerGeneration;
 import dev.troupe.demos.invoicing.LedgerRole;
-import dev.troupe.harness.report.Marks;
+import dev.troupe.harness.recording.Marks;
 import dev.troupe.node.Roles;
+import dev.troupe.scenarios.invoicing.checkers.EveryInvoiceOnce;
+import dev.troupe.scenarios.invoicing.checkers.NothingAcknowledgedIsLost;
+import dev.troupe.scenarios.invoicing.checkers.OneWriterPerGeneration;
 import dev.troupe.scenarios.stage.AskingClients;
 import dev.troupe.scenarios.stage.Job;
 

@@ -7,7 +7,7 @@ import dev.troupe.checkers.history.Operation.Type;
 import dev.troupe.checkers.linear.Overlaps;
 import dev.troupe.coordination.fencing.Ledger;
 import dev.troupe.core.trace.TraceEvent;
-import dev.troupe.harness.report.Recording;
+import dev.troupe.harness.recording.Recording;
 import dev.troupe.scenarios.stage.Latencies;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

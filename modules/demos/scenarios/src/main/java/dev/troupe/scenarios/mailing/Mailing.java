@@ -2,13 +2,13 @@ package dev.troupe.scenarios.mailing;
 
 import static dev.troupe.node.mailing.Mailing.GROUP;
 
-import dev.troupe.checkers.mailing.EachMailedOnce;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.demos.mailing.MailerRole;
-import dev.troupe.harness.report.Recording;
+import dev.troupe.harness.recording.Recording;
 import dev.troupe.node.Roles;
+import dev.troupe.scenarios.mailing.checkers.EachMailedOnce;
 import dev.troupe.scenarios.registering.Reachable;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.scenarios.stage.Listener;

@@ -1,19 +1,19 @@
 package dev.troupe.scenarios.noting;
 
 import dev.troupe.checkers.history.Operation.Type;
-import dev.troupe.checkers.notes.EveryNoteIsTold;
-import dev.troupe.checkers.notes.FullDiskOnlyRefuses;
-import dev.troupe.checkers.notes.NothingNotedIsLost;
-import dev.troupe.checkers.notes.StartsStayShort;
-import dev.troupe.checkers.notes.ViewMissesNothing;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.harness.cluster.NodeSpec;
-import dev.troupe.harness.report.Marks;
-import dev.troupe.harness.report.Marks.Colour;
-import dev.troupe.harness.report.Marks.Symbol;
+import dev.troupe.harness.recording.Marks;
+import dev.troupe.harness.recording.Marks.Colour;
+import dev.troupe.harness.recording.Marks.Symbol;
 import dev.troupe.harness.world.UserCodeFault;
 import dev.troupe.node.Roles;
 import dev.troupe.node.Roles.Spawner;
+import dev.troupe.scenarios.noting.checkers.EveryNoteIsTold;
+import dev.troupe.scenarios.noting.checkers.FullDiskOnlyRefuses;
+import dev.troupe.scenarios.noting.checkers.NothingNotedIsLost;
+import dev.troupe.scenarios.noting.checkers.StartsStayShort;
+import dev.troupe.scenarios.noting.checkers.ViewMissesNothing;
 import dev.troupe.scenarios.stage.ApplicationCode;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.scenarios.stage.Listener;

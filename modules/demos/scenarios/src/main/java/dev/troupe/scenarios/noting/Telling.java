@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.noting;
 
-import static dev.troupe.checkers.notes.NothingNotedIsLost.AT_ONCE;
 import static dev.troupe.scenarios.noting.Noting.NOTES;
+import static dev.troupe.scenarios.noting.checkers.NothingNotedIsLost.AT_ONCE;
 
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;

@@ -1,6 +1,5 @@
 package dev.troupe.scenarios.noting;
 
-import dev.troupe.checkers.notes.NothingNotedIsLost;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.scenarios.noting.Notebook.Answer;
 import dev.troupe.scenarios.noting.Notebook.Event;
@@ -9,6 +8,7 @@ import dev.troupe.scenarios.noting.Notebook.Note;
 import dev.troupe.scenarios.noting.Notebook.Noted;
 import dev.troupe.scenarios.noting.Notebook.Refused;
 import dev.troupe.scenarios.noting.Notebook.Seen;
+import dev.troupe.scenarios.noting.checkers.NothingNotedIsLost;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;

@@ -2,7 +2,7 @@ package dev.troupe.scenarios.ordering;
 
 import dev.troupe.checkers.history.Operation.Type;
 import dev.troupe.core.trace.TraceEvent;
-import dev.troupe.harness.report.Recording;
+import dev.troupe.harness.recording.Recording;
 import dev.troupe.scenarios.stage.Latencies;
 import java.util.LinkedHashMap;
 import java.util.List;

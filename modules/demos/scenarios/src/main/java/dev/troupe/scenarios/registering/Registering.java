@@ -1,10 +1,10 @@
 package dev.troupe.scenarios.registering;
 
-import dev.troupe.checkers.group.LinearizableClients;
-import dev.troupe.checkers.group.MembersAgree;
-import dev.troupe.checkers.group.WritesGoOn;
 import dev.troupe.harness.script.Workload.Setting;
 import dev.troupe.node.registers.Registers;
+import dev.troupe.scenarios.registering.checkers.LinearizableClients;
+import dev.troupe.scenarios.registering.checkers.MembersAgree;
+import dev.troupe.scenarios.registering.checkers.WritesGoOn;
 import dev.troupe.scenarios.stage.AskingClients;
 import dev.troupe.scenarios.stage.Job;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package dev.troupe.scenarios.registering;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.Operation.Type;
 import dev.troupe.core.trace.TraceEvent;
-import dev.troupe.harness.report.Recording;
+import dev.troupe.harness.recording.Recording;
 import dev.troupe.node.registers.Registers;
 import dev.troupe.scenarios.stage.Latencies;
 import java.util.ArrayList;

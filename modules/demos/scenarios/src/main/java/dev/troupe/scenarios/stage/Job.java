@@ -2,8 +2,8 @@ package dev.troupe.scenarios.stage;
 
 import dev.troupe.checkers.Checker;
 import dev.troupe.harness.cluster.NodeSpec;
-import dev.troupe.harness.report.Marks;
-import dev.troupe.harness.report.Recording;
+import dev.troupe.harness.recording.Marks;
+import dev.troupe.harness.recording.Recording;
 import dev.troupe.harness.run.Clients;
 import dev.troupe.harness.script.Workload.Setting;
 import dev.troupe.harness.world.UserCodeFault;

@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.watching;
 
 import dev.troupe.core.trace.TraceEvent;
-import dev.troupe.harness.report.Recording;
+import dev.troupe.harness.recording.Recording;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package dev.troupe.scenarios.watching;
 
-import dev.troupe.checkers.watch.AllHealthyInTheEnd;
-import dev.troupe.checkers.watch.EvictionsAreCapped;
-import dev.troupe.checkers.watch.NoFlapping;
-import dev.troupe.checkers.watch.NobodyFailedNeedlessly;
-import dev.troupe.checkers.watch.NobodySuspectedNeedlessly;
-import dev.troupe.checkers.watch.TheDeadAreFound;
 import dev.troupe.node.Roles;
 import dev.troupe.scenarios.stage.Job;
+import dev.troupe.scenarios.watching.checkers.AllHealthyInTheEnd;
+import dev.troupe.scenarios.watching.checkers.EvictionsAreCapped;
+import dev.troupe.scenarios.watching.checkers.NoFlapping;
+import dev.troupe.scenarios.watching.checkers.NobodyFailedNeedlessly;
+import dev.troupe.scenarios.watching.checkers.NobodySuspectedNeedlessly;
+import dev.troupe.scenarios.watching.checkers.TheDeadAreFound;
 import java.time.Duration;
 
 /** The workload of nodes that monitor each other. */

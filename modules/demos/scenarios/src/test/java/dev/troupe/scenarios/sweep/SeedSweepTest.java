@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.troupe.harness.report.Outcome;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.world.WorldException;
+import dev.troupe.reports.html.Outcome;
 import dev.troupe.scenarios.Player;
 import dev.troupe.scenarios.Scripts;
 import dev.troupe.scenarios.Words;

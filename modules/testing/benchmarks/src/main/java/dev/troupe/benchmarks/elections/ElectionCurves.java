@@ -1,9 +1,9 @@
 package dev.troupe.benchmarks.elections;
 
-import dev.troupe.harness.report.Plot;
-import dev.troupe.harness.report.Plot.Curve;
-import dev.troupe.harness.report.Plot.Point;
-import dev.troupe.harness.report.Plot.Scale;
+import dev.troupe.reports.html.Plot;
+import dev.troupe.reports.html.Plot.Curve;
+import dev.troupe.reports.html.Plot.Point;
+import dev.troupe.reports.html.Plot.Scale;
 import java.util.List;
 import java.util.Locale;
 

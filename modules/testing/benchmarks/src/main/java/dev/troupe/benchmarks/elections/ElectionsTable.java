@@ -1,7 +1,7 @@
 package dev.troupe.benchmarks.elections;
 
 import dev.troupe.benchmarks.results.Results;
-import dev.troupe.harness.report.Plot;
+import dev.troupe.reports.html.Plot;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalDouble;

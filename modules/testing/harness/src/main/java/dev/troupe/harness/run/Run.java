@@ -2,8 +2,8 @@ package dev.troupe.harness.run;
 
 import dev.troupe.checkers.history.HistoryRecorder;
 import dev.troupe.core.trace.TraceEvent;
-import dev.troupe.harness.report.Marks;
-import dev.troupe.harness.report.Recording;
+import dev.troupe.harness.recording.Marks;
+import dev.troupe.harness.recording.Recording;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.world.World;
 import dev.troupe.harness.world.WorldException;

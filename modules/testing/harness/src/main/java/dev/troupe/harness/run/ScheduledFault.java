@@ -1,7 +1,7 @@
 package dev.troupe.harness.run;
 
-import dev.troupe.harness.report.AppliedFault;
-import dev.troupe.harness.report.AppliedFault.Kind;
+import dev.troupe.harness.recording.AppliedFault;
+import dev.troupe.harness.recording.AppliedFault.Kind;
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.Fault.ChangeDisk;
 import dev.troupe.harness.script.Fault.Crash;

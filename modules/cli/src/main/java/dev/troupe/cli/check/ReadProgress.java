@@ -1,0 +1,82 @@
+package dev.troupe.cli.check;
+
+import dev.troupe.cli.support.Memory;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.OptionalLong;
+
+/**
+ * A large input while it is read: how far, and whether memory will last. What was kept of the
+ * beginning tells what all of it will take, so that nobody waits minutes for a failure.
+ */
+final class ReadProgress extends FilterInputStream {
+
+  private static final long BETWEEN_LOOKS = 4 << 20;
+
+  /** Below this share of all memory the beginning says little. */
+  private static final double ENOUGH_TO_TELL = 0.15;
+
+  /** To judge takes some more than to hold. */
+  private static final double WITH_JUDGING = 1.25;
+
+  private final String name;
+  private final OptionalLong size;
+  private volatile long taken;
+  private long nextLook = BETWEEN_LOOKS;
+
+  /**
+   * @param name what messages call it
+   * @param size in bytes; empty when nobody knows, as of a pipe
+   */
+  ReadProgress(InputStream in, String name, OptionalLong size) {
+    super(in);
+    this.name = name;
+    this.size = size;
+  }
+
+  /** {@code reading big.edn, 34 %}. For any thread. */
+  String progress() {
+    return size.isPresent() && size.getAsLong() > 0
+        ? "reading %s, %d %%".formatted(name, 100 * taken / size.getAsLong())
+        : "reading %s, %,d MB".formatted(name, taken >> 20);
+  }
+
+  @Override
+  public int read() throws IOException {
+    int one = super.read();
+    count(one < 0 ? 0 : 1);
+    return one;
+  }
+
+  @Override
+  public int read(byte[] to, int offset, int length) throws IOException {
+    int read = super.read(to, offset, length);
+    count(Math.max(read, 0));
+    return read;
+  }
+
+  private void count(int read) {
+    taken += read;
+    if (taken >= nextLook) {
+      nextLook = taken + BETWEEN_LOOKS;
+      look(Memory.held(), Memory.most());
+    }
+  }
+
+  /**
+   * Refuses what will not fit.
+   *
+   * @throws Memory.TooLittleException with the remedy
+   */
+  void look(long held, long most) {
+    if (size.isPresent() && held > ENOUGH_TO_TELL * most) {
+      double needed = WITH_JUDGING * held * size.getAsLong() / taken;
+      if (needed > most) {
+        throw new Memory.TooLittleException(
+            "%s needs some %d MB of memory. %s"
+                .formatted(name, (long) needed >> 20, Memory.remedy((long) needed)));
+      }
+    }
+  }
+}

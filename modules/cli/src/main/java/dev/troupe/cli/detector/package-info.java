@@ -1,0 +1,2 @@
+/** {@code troupe detector}: compares failure detectors on recorded heartbeats. */
+package dev.troupe.cli.detector;

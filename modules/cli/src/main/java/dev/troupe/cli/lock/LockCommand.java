@@ -1,0 +1,120 @@
+package dev.troupe.cli.lock;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.cli.remote.NodeOption;
+import dev.troupe.cli.support.DurationConverter;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
+
+/** The distributed equivalent of {@code flock}. */
+@Command(
+    name = "lock",
+    description =
+        "Runs a command while holding a distributed lock, or shows the holders of a lock.",
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {NodeOption.DONE, NodeOption.REFUSED, NodeOption.BAD})
+public final class LockCommand implements Runnable {
+
+  @Spec CommandSpec spec;
+
+  @Option(
+      names = "--node",
+      paramLabel = "URL",
+      split = ",",
+      defaultValue = "${env:TROUPE_NODE}",
+      scope = ScopeType.INHERIT,
+      description =
+          "a node's address, such as http://127.0.0.1:8080. Repeat the option or separate addresses with commas to fail over. Default: the variable TROUPE_NODE")
+  List<URI> nodes;
+
+  @Override
+  public void run() {
+    spec.commandLine().usage(spec.commandLine().getOut());
+  }
+
+  @Command(
+      name = "acquire",
+      description = {
+        "Waits for the lock, runs the command, and releases the lock when the command and its child processes have exited.",
+        "The fencing token is in TROUPE_TOKEN: send it with every write, to a resource that rejects lower tokens. If the lease cannot be renewed, all of these processes get SIGTERM, and SIGKILL before the lease expires."
+      },
+      exitCodeListHeading = "%nExit codes:%n",
+      exitCodeList = {
+        "the command's exit code, or",
+        "1:the lock was not acquired in time, or was lost",
+        NodeOption.BAD
+      })
+  int acquire(
+      @Parameters(index = "0", paramLabel = "NAME", description = "the name of the lock")
+          String name,
+      @Parameters(
+              index = "1..*",
+              arity = "1..*",
+              paramLabel = "COMMAND",
+              description = "the command and its arguments, after --")
+          List<String> command,
+      @Option(
+              names = "--wait",
+              paramLabel = "TIME",
+              converter = DurationConverter.class,
+              description = "how long to wait for the lock, such as 30s. Default: indefinitely")
+          Duration wait,
+      @Option(
+              names = "--lease",
+              paramLabel = "TIME",
+              converter = DurationConverter.class,
+              defaultValue = "10s",
+              description =
+                  "the lease's TTL: how long the lock stays held if this machine fails. Default: 10s")
+          Duration lease)
+      throws InterruptedException {
+    var locked = new LockedRun(nodes(), path(name), lease, spec.commandLine().getErr());
+    return locked.run(command, wait);
+  }
+
+  @Command(name = "show", description = "Shows the holders of a lock and its waiters.")
+  int show(@Parameters(paramLabel = "NAME") String name) {
+    return NodeOption.told(spec, nodes().send(node -> node.get(path(name))), LockCommand::shown);
+  }
+
+  private NodeFailover nodes() {
+    List<URI> addresses =
+        nodes == null || nodes.isEmpty() ? Collections.singletonList(null) : nodes;
+    return new NodeFailover(
+        addresses.stream().map(node -> NodeOption.client(spec, "--node", node)).toList());
+  }
+
+  private static String shown(JsonNode view) {
+    var text = new StringBuilder();
+    for (JsonNode holder : view.path("holders")) {
+      text.append(
+          "%s has it, by lease %s with token %s%n"
+              .formatted(
+                  holder.path("note").asText(),
+                  holder.path("lease").asText(),
+                  holder.path("token").asText()));
+    }
+    text.append(text.isEmpty() ? "nobody has it\n" : "");
+    text.append("%s wait for it%n".formatted(view.path("waiting").asText()));
+    for (JsonNode waiter : view.path("queue")) {
+      text.append(
+          "  %s, by lease %s%n"
+              .formatted(waiter.path("note").asText(), waiter.path("lease").asText()));
+    }
+    return text.toString();
+  }
+
+  private static String path(String name) {
+    return "/locks/" + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+  }
+}

@@ -1,0 +1,315 @@
+package dev.troupe.cli.run;
+
+import dev.troupe.cli.catalog.Catalog;
+import dev.troupe.cli.support.DurationConverter;
+import dev.troupe.cli.support.Home;
+import dev.troupe.cli.support.OutputPaths;
+import dev.troupe.cli.support.Progress;
+import dev.troupe.cli.support.StartLimit;
+import dev.troupe.cli.support.TextFormat;
+import dev.troupe.harness.script.Script;
+import dev.troupe.reports.html.Outcome;
+import dev.troupe.reports.html.RunVerdict;
+import dev.troupe.reports.html.Summary;
+import dev.troupe.reports.live.LivePage;
+import dev.troupe.scenarios.Player;
+import dev.troupe.scenarios.RaftTrace;
+import dev.troupe.scenarios.Scripts;
+import dev.troupe.scenarios.Words;
+import dev.troupe.scenarios.stage.ClusterStage;
+import dev.troupe.scenarios.stage.SimulatedStage;
+import dev.troupe.scenarios.stage.Stage;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(
+    name = "run",
+    description =
+        "Runs a scenario on real JVMs or in the simulation, first with the naive twin and then"
+            + " with the pattern, and checks both.",
+    footer =
+        "%nExit codes: 0 the pattern holds and its twin broke, 1 the pattern is broken, 2 bad input,"
+            + " 3 inconclusive, 70 a defect in Troupe.")
+public final class RunCommand implements Callable<Integer> {
+
+  private static final int MOST_PROCESSES = 50;
+  private static final int MOST_SIMULATED = 10_000;
+
+  @Spec CommandSpec spec;
+
+  @Parameters(
+      paramLabel = "NAME",
+      description = "the name of a scenario (see 'list'), or the path of a script")
+  String name;
+
+  @Option(
+      names = "--world",
+      paramLabel = "WORLD",
+      defaultValue = "cluster",
+      description = "cluster (real JVMs) or sim (simulated nodes, simulated time); default cluster")
+  World world;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description =
+          "on real JVMs, seeds the clients' choices; in the simulation, also the schedule and the"
+              + " random faults, so the same seed gives the same trace")
+  Long seed;
+
+  @Option(
+      names = "--seeds",
+      paramLabel = "A..B",
+      converter = SeedRange.Converter.class,
+      description = "run a sweep: simulate the kept seeds and then these, on all cores")
+  SeedRange seeds;
+
+  @Option(
+      names = "--time-budget",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description =
+          "in a sweep, start no further seed after this time and do not shrink failures. The kept"
+              + " seeds and one new seed always run")
+  Duration timeBudget;
+
+  @Option(
+      names = "--keep-seeds",
+      description =
+          "in a sweep, append seeds that break the pattern to NAME.seeds beside the script")
+  boolean keepSeeds;
+
+  @Option(
+      names = "--swarm",
+      negatable = true,
+      description =
+          "whether the seed adds random faults to the script's; on by default in the simulation"
+              + " when a seed is given")
+  Boolean swarm;
+
+  @Option(
+      names = "--shrink",
+      description =
+          "in the simulation, reduce a failure to the fewest faults, nodes, clients and requests"
+              + " that still fail, and write it as a script with a report. If the pattern holds,"
+              + " shrinks the twin's failure. A sweep shrinks its first broken seed automatically")
+  boolean shrink;
+
+  @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      description = "override the script's number of nodes; the simulation can run hundreds")
+  Integer nodes;
+
+  @Option(
+      names = "--raft-trace",
+      paramLabel = "FILE",
+      description =
+          "write each step of the pattern's replicated log as a line of JSON, in the vocabulary of"
+              + " etcd-io/raft's state trace")
+  Path raftTrace;
+
+  @Option(names = "--json", paramLabel = "FILE", description = "write the outcome as JSON")
+  Path json;
+
+  @Option(
+      names = "--out",
+      paramLabel = "FOLDER",
+      description =
+          "the folder for histories, logs and the report; by default a new folder under"
+              + " modules/cli/target/runs in a writable checkout, otherwise under ./troupe-runs")
+  Path out;
+
+  @Mixin StartLimit startLimit;
+
+  /** Names as on the command line. */
+  enum World {
+    cluster,
+    sim
+  }
+
+  /** Validates all input before it starts anything. */
+  @Override
+  public Integer call() {
+    if (seeds != null && (world != World.sim || seed != null)) {
+      throw new ParameterException(
+          spec.commandLine(),
+          world == World.sim
+              ? "--seed and --seeds: give one of them"
+              : "--seeds needs --world sim: runs on real JVMs are not deterministic");
+    }
+    if (shrink && (world != World.sim || seeds != null)) {
+      throw new ParameterException(
+          spec.commandLine(),
+          world == World.sim
+              ? "--shrink goes with one --seed: a sweep shrinks its first failure automatically"
+              : "--shrink needs --world sim: runs on real JVMs are not deterministic");
+    }
+    if (seeds == null && (timeBudget != null || keepSeeds)) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "%s applies to a sweep: add --world sim --seeds A..B"
+              .formatted(keepSeeds ? "--keep-seeds" : "--time-budget"));
+    }
+    checkNodes();
+    Script named = Scripts.named(name, Home.scenarios());
+    if (json != null) {
+      OutputPaths.file(spec, "--json", json);
+    }
+    if (raftTrace != null) {
+      checkRaftTrace(named);
+    }
+    Path folder = out == null ? Home.newRun(named.name()) : OutputPaths.folder(spec, "--out", out);
+    Script script = nodes == null ? named : resized(named, folder);
+    PrintWriter terminal = spec.commandLine().getOut();
+    terminal.println(script.name());
+    terminal.println(TextFormat.wrapped(script.story(), "  "));
+    int code =
+        seeds == null ? playOne(script, folder, terminal) : playAll(script, folder, terminal);
+    terminal.println("files:  " + folder.toAbsolutePath());
+    if (raftTrace != null) {
+      terminal.println("raft:   " + raftTrace.toAbsolutePath());
+    }
+    if (json != null) {
+      terminal.println("json:   " + json.toAbsolutePath());
+    }
+    terminal.flush();
+    return code;
+  }
+
+  private void checkRaftTrace(Script script) {
+    if (seeds != null) {
+      throw new ParameterException(
+          spec.commandLine(), "--raft-trace goes with one --seed: a sweep writes no traces");
+    }
+    if (Words.job(script).group().isEmpty()) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--raft-trace: the nodes of %s have no replicated log".formatted(script.name()));
+    }
+    OutputPaths.file(spec, "--raft-trace", raftTrace);
+  }
+
+  private void checkNodes() {
+    int most = world == World.sim ? MOST_SIMULATED : MOST_PROCESSES;
+    if (nodes != null && (nodes < 1 || nodes > most)) {
+      throw new ParameterException(
+          spec.commandLine(), "--nodes: 1 to %d in this world, not %d".formatted(most, nodes));
+    }
+  }
+
+  /** Writes the resized script to a file, because a sweep's workers read it from there. */
+  private Script resized(Script script, Path folder) {
+    return Scripts.written(script.withNodes(nodes), folder.resolve(script.name() + ".conf"));
+  }
+
+  private int playOne(Script script, Path folder, PrintWriter terminal) {
+    long drawn = seed == null ? 1 : seed;
+    boolean more = swarm == null ? world == World.sim && seed != null : swarm;
+    Script played = more ? Words.swarmed(script, drawn) : script;
+    Outcome outcome =
+        switch (world) {
+          case cluster -> playSeen(played, drawn, folder, terminal);
+          case sim ->
+              play(
+                  played,
+                  new SimulatedStage(),
+                  drawn,
+                  folder,
+                  step -> terminal.println("  " + step));
+        };
+    terminal.println();
+    terminal.print(Summary.of(outcome, Ansi.AUTO.enabled()));
+    terminal.println("replay: " + folder.resolve("replay.html"));
+    write(outcome.toJson());
+    if (shrink) {
+      shrink(outcome, new ShrinkRun(played, drawn, folder, terminal), terminal);
+    }
+    return outcome.exitCode();
+  }
+
+  /** Runs on real JVMs and serves the live page meanwhile. */
+  private Outcome playSeen(Script script, long drawn, Path folder, PrintWriter terminal) {
+    try (var page = LivePage.open(Catalog.told())) {
+      terminal.println("see it: " + page.address().resolve("/"));
+      var cluster = new ClusterStage(Home.archives(), startLimit.limit);
+      Consumer<String> progress = new Progress(terminal);
+      Outcome outcome =
+          play(
+              script,
+              new LiveStage(cluster, script, page),
+              drawn,
+              folder,
+              progress.andThen(page::say));
+      page.say("%s The report: %s".formatted(outcome.conclusion(), outcome.report()));
+      return outcome;
+    }
+  }
+
+  private Outcome play(
+      Script script, Stage stage, long drawn, Path folder, Consumer<String> progress) {
+    return Player.play(
+        script,
+        stage,
+        drawn,
+        folder,
+        Optional.ofNullable(raftTrace).map(RaftTrace::new),
+        replay(),
+        progress);
+  }
+
+  private static void shrink(Outcome outcome, ShrinkRun run, PrintWriter terminal) {
+    if (outcome.pattern().verdict() == RunVerdict.BROKEN) {
+      run.ofPattern();
+    } else if (outcome.twin().filter(it -> it.verdict() == RunVerdict.BROKEN).isPresent()) {
+      run.ofTwin();
+    } else {
+      terminal.println("nothing to shrink: neither the pattern nor the twin broke with this seed");
+    }
+  }
+
+  private int playAll(Script script, Path folder, PrintWriter terminal) {
+    var flags =
+        new SweepRun.Flags(swarm == null || swarm, Optional.ofNullable(timeBudget), keepSeeds);
+    return new SweepRun(typed(), script, flags, terminal).run(seeds, folder, this::write);
+  }
+
+  private String replay() {
+    var command = new StringBuilder(Home.command()).append(" run ").append(typed());
+    command.append(world == World.sim ? " --world sim" : "");
+    command.append(seed == null ? "" : " --seed " + seed);
+    command.append(swarm == null ? "" : swarm ? " --swarm" : " --no-swarm");
+    return command.toString();
+  }
+
+  private String typed() {
+    return nodes == null ? name : name + " --nodes " + nodes;
+  }
+
+  private void write(String outcome) {
+    if (json == null) {
+      return;
+    }
+    try {
+      Files.writeString(json, outcome);
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          "the outcome cannot be written to %s: %s".formatted(json, e), e);
+    }
+  }
+}

@@ -1,0 +1,148 @@
+package dev.troupe.cli.up;
+
+import dev.troupe.cli.support.Home;
+import dev.troupe.harness.script.Fault;
+import dev.troupe.harness.script.ScriptWriter;
+import dev.troupe.scenarios.Scripts;
+import dev.troupe.scenarios.coordinating.Coordinating;
+import dev.troupe.scenarios.invoicing.Invoicing;
+import dev.troupe.scenarios.ordering.Ordering;
+import dev.troupe.scenarios.registering.Registering;
+import dev.troupe.scenarios.stage.Job;
+import dev.troupe.scenarios.storing.Storing;
+import java.net.URI;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** The applications that {@code troupe up} can run, with commands to try on each. */
+public enum DemoCluster {
+  INVOICES(
+      "Invoices",
+      "Fencing Token",
+      "zombie-leader",
+      Invoicing::job,
+      """
+      Try:    curl %1$s/leader
+              curl %1$s/peers
+              curl %1$s/gossip
+              curl -X PUT -d '{"properties":{"zone":"a"}}' %1$s/gossip/profile
+              curl -d '{"client":"me","sequence":1,"customer":"Ada","cents":1200}' %1$s/invoices
+              curl %1$s/ledger
+      """),
+  SHOP("A shop", "Saga, orchestrated", "order-saga", Ordering::job, Hints.SHOP),
+  MOVING_SHOP(
+      "A shop that moves",
+      "Saga, orchestrated",
+      "lost-home",
+      Ordering::moving,
+      Hints.SHOP
+          + """
+                    crash node-2    (its orders go on elsewhere; back by: restart node-2)
+            """),
+  STORE(
+      "A store",
+      "Quorum Reads and Writes",
+      "down-for-a-while",
+      () -> Storing.agreeing(Storing.notes()),
+      """
+      Try:    export TROUPE_NODE=%1$s
+              %2$s store put cart ale
+              %2$s store put cart bread     # knows of no other: now they are siblings
+              %2$s store get cart
+              %2$s store put cart 'ale, bread' --context CONTEXT
+              crash node-2    (here, and back by: restart node-2)
+              %2$s store hints
+              %2$s store ring     # then Ctrl-C, and the same with --data FOLDER and more --nodes
+              curl '%1$s/store/cart?level=one'
+      """),
+  REGISTERS(
+      "Registers",
+      "Replicated Log",
+      "torn-cluster",
+      Registering::job,
+      """
+      Try:    curl -X PUT -d '{"value":"red"}' %1$s/registers/colour
+              curl '%1$s/registers/colour?read=lease'      # or linearizable, bounded:500ms, local
+              curl -d '{"expect":"red","value":"blue"}' %1$s/registers/colour/compare-and-set
+              curl %1$s/groups/registers
+              curl -d '{"to":"node-2"}' %1$s/groups/registers/leader
+              curl -X DELETE %1$s/groups/registers/members/node-3
+              curl -X PUT '%1$s/groups/registers/members/node-3?as=learner'      # then as=voter
+              crash node-2    (here, and back by: restart node-2)
+      """),
+  COORDINATION(
+      "Coordination",
+      "Distributed Lock",
+      "paused-holder",
+      () ->
+          Coordinating.locking()
+              .nodeSetting("troupe.coordination.timeout", "10s")
+              // These fit the nodes' heap of 128 MiB.
+              .nodeSetting("troupe.coordination.max-bytes", "5000000")
+              .nodeSetting("troupe.coordination.history-bytes", "2000000")
+              .nodeSetting("troupe.replicated-log.snapshot-every-bytes", "4000000")
+              .nodeSetting("troupe.replicated-log.trailing-entries", "100"),
+      """
+      Try:    export TROUPE_NODE=%1$s
+              %2$s lock acquire nightly -- sh -c 'echo "my token is $TROUPE_TOKEN"; sleep 60'
+              %2$s lock show nightly     # in another window; there, acquire it too, and end the first
+              curl -N -H 'Accept: text/event-stream' '%1$s/changes?beginning=app/'
+              curl -d '{"lease":0,"when":[],"then":[{"key":"app/colour","value":"red"}]}' %1$s/keys
+              curl -d '{"payload":"mail Ada"}' %1$s/jobs/mails
+              curl '%1$s/jobs/mails'
+              curl -X POST '%1$s/limits/mails/permits?per_second=1'     # a few times, quickly
+              crash node-2    (here, and back by: restart node-2)
+      """);
+
+  /** Suggestions that several applications share. */
+  private static final class Hints {
+    private static final String SHOP =
+        """
+        Try:    curl -d '{"client":"me","sequence":1,"item":"anvil","count":2,"card":"4711","address":"1 Main Street"}' %1$s/orders
+                curl %1$s/orders/me/1
+                curl %1$s/stock
+                curl %1$s/payments
+                curl %1$s/payments/by-day
+                curl %1$s/shipments
+                %2$s saga list --node %1$s
+        """;
+  }
+
+  /** The title of the live page. */
+  final String title;
+
+  private final String scenario;
+
+  /** The pattern that the live page shows first. */
+  final String pattern;
+
+  private final Supplier<Job> job;
+  private final String hints;
+
+  DemoCluster(String title, String pattern, String scenario, Supplier<Job> job, String hints) {
+    this.title = title;
+    this.pattern = pattern;
+    this.scenario = scenario;
+    this.job = job;
+    this.hints = hints;
+  }
+
+  Job job() {
+    return job.get();
+  }
+
+  /**
+   * @param node the URL of one node
+   */
+  String hints(URI node) {
+    return hints.formatted(node, Home.command());
+  }
+
+  /**
+   * Returns a scenario script with these manual faults, and this application's workload, checkers
+   * and twin.
+   */
+  public String script(List<Fault> faults) {
+    return ScriptWriter.text(Scripts.named(scenario, Home.scenarios()).byHand(faults));
+  }
+}

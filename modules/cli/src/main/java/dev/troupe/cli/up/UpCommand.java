@@ -1,0 +1,230 @@
+package dev.troupe.cli.up;
+
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.cli.catalog.Catalog;
+import dev.troupe.cli.support.DurationConverter;
+import dev.troupe.cli.support.Home;
+import dev.troupe.cli.support.OutputPaths;
+import dev.troupe.cli.support.Progress;
+import dev.troupe.cli.support.StartLimit;
+import dev.troupe.harness.cluster.ClusterSpec;
+import dev.troupe.harness.cluster.ClusterWorld;
+import dev.troupe.harness.cluster.NodeSpec;
+import dev.troupe.reports.live.LivePage;
+import dev.troupe.scenarios.stage.Clusters;
+import dev.troupe.scenarios.stage.Job;
+import java.io.PrintWriter;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+@Command(
+    name = "up",
+    description = "Starts a cluster on this machine and runs until Ctrl-C.",
+    footer =
+        "%nExit codes with --at-random: 0 the cluster recovered after each sequence, 1 it"
+            + " did not, 2 bad input, 70 an internal error.")
+public final class UpCommand implements Callable<Integer> {
+
+  private static final int MOST_NODES = 50;
+  private static final Duration WITHIN = Duration.ofSeconds(60);
+
+  @Spec CommandSpec spec;
+
+  @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      defaultValue = "3",
+      description =
+          "the number of nodes; with --shop, in addition to one node per service; default "
+              + "${DEFAULT-VALUE}")
+  int nodes;
+
+  @Option(
+      names = "--shop",
+      description = "run the shop demo: orders as sagas, with stock, payments and shipping")
+  boolean shop;
+
+  @Option(
+      names = "--moving",
+      description =
+          "with --shop: each service runs on any node, and fails over when that node is lost")
+  boolean moving;
+
+  @Option(
+      names = "--store",
+      description = "run the key-value store, with three replicas of each key")
+  boolean store;
+
+  @Option(names = "--registers", description = "run registers: a key-value map on a replicated log")
+  boolean registers;
+
+  @Option(
+      names = "--coordination",
+      description = "run the coordination service: leases, locks, keys, job queues and rate limits")
+  boolean coordination;
+
+  @Option(
+      names = "--data",
+      paramLabel = "FOLDER",
+      description =
+          "keep the nodes' data in this folder, and reuse existing data; default a new folder")
+  Path data;
+
+  @Option(
+      names = "--at-random",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description =
+          "issue random crash, restart, pause and resume commands for this long, such as "
+              + "10m; after each sequence, the running nodes must form one cluster again")
+  Duration atRandom;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "with --at-random, the seed for the commands; default 1")
+  Long seed;
+
+  @Option(
+      names = "--within",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description =
+          "with --at-random, how long the cluster may take to recover; default 60s, allow "
+              + "more on a busy machine")
+  Duration within;
+
+  @Mixin StartLimit startLimit;
+
+  @Override
+  public Integer call() {
+    if (nodes < 1 || nodes > MOST_NODES) {
+      throw new ParameterException(
+          spec.commandLine(), "--nodes: 1 to %d, not %d".formatted(MOST_NODES, nodes));
+    }
+    if (atRandom == null && (seed != null || within != null)) {
+      throw new ParameterException(
+          spec.commandLine(), "--seed and --within go with --at-random: nothing else is random");
+    }
+    DemoCluster play = play();
+    Job job = play.job();
+    if (nodes < job.fewest()) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--nodes: this needs %d at least, not %d".formatted(job.fewest(), nodes));
+    }
+    Path folder = data == null ? Home.newRun("up") : OutputPaths.folder(spec, "--data", data);
+    PrintWriter out = spec.commandLine().getOut();
+    ClusterSpec cluster = together(Clusters.spec(folder, job, nodes));
+    try (var world = ClusterWorld.open(cluster, new Progress(out), new SplittableRandom())) {
+      world.onTrace(new EventPrinter(out));
+      try (LivePage page = LivePage.open(Catalog.told())) {
+        page.show(world, about(world, play, job));
+        world.start();
+        introduce(world, play, folder, page, out);
+        var console = new Console(world, out, () -> System.exit(0));
+        if (atRandom != null) {
+          return playAtRandom(world, console, out);
+        }
+        console.readFrom(System.in);
+        world.run();
+        return ExitCode.OK;
+      }
+    }
+  }
+
+  private int playAtRandom(ClusterWorld world, Console console, PrintWriter out) {
+    long drawn = seed == null ? 1 : seed;
+    var play = new RandomFaultRun(world, console, drawn, within == null ? WITHIN : within, out);
+    return play.play(atRandom) ? ExitCode.OK : ExitCode.SOFTWARE;
+  }
+
+  private DemoCluster play() {
+    var asked = new ArrayList<DemoCluster>();
+    if (moving && !shop) {
+      throw new ParameterException(spec.commandLine(), "--moving goes with --shop");
+    }
+    if (shop) {
+      asked.add(moving ? DemoCluster.MOVING_SHOP : DemoCluster.SHOP);
+    }
+    if (store) {
+      asked.add(DemoCluster.STORE);
+    }
+    if (registers) {
+      asked.add(DemoCluster.REGISTERS);
+    }
+    if (coordination) {
+      asked.add(DemoCluster.COORDINATION);
+    }
+    if (asked.size() > 1) {
+      throw new ParameterException(
+          spec.commandLine(), "--shop, --store, --registers and --coordination: give one of them");
+    }
+    return asked.isEmpty() ? DemoCluster.INVOICES : asked.getFirst();
+  }
+
+  /** The number of gossip contacts. */
+  private static final int CONTACTS = 3;
+
+  /** Enables gossip, and heartbeats if there is more than one node. */
+  private ClusterSpec together(ClusterSpec spec) {
+    var ids = spec.nodes().stream().map(NodeSpec::id).toList();
+    return spec.withExtra(
+            ConfigFactory.parseMap(
+                    Map.of(
+                        "troupe.heartbeat.nodes",
+                        ids.size() > 1 ? ids : List.of(),
+                        "troupe.gossip.contacts",
+                        ids.stream().limit(CONTACTS).toList()))
+                .withFallback(spec.extra()))
+        .withStartLimit(startLimit.limit)
+        .withArchiveCache(Home.archives());
+  }
+
+  private static LivePage.About about(ClusterWorld world, DemoCluster play, Job job) {
+    var addresses = new TreeMap<String, URI>();
+    world.nodes().forEach(node -> addresses.put(node, world.http(node)));
+    return new LivePage.About(
+        play.title,
+        job.group().orElse(""),
+        addresses,
+        job.marks().untold("pre-candidate", "gossip-traffic"),
+        play.pattern,
+        Optional.of(new LivePage.ByHand(play::script, Home.command() + " run by-hand.conf")));
+  }
+
+  private static void introduce(
+      ClusterWorld world, DemoCluster play, Path folder, LivePage page, PrintWriter out) {
+    out.println();
+    for (String node : world.nodes()) {
+      out.printf("  %-8s %s  process %d%n", node, world.http(node), world.pid(node).orElse(-1L));
+    }
+    out.println();
+    out.print(play.hints(world.http("node-1")));
+    out.printf(
+        """
+        See it, and break it:  %s
+        Files:  %s
+        %s
+        Ctrl-C ends all of it.
+
+        """,
+        page.address(), folder.toAbsolutePath(), Console.HELP);
+    out.flush();
+  }
+}

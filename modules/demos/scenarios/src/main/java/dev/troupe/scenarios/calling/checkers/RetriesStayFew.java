@@ -1,0 +1,35 @@
+package dev.troupe.scenarios.calling.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.history.History;
+import java.util.List;
+
+/** Checks that no service receives more than 1.2 requests per user call. */
+public final class RetriesStayFew implements Checker {
+  public static final String NAME = "retries-stay-few";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    int calls = Called.in(history, false).size();
+    long arrived =
+        Called.atEach(history, "arrived", 0, Long.MAX_VALUE).values().stream()
+            .mapToLong(Long::longValue)
+            .max()
+            .orElse(0);
+    if (calls == 0 || arrived == 0) {
+      return CheckResult.unknown(NAME, "no calls were made, or none arrived");
+    }
+    String detail =
+        "%d calls caused %d requests to the busiest service; %d are allowed"
+            .formatted(calls, arrived, 12L * calls / 10);
+    return 10 * arrived <= 12L * calls
+        ? CheckResult.holds(NAME, detail)
+        : CheckResult.broken(NAME, detail, List.of(detail));
+  }
+}

@@ -1,0 +1,36 @@
+package dev.troupe.scenarios.calling.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.history.History;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Checks goodput: at least 70 % of the calls that the first service processes are answered in time.
+ */
+public final class WorkIsOfUse implements Checker {
+  public static final String NAME = "work-is-of-use";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    List<Called> calls = Called.last(Called.in(history, false));
+    if (calls.isEmpty()) {
+      return CheckResult.unknown(NAME, "no calls were made");
+    }
+    calls = calls.stream().sorted(Comparator.comparingLong(Called::begun)).toList();
+    Called first = calls.getFirst();
+    return Served.atLeast(
+        NAME,
+        70,
+        Called.answered(calls),
+        Called.atEach(history, "worked", first.begun(), calls.getLast().begun())
+            .getOrDefault(first.node(), 0L),
+        "%d of the last %d calls that the first service processed were answered in time");
+  }
+}

@@ -1,0 +1,53 @@
+package dev.troupe.scenarios.coordinating.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.Values;
+import dev.troupe.checkers.history.Call;
+import dev.troupe.checkers.history.History;
+import java.util.ArrayList;
+import java.util.TreeMap;
+
+/** Checks that each enqueued job is completed exactly once, even if workers crash. */
+public final class EachJobDone implements Checker {
+  public static final String NAME = "each-job-done";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    var done = new TreeMap<String, Integer>();
+    var perhaps = new TreeMap<String, Integer>();
+    for (Call complete : history.calls("complete")) {
+      if (Values.possible(complete)) {
+        (Values.ok(complete) ? done : perhaps)
+            .merge(Seen.argument(complete).text("payload"), 1, Integer::sum);
+      }
+    }
+    var evidence = new ArrayList<String>();
+    var jobs = Seen.ok(history, "enqueue");
+    for (Call enqueue : jobs) {
+      String payload = Seen.argument(enqueue).text("payload");
+      int times = done.getOrDefault(payload, 0);
+      if (times == 0 && !perhaps.containsKey(payload)) {
+        evidence.add("job %s was never completed".formatted(payload));
+      } else if (times > 1) {
+        evidence.add("job %s was completed %d times".formatted(payload, times));
+      }
+    }
+    if (jobs.isEmpty() || Seen.ok(history, "drain").isEmpty()) {
+      return CheckResult.unknown(
+          NAME, "%d jobs were enqueued, but no worker saw the queue drain".formatted(jobs.size()));
+    }
+    return evidence.isEmpty()
+        ? CheckResult.holds(NAME, "%d jobs, each completed once".formatted(jobs.size()))
+        : CheckResult.broken(
+            NAME,
+            "%d of %d jobs were not completed exactly once: %s"
+                .formatted(evidence.size(), jobs.size(), evidence.getFirst()),
+            evidence);
+  }
+}

@@ -1,0 +1,62 @@
+package dev.troupe.scenarios.coordinating.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.Fields;
+import dev.troupe.checkers.form.Sketch;
+import dev.troupe.checkers.history.Call;
+import dev.troupe.checkers.history.History;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Checks that once a leader has acted, no earlier leader acts again unless it is re-elected.
+ * Actions with different {@code of} fields are checked separately. Unknown if no leader acted.
+ */
+public final class OneLeader implements Checker {
+  public static final String NAME = "one-leader-at-a-time";
+
+  /** One term of leadership: its subject, its node and its start. */
+  private record Reign(String of, String node, long since) {
+    static Reign of(Call signed) {
+      Fields about = Seen.argument(signed);
+      return new Reign(
+          signed.argument().path("of").asText(), about.text("node"), about.number("since"));
+    }
+  }
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    List<Call> signed = new ArrayList<>(history.calls("signed"));
+    signed.sort(Comparator.comparingLong(call -> Seen.argument(call).number("at")));
+    Map<Reign, Call> last = new LinkedHashMap<>();
+    Map<String, Call> newest = new LinkedHashMap<>();
+    for (Call call : signed) {
+      Reign reign = Reign.of(call);
+      Call before = newest.put(reign.of(), call);
+      if (last.containsKey(reign) && !Reign.of(before).equals(reign)) {
+        String story =
+            "%s%s acted as leader, then %s, and then %s again without an election"
+                .formatted(
+                    reign.of().isEmpty() ? "" : "of %s ".formatted(reign.of()),
+                    reign.node(),
+                    Reign.of(before).node(),
+                    reign.node());
+        return CheckResult.broken(NAME, story, List.of(story))
+            .shownBy(new Sketch().context(last.get(reign), before).culprit(call).draw(story));
+      }
+      last.put(reign, call);
+    }
+    return signed.isEmpty()
+        ? CheckResult.unknown(NAME, "no leader acted")
+        : CheckResult.holds(NAME, "%d leaders, without overlap".formatted(last.size()));
+  }
+}

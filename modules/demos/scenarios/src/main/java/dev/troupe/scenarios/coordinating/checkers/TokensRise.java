@@ -1,0 +1,40 @@
+package dev.troupe.scenarios.coordinating.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.Sketch;
+import dev.troupe.checkers.history.Call;
+import dev.troupe.checkers.history.History;
+import java.util.List;
+
+/** Checks that each acquisition of a lock has a higher fencing token than all earlier ones. */
+public final class TokensRise implements Checker {
+  public static final String NAME = "tokens-rise";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    List<Call> acquired = Seen.ok(history, "acquire");
+    for (Call call : acquired) {
+      for (Call before : acquired) {
+        if (before.endedBefore(call) && token(before) >= token(call)) {
+          String story = "token %d was issued after token %d".formatted(token(call), token(before));
+          return CheckResult.broken(NAME, story, List.of(story))
+              .shownBy(new Sketch().context(before).culprit(call).draw(story));
+        }
+      }
+    }
+    return acquired.size() < 2
+        ? CheckResult.unknown(
+            NAME, "%d tokens were issued; the check needs 2".formatted(acquired.size()))
+        : CheckResult.holds(NAME, "%d tokens, strictly increasing".formatted(acquired.size()));
+  }
+
+  private static long token(Call acquire) {
+    return Seen.result(acquire).number("token");
+  }
+}

@@ -1,0 +1,61 @@
+package dev.troupe.scenarios.dating.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.Fields;
+import dev.troupe.checkers.form.Sketch;
+import dev.troupe.checkers.history.Call;
+import dev.troupe.checkers.history.History;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+
+/** Checks that every reply has a later timestamp than its request. Unknown without replies. */
+public final class AnswersAfterQuestions implements Checker {
+  public static final String NAME = "answers-after-questions";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    var questions = new TreeMap<String, Call>();
+    for (Call said : history.calls("said")) {
+      if (Dated.of(said).text("part").equals("question")) {
+        questions.put(Dated.of(said).text("about"), said);
+      }
+    }
+    List<String> evidence = new ArrayList<>();
+    var sketch = new Sketch();
+    int answered = 0;
+    for (Call said : history.calls("said")) {
+      Fields answer = Dated.of(said);
+      Call question = questions.get(answer.text("about"));
+      if (answer.text("part").equals("question") || question == null) {
+        continue;
+      }
+      answered++;
+      if (answer.number("date") <= Dated.of(question).number("date")) {
+        if (evidence.isEmpty()) {
+          sketch.context(question).culprit(said);
+        }
+        evidence.add(
+            "the reply to %s is not timestamped after the request".formatted(answer.text("about")));
+      }
+    }
+    if (!evidence.isEmpty()) {
+      return CheckResult.broken(
+              NAME,
+              "%d of %d replies are not timestamped after their request"
+                  .formatted(evidence.size(), answered),
+              evidence)
+          .shownBy(sketch.draw(evidence.getFirst()));
+    }
+    return answered == 0
+        ? CheckResult.unknown(NAME, "no replies were recorded")
+        : CheckResult.holds(
+            NAME, "%d replies, each timestamped after its request".formatted(answered));
+  }
+}

@@ -1,0 +1,128 @@
+package dev.troupe.scenarios.gossip.checkers;
+
+import dev.troupe.checkers.form.Fields;
+import dev.troupe.checkers.history.Call;
+import dev.troupe.checkers.history.History;
+import dev.troupe.checkers.history.Operation.Type;
+import dev.troupe.scenarios.timeline.FaultTimeline;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The parsed history of the gossip workloads.
+ *
+ * @param nodes all nodes that were queried, sorted
+ * @param changes in time order
+ * @param rumours the metadata updates, in order
+ * @param releases each member's release at the start
+ * @param views each node's last view after the last fault
+ */
+record MembershipHistory(
+    List<String> nodes,
+    List<Change> changes,
+    List<Rumour> rumours,
+    SortedMap<String, String> releases,
+    SortedMap<String, View> views,
+    FaultTimeline faults) {
+
+  static final String FORM = "membership";
+
+  /**
+   * A metadata update of a member.
+   *
+   * @param said whether it was acknowledged
+   */
+  record Rumour(long at, String member, long number, boolean said) {}
+
+  /** A node's view of all members, including itself. */
+  record View(String leader, SortedMap<String, Sight> members) {}
+
+  static MembershipHistory of(History history) {
+    var nodes =
+        history.calls("view").stream()
+            .map(call -> fields(call).text("node"))
+            .distinct()
+            .sorted()
+            .toList();
+    var changes =
+        history.calls("changed").stream()
+            .map(MembershipHistory::fields)
+            .map(it -> new Change(it.number("at"), it.text("node"), Sight.of(it)))
+            .sorted(Comparator.comparingLong(Change::at))
+            .toList();
+    var rumours =
+        history.calls("rumour").stream()
+            .map(
+                call ->
+                    new Rumour(
+                        fields(call).number("at"),
+                        fields(call).text("node"),
+                        fields(call).number("rumour"),
+                        call.outcome() == Type.OK))
+            .toList();
+    var faults = FaultTimeline.of(history);
+    return new MembershipHistory(
+        nodes, changes, rumours, releases(history), lastViews(history, faults), faults);
+  }
+
+  private static SortedMap<String, String> releases(History history) {
+    var releases = new TreeMap<String, String>();
+    history.calls("view").stream()
+        .filter(it -> it.outcome() == Type.OK)
+        .sorted(Comparator.comparingLong(Call::endIndex))
+        .flatMap(call -> view(call).members().values().stream())
+        .forEach(sight -> releases.putIfAbsent(sight.member(), sight.release()));
+    return releases;
+  }
+
+  private static SortedMap<String, View> lastViews(History history, FaultTimeline faults) {
+    var views = new TreeMap<String, View>();
+    history.calls("view").stream()
+        .filter(it -> it.outcome() == Type.OK && faults.isOver(it))
+        .sorted(Comparator.comparingLong(Call::endIndex))
+        .forEach(call -> views.put(fields(call).text("node"), view(call)));
+    return views;
+  }
+
+  private static View view(Call call) {
+    var result = new Fields(call.endIndex(), call.completion().orElseThrow().value(), FORM);
+    var members = new TreeMap<String, Sight>();
+    result.list("members").stream()
+        .map(Sight::of)
+        .forEach(sight -> members.put(sight.member(), sight));
+    return new View(result.text("leader"), members);
+  }
+
+  static Fields fields(Call call) {
+    return new Fields(call.invocation().index(), call.argument(), FORM);
+  }
+
+  Reach reach() {
+    return new Reach(faults, nodes);
+  }
+
+  List<String> upInTheEnd() {
+    return nodes.stream().filter(faults::isUpInTheEnd).toList();
+  }
+
+  /** Returns the last views of the running nodes; empty if one did not respond. */
+  Optional<SortedMap<String, View>> finalViews() {
+    var last = new TreeMap<String, View>();
+    for (String node : upInTheEnd()) {
+      if (!views.containsKey(node)) {
+        return Optional.empty();
+      }
+      last.put(node, views.get(node));
+    }
+    return last.isEmpty() ? Optional.empty() : Optional.of(last);
+  }
+
+  /** Returns whether this update was ever requested of this member. */
+  boolean wasTold(String member, long number) {
+    return number == 0
+        || rumours.stream().anyMatch(it -> it.member().equals(member) && it.number() == number);
+  }
+}

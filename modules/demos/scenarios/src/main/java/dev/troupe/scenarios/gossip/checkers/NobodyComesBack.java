@@ -1,0 +1,58 @@
+package dev.troupe.scenarios.gossip.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.history.History;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Checks that a node that has seen a member removed never sees it again in the same or an older
+ * incarnation, unless the node itself restarts.
+ *
+ * <p>Unknown if no member was ever removed.
+ */
+public final class NobodyComesBack implements Checker {
+  public static final String NAME = "nobody-comes-back";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    var seen = MembershipHistory.of(history);
+    Map<String, Map<String, Change>> gone = new TreeMap<>();
+    List<String> evidence = new ArrayList<>();
+    long removals = 0;
+    for (Change change : seen.changes()) {
+      Sight sight = change.sight();
+      var here = gone.computeIfAbsent(change.node(), any -> new TreeMap<>());
+      Change before = here.get(sight.member());
+      boolean thisLife =
+          before != null && !seen.reach().restarted(change.node(), before.at(), change.at());
+      boolean older = thisLife && sight.incarnation() <= before.sight().incarnation();
+      if (sight.isGone()) {
+        removals++;
+        if (!older) {
+          here.put(sight.member(), change);
+        }
+      } else if (older) {
+        evidence.add("%s, which had been removed; %s".formatted(change, before));
+      }
+    }
+    if (removals == 0) {
+      return CheckResult.unknown(NAME, "nothing to check: no member was removed");
+    }
+    return evidence.isEmpty()
+        ? CheckResult.holds(NAME, "%d removals, all permanent".formatted(removals))
+        : CheckResult.broken(
+            NAME,
+            "%d removals; %d times stale gossip resurrected a member"
+                .formatted(removals, evidence.size()),
+            evidence);
+  }
+}

@@ -1,0 +1,50 @@
+package dev.troupe.scenarios.gossip.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.history.History;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Checks that a member is declared failed only if it was down, paused or had a faulty link for at
+ * least 3 s of the last 40 s. That is how long accusations count, and a member has 5 s to refute
+ * one.
+ *
+ * <p>Unknown if no node was queried.
+ */
+public final class NobodyFailedNeedlessly implements Checker {
+  public static final String NAME = "nobody-failed-needlessly";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    var seen = MembershipHistory.of(history);
+    if (seen.nodes().isEmpty()) {
+      return CheckResult.unknown(NAME, "nothing to check: no node was asked for its view");
+    }
+    List<Change> failures = seen.changes().stream().filter(it -> it.sight().isDown()).toList();
+    List<String> evidence = new ArrayList<>();
+    for (Change failure : failures) {
+      long trouble =
+          seen.reach()
+              .troubled(failure.sight().member(), failure.at() - Times.HELD_AGAINST, failure.at());
+      if (trouble < Times.FORGIVEN) {
+        evidence.add("%s; it had been faulty for %s".formatted(failure, Times.seconds(trouble)));
+      }
+    }
+    return evidence.isEmpty()
+        ? CheckResult.holds(
+            NAME,
+            "%d times a member was seen as failed, each with a cause".formatted(failures.size()))
+        : CheckResult.broken(
+            NAME,
+            "%d of %d failure verdicts were about a reachable member"
+                .formatted(evidence.size(), failures.size()),
+            evidence);
+  }
+}

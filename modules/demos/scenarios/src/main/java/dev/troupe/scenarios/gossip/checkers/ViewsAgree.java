@@ -1,0 +1,67 @@
+package dev.troupe.scenarios.gossip.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.history.History;
+import dev.troupe.scenarios.gossip.checkers.MembershipHistory.View;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Checks that at the end all running nodes see each other as up, with the same metadata and the
+ * same leader.
+ *
+ * <p>Unknown if a running node was not queried, or did not respond, after the last fault.
+ */
+public final class ViewsAgree implements Checker {
+  public static final String NAME = "views-agree";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    var seen = MembershipHistory.of(history);
+    var views = seen.finalViews();
+    if (views.isEmpty()) {
+      return CheckResult.unknown(
+          NAME, "a running node was not queried at the end, or did not respond");
+    }
+    String first = views.get().firstKey();
+    View model = views.get().get(first);
+    List<String> evidence = new ArrayList<>();
+    views
+        .get()
+        .forEach(
+            (node, view) -> {
+              for (String up : seen.upInTheEnd()) {
+                Sight sight = view.members().get(up);
+                if (sight == null || !sight.status().equals("up")) {
+                  evidence.add(
+                      "%s sees %s, which runs, %s"
+                          .formatted(node, up, sight == null ? "nowhere" : sight.status()));
+                }
+              }
+              if (view.leader().isEmpty() || !view.leader().equals(model.leader())) {
+                evidence.add(
+                    "%s sees '%s' as leader, %s sees '%s'"
+                        .formatted(node, view.leader(), first, model.leader()));
+              }
+              if (!view.members().equals(model.members())) {
+                evidence.add(
+                    "%s sees %s, %s sees %s"
+                        .formatted(node, view.members().values(), first, model.members().values()));
+              }
+            });
+    String counted =
+        "%d nodes are running, %s is the leader".formatted(views.get().size(), model.leader());
+    return evidence.isEmpty()
+        ? CheckResult.holds(NAME, counted + ", and all views agree")
+        : CheckResult.broken(
+            NAME,
+            "%d nodes are running, and their views differ".formatted(views.get().size()),
+            evidence);
+  }
+}

@@ -1,0 +1,65 @@
+package dev.troupe.scenarios.noting.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.Sketch;
+import dev.troupe.checkers.history.Call;
+import dev.troupe.checkers.history.History;
+import java.time.Duration;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * Checks that the reader received each page once and in order, and by the end all pages that were
+ * acknowledged at least ten seconds earlier. Unknown if it received nothing, or too few notes were
+ * persisted.
+ */
+public final class EveryNoteIsTold implements Checker {
+  public static final String NAME = "every-note-is-told";
+
+  private static final long SOON = Duration.ofSeconds(10).toNanos() / 1000;
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    var told = new TreeMap<String, Long>();
+    for (Call call : history.calls("told")) {
+      var now = new Told(call);
+      if (now.lastPage().isEmpty()) {
+        return broken(
+            "from %s the reader received the pages %s".formatted(now.of(), now.pages()), call);
+      }
+      told.put(now.of(), now.lastPage().getAsLong());
+    }
+    long end = history.calls().stream().mapToLong(call -> new Told(call).at()).max().orElse(0);
+    var noted = new TreeMap<String, Call>();
+    history.calls("noted").stream()
+        .filter(call -> new Told(call).at() < end - SOON)
+        .forEach(call -> noted.put(new Told(call).node(), call));
+    for (Call call : noted.values()) {
+      var there = new Told(call);
+      long last = NothingNotedIsLost.AT_ONCE * told.getOrDefault(there.node(), 0L);
+      if (last < there.number("to")) {
+        return broken(
+            "%s had persisted notes 1-%d, but ten seconds later the reader had received only 1-%d"
+                .formatted(there.node(), there.number("to"), last),
+            call);
+      }
+    }
+    return told.isEmpty() || noted.isEmpty()
+        ? CheckResult.unknown(NAME, "too few notes were persisted or delivered")
+        : CheckResult.holds(
+            NAME,
+            "%d pages from %d nodes were delivered, each once and in order"
+                .formatted(told.values().stream().mapToLong(it -> it).sum(), told.size()));
+  }
+
+  private static CheckResult broken(String story, Call culprit) {
+    return CheckResult.broken(NAME, story, List.of(story))
+        .shownBy(new Sketch().culprit(culprit).draw(story));
+  }
+}

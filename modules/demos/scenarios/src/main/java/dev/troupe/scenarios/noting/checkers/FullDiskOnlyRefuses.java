@@ -1,0 +1,76 @@
+package dev.troupe.scenarios.noting.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.Sketch;
+import dev.troupe.checkers.history.Call;
+import dev.troupe.checkers.history.History;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Checks that a node with a full disk keeps running and serves reads, and accepts writes again
+ * within three seconds of space being freed. Unknown unless a disk became full and was freed.
+ */
+public final class FullDiskOnlyRefuses implements Checker {
+  public static final String NAME = "full-disk-only-refuses";
+
+  private static final long SOON = Duration.ofSeconds(3).toNanos() / 1000;
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    long times = 0;
+    Optional<Call> full = Optional.empty();
+    for (Call disk : history.calls("disk")) {
+      if (new Told(disk).isFull()) {
+        full = Optional.of(disk);
+      } else if (full.isPresent()) {
+        var judged = judge(history, full.get(), disk);
+        if (judged.isPresent()) {
+          return judged.get();
+        }
+        full = Optional.empty();
+        times++;
+      }
+    }
+    return times == 0
+        ? CheckResult.unknown(NAME, "no disk became full and was freed again")
+        : CheckResult.holds(
+            NAME, "a disk was full %d times, and its node kept running".formatted(times));
+  }
+
+  private static Optional<CheckResult> judge(History history, Call full, Call room) {
+    String node = new Told(full).node();
+    long from = new Told(full).at();
+    long to = new Told(room).at();
+    if (between(history, "node-exited", node, from, to + SOON)) {
+      return broken("%s exited because its disk was full", node, full, room);
+    }
+    if (!between(history, "looked", node, Math.max(from, to - SOON), to)) {
+      return broken("%s served no reads while its disk was full", node, full, room);
+    }
+    return between(history, "noted", node, to, to + SOON)
+        ? Optional.empty()
+        : broken("%s persisted nothing after its disk was freed", node, full, room);
+  }
+
+  private static boolean between(
+      History history, String function, String node, long from, long to) {
+    Predicate<Told> fits = told -> told.node().equals(node) && told.at() >= from && told.at() <= to;
+    return history.calls(function).stream().map(Told::new).anyMatch(fits);
+  }
+
+  private static Optional<CheckResult> broken(String what, String node, Call full, Call room) {
+    String story = what.formatted(node);
+    return Optional.of(
+        CheckResult.broken(NAME, story, List.of(story))
+            .shownBy(new Sketch().context(full).culprit(room).draw(story)));
+  }
+}

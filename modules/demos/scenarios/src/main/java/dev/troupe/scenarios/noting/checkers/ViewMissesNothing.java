@@ -1,0 +1,39 @@
+package dev.troupe.scenarios.noting.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.Sketch;
+import dev.troupe.checkers.history.Call;
+import dev.troupe.checkers.history.History;
+import java.util.List;
+import java.util.TreeMap;
+
+/** Checks that a view has processed each note once and in order, from the first to its offset. */
+public final class ViewMissesNothing implements Checker {
+  public static final String NAME = "view-misses-nothing";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    var seen = new TreeMap<String, Long>();
+    for (Call call : history.calls("viewed")) {
+      var told = new Told(call);
+      if (told.last().isEmpty()) {
+        String story = "the view on %s processed the notes %s".formatted(told.node(), told.notes());
+        return CheckResult.broken(NAME, story, List.of(story))
+            .shownBy(new Sketch().culprit(call).draw(story));
+      }
+      seen.put(told.node(), told.last().getAsLong());
+    }
+    return seen.isEmpty()
+        ? CheckResult.unknown(NAME, "no view processed a note")
+        : CheckResult.holds(
+            NAME,
+            "%d views processed %d notes, each once and in order"
+                .formatted(seen.size(), seen.values().stream().mapToLong(it -> it).sum()));
+  }
+}

@@ -1,0 +1,57 @@
+package dev.troupe.scenarios.ordering.checkers.views;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.Sketch;
+import dev.troupe.checkers.form.Values;
+import dev.troupe.checkers.history.Call;
+import dev.troupe.checkers.history.History;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Checks that a view that has responded stays available, during a rebuild and soon after a crash.
+ */
+public final class ViewKeepsAnswering implements Checker {
+  public static final String NAME = "view-keeps-answering";
+
+  private final Duration limit;
+
+  /**
+   * @param limit the longest allowed time without a response while clients are reading
+   */
+  public ViewKeepsAnswering(Duration limit) {
+    this.limit = limit;
+  }
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    long answered = -1;
+    long longest = 0;
+    for (Call read : history.calls("report")) {
+      long ended = read.completion().orElse(read.invocation()).timeNanos();
+      if (answered >= 0) {
+        longest = Math.max(longest, ended - answered);
+        if (ended - answered > limit.toNanos()) {
+          String story =
+              "no answer for %d ms, %d are allowed"
+                  .formatted((ended - answered) / 1_000_000, limit.toMillis());
+          return CheckResult.broken(NAME, story, List.of(story))
+              .shownBy(new Sketch().culprit(read).draw(story));
+        }
+      }
+      if (Values.ok(read)) {
+        answered = Math.max(answered, ended);
+      }
+    }
+    return answered < 0
+        ? CheckResult.unknown(NAME, "the view has never answered")
+        : CheckResult.holds(
+            NAME, "never longer than %d ms without an answer".formatted(longest / 1_000_000));
+  }
+}

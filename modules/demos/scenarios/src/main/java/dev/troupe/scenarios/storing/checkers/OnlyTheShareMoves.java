@@ -1,0 +1,40 @@
+package dev.troupe.scenarios.storing.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.Fields;
+import dev.troupe.checkers.history.History;
+import java.util.List;
+
+/**
+ * Checks that adding a node to four or more moves at most a quarter of all partition replicas.
+ *
+ * <p>Unknown if nothing moved.
+ */
+public final class OnlyTheShareMoves implements Checker {
+  public static final String NAME = "only-the-share-moves";
+
+  private static final int COPIES = 3;
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    var taken = history.calls("partition-taken");
+    if (taken.isEmpty()) {
+      return CheckResult.unknown(NAME, "nothing moved");
+    }
+    var first = taken.getFirst();
+    var fields = new Fields(first.invocation().index(), first.argument(), "moves of partitions");
+    long all = COPIES * fields.number("of");
+    String detail =
+        "%d of %d partition replicas moved (%d %%); 25 %% are allowed"
+            .formatted(taken.size(), all, 100 * taken.size() / all);
+    return 4L * taken.size() <= all
+        ? CheckResult.holds(NAME, detail)
+        : CheckResult.broken(NAME, detail, List.of(detail));
+  }
+}

@@ -1,0 +1,59 @@
+package dev.troupe.scenarios.storing.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.Sketch;
+import dev.troupe.checkers.history.History;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Checks that a quorum read reflects every quorum write that was acknowledged before it began.
+ *
+ * <p>Unknown if no quorum read followed such a write.
+ */
+public final class QuorumReadsSeeWrites implements Checker {
+  public static final String NAME = "quorum-reads-see-writes";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    var store = StoreHistory.of(history);
+    List<String> evidence = new ArrayList<>();
+    Sketch sketch = new Sketch();
+    long judged = 0;
+    for (Shown read : store.gets()) {
+      if (!read.byQuorum()) {
+        continue;
+      }
+      var key = store.key(read.key());
+      for (Written write : key.acknowledged()) {
+        if (write.byQuorum() && write.call().endedBefore(read.call())) {
+          judged++;
+          if (!key.covers(read.values(), write.value())) {
+            if (evidence.isEmpty()) {
+              sketch.context(write.call()).culprit(read.call());
+            }
+            evidence.add(
+                "%s: lacks %s, acknowledged by operation %d"
+                    .formatted(read, write.value(), write.call().endIndex()));
+          }
+        }
+      }
+    }
+    if (!evidence.isEmpty()) {
+      return CheckResult.broken(
+              NAME,
+              "%d times a quorum read missed an acknowledged write".formatted(evidence.size()),
+              evidence)
+          .shownBy(sketch.draw(evidence.getFirst()));
+    }
+    return judged == 0
+        ? CheckResult.unknown(NAME, "nothing to check: no quorum read followed a quorum write")
+        : CheckResult.holds(NAME, "%d pairs of a write and a later read".formatted(judged));
+  }
+}

@@ -1,0 +1,25 @@
+package dev.troupe.scenarios.watching.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.history.History;
+
+/**
+ * Checks that a healthy peer is suspected or failed only if its observer may have received nothing
+ * for longer than the acceptable pause of 1 s. An observer must not blame peers for its own pause.
+ *
+ * <p>Unknown if no node was queried.
+ */
+public final class NobodySuspectedNeedlessly implements Checker {
+  public static final String NAME = "nobody-suspected-needlessly";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    return new Needless(NAME, Change::isSuspicion, Promise.ACCEPTABLE).check(history);
+  }
+}

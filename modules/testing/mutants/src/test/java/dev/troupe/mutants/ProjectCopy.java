@@ -1,0 +1,56 @@
+package dev.troupe.mutants;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A project of the module {@code time} and the mutation tester, made of links, with mutants of its
+ * own.
+ */
+public final class ProjectCopy {
+
+  /** The whole project. */
+  public static final Path HOME = root(Path.of("").toAbsolutePath());
+
+  private static final Path PATCHES =
+      HOME.resolve("modules/testing/mutants/src/test/resources/mutants/sample");
+
+  private static final List<String> LINKED =
+      List.of(
+          "modules/patterns/time/src/main",
+          "modules/patterns/time/src/test/java",
+          "modules/patterns/time/target",
+          "modules/testing/mutants/target/classes",
+          "modules/testing/mutants/target/tests.properties");
+
+  private ProjectCopy() {}
+
+  private static Path root(Path folder) {
+    return Files.exists(folder.resolve("scripts/troupe")) ? folder : root(folder.getParent());
+  }
+
+  /**
+   * @param names of the patches in the test's resources that the module gets
+   * @return its home
+   */
+  public static Path with(Path folder, List<String> names) throws IOException {
+    for (String linked : LINKED) {
+      Path link = folder.resolve(linked);
+      Files.createDirectories(link.getParent());
+      Files.createSymbolicLink(link, HOME.resolve(linked));
+    }
+    Path patches = folder.resolve("modules/patterns/time/src/test/mutants/sample");
+    Files.createDirectories(patches);
+    for (String name : names) {
+      Files.copy(patch(name), patches.resolve(name + ".patch"));
+    }
+    return folder;
+  }
+
+  /** The file of a patch in the test's resources. */
+  static Path patch(String name) {
+    return PATCHES.resolve(name + ".patch");
+  }
+}

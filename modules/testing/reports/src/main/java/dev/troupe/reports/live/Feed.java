@@ -1,0 +1,115 @@
+package dev.troupe.reports.live;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.core.trace.TraceEvent;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+
+/** Batches events for the open pages, several times per second. Thread-safe. */
+final class Feed {
+
+  /** The number of past events that a newly opened page receives. */
+  private static final int REMEMBERED = 2_000;
+
+  /** A page that is this many messages behind is disconnected; its browser reconnects. */
+  private static final int BACKLOG = 100;
+
+  private final ObjectNode about;
+  private final Telling telling;
+  private final Deque<TraceEvent> remembered = new ArrayDeque<>();
+
+  /** The latest event of each lasting condition, however old. */
+  private final Map<String, TraceEvent> holding = new LinkedHashMap<>();
+
+  private final List<BlockingQueue<String>> pages = new ArrayList<>();
+  private String said = "";
+
+  /**
+   * @param about the first message for each page
+   * @param untold events that are too frequent to show
+   */
+  Feed(ObjectNode about, List<String> untold) {
+    this.about = about;
+    this.telling = new Telling(untold);
+  }
+
+  synchronized void take(TraceEvent event) {
+    telling.take(event);
+  }
+
+  /** Sets the status line, which stays until it is replaced. */
+  synchronized void say(String line) {
+    said = line;
+  }
+
+  private void remember(TraceEvent event) {
+    String kind =
+        switch (event.what()) {
+          case "crashed", "restarted", "node-restarted", "node-exited", "node-ready" -> "life";
+          case "paused", "resumed" -> "pause";
+          case "leader-elected", "stepped-down" -> "leader " + event.text("group");
+          case "link" -> "link " + event.text("to");
+          case "disk", "clocks-drift" -> event.what();
+          case "clock-jumped" -> "jump " + event.atMicros(); // they add up
+          default -> "";
+        };
+    if (!kind.isEmpty()) {
+      holding.put(event.node() + " " + kind, event);
+    }
+    remembered.addLast(event);
+    if (remembered.size() > REMEMBERED) {
+      remembered.removeFirst();
+    }
+  }
+
+  /** Sends all pages the events since the last call. */
+  synchronized void tell(long nowMicros) {
+    List<TraceEvent> news = telling.since(nowMicros);
+    news.forEach(this::remember);
+    String message = message(nowMicros, news).toString();
+    pages.removeIf(page -> !page.offer(message));
+  }
+
+  /**
+   * Subscribes a page, starting with the current state.
+   *
+   * @return a queue that receives nothing further if the page falls too far behind
+   */
+  synchronized BlockingQueue<String> open(long nowMicros) {
+    var page = new ArrayBlockingQueue<String>(BACKLOG);
+    var all = new ArrayList<>(holding.values());
+    all.removeAll(remembered);
+    all.addAll(remembered);
+    all.sort(Comparator.comparingLong(TraceEvent::atMicros));
+    page.add(message(nowMicros, all).set("about", about).toString());
+    pages.add(page);
+    return page;
+  }
+
+  synchronized boolean isTold(BlockingQueue<String> page) {
+    return pages.stream().anyMatch(told -> told == page);
+  }
+
+  /** Returns whether all pages have consumed their messages. */
+  synchronized boolean isHeard() {
+    return pages.stream().allMatch(BlockingQueue::isEmpty);
+  }
+
+  synchronized void close(BlockingQueue<String> page) {
+    pages.removeIf(told -> told == page);
+  }
+
+  private ObjectNode message(long nowMicros, Collection<TraceEvent> events) {
+    ObjectNode message = Telling.JSON.createObjectNode().put("now", nowMicros / 1000);
+    message.put("said", said).set("events", Telling.json(events, 0));
+    return message;
+  }
+}

@@ -1,0 +1,112 @@
+package dev.troupe.reports.live;
+
+import com.sun.net.httpserver.HttpExchange;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Serves the page's static files, and writes HTTP responses. */
+final class Web {
+
+  /** In dependency order. */
+  static final List<String> SCRIPTS =
+      List.of(
+          "dom.js",
+          "cluster.js",
+          "lanes.js",
+          "nodes.js",
+          "news.js",
+          "answers.js",
+          "parts.js",
+          "locks.js",
+          "sagas.js",
+          "patterns.js",
+          "live.js");
+
+  private static final List<String> STYLES =
+      List.of("report/plot.css", "report/report.css", "live/live.css");
+
+  private static final Map<String, String> FILES = new TreeMap<>();
+
+  static {
+    FILES.put("/", "text/html; charset=utf-8");
+    FILES.put("/live.css", "text/css; charset=utf-8");
+    SCRIPTS.forEach(script -> FILES.put("/" + script, "text/javascript; charset=utf-8"));
+  }
+
+  private Web() {}
+
+  static boolean isFile(String path) {
+    return FILES.containsKey(path);
+  }
+
+  static void file(HttpExchange request, String path) throws IOException {
+    String text =
+        switch (path) {
+          case "/" -> page();
+          case "/live.css" -> style();
+          default -> script(path.substring(1));
+        };
+    send(request, 200, FILES.get(path), text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  static String page() {
+    return read("live/live.html");
+  }
+
+  static String style() {
+    return read(STYLES.toArray(String[]::new));
+  }
+
+  static String script(String name) {
+    return read("live/" + name);
+  }
+
+  private static String read(String... names) {
+    var all = new ByteArrayOutputStream();
+    for (String name : names) {
+      try (InputStream in = Web.class.getResourceAsStream("/dev/troupe/harness/" + name)) {
+        in.transferTo(all);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    return all.toString(StandardCharsets.UTF_8);
+  }
+
+  /** The parameters of a request; of several with the same name the last. */
+  static Map<String, String> query(HttpExchange request) {
+    var query = new TreeMap<String, String>();
+    String raw = request.getRequestURI().getRawQuery();
+    for (String part : (raw == null ? "" : raw).split("&")) {
+      String[] pair = part.split("=", 2);
+      query.put(decoded(pair[0]), pair.length == 2 ? decoded(pair[1]) : "");
+    }
+    return query;
+  }
+
+  private static String decoded(String text) {
+    return URLDecoder.decode(text, StandardCharsets.UTF_8);
+  }
+
+  static void say(HttpExchange request, int status, String text) throws IOException {
+    send(request, status, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  static void send(HttpExchange request, int status, String type, byte[] body) throws IOException {
+    var headers = request.getResponseHeaders();
+    headers.set("Content-Type", type);
+    headers.set("Cache-Control", "no-store");
+    headers.set("X-Content-Type-Options", "nosniff");
+    headers.set(
+        "Content-Security-Policy", "default-src 'self'; img-src data:; frame-ancestors 'none'");
+    request.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
+    request.getResponseBody().write(body);
+  }
+}
