@@ -2,14 +2,14 @@ package dev.troupe.reports.html;
 
 import dev.troupe.reports.html.Flight.Fate;
 
-/** A flight as it is drawn. */
+/** A {@link Flight} with the coordinates at which it is drawn. */
 record Arrow(Flight flight, double x1, double y1, double x2, double y2) {
 
   double x(double y) {
     return y1 == y2 ? x1 : x1 + (x2 - x1) * (y - y1) / (y2 - y1);
   }
 
-  /** What went wrong comes first, then what stands for many. */
+  /** Returns the priority of its label: lost and late messages first, then merged arrows. */
   int urgency() {
     return switch (flight.fate()) {
       case LOST -> 3;
@@ -18,7 +18,7 @@ record Arrow(Flight flight, double x1, double y1, double x2, double y2) {
     };
   }
 
-  /** Whether its cross is drawn instead of a head. */
+  /** Returns whether it ends in a cross instead of an arrowhead. */
   boolean isLost() {
     return flight.fate() == Fate.LOST;
   }

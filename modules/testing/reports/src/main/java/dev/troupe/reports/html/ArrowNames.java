@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The names beside the arrows of a chart. */
+/** Places the labels of a chart's arrows. */
 final class ArrowNames {
 
-  /** The same message of the same node is named again only after so many pixels. */
+  /** The minimum distance in pixels between two labels for the same message of one node. */
   private static final double NAMED_AGAIN = 130;
 
   private final Axis axis;
@@ -21,7 +21,7 @@ final class ArrowNames {
   private final Function<Flight, String> style;
 
   /**
-   * @param labels where no name may stand, is taken already
+   * @param labels the areas that are already occupied
    */
   ArrowNames(Axis axis, Labels labels, Function<Flight, String> style) {
     this.axis = axis;
@@ -29,7 +29,7 @@ final class ArrowNames {
     this.style = style;
   }
 
-  /** Names, where there is room: first of what went wrong, then of many, then in time's order. */
+  /** Draws the labels that fit, by {@link Arrow#urgency} and then in time order. */
   Svg draw(List<Arrow> arrows) {
     arrows.forEach(a -> labels.line(a.x1(), a.y1(), a.x2(), a.y2()));
     arrows.stream()
@@ -56,7 +56,7 @@ final class ArrowNames {
   }
 
   /**
-   * @param strict whether a name on another arrow is worse than none
+   * @param strict whether to omit a label that would cover another arrow
    */
   private Optional<Svg> name(Arrow arrow, boolean strict) {
     String text = text(arrow.flight());
@@ -76,7 +76,7 @@ final class ArrowNames {
     return Optional.empty();
   }
 
-  /** With the end that the arrow does not show. */
+  /** Returns the label, which also names the node at an end that is outside the chart. */
   private String text(Flight flight) {
     String text = flight.label();
     if (flight.fate() == Fate.LOST || flight.received() > axis.right()) {
@@ -89,7 +89,7 @@ final class ArrowNames {
         : text;
   }
 
-  /** Heights at which a name may stand beside its arrow, the sender's end first. */
+  /** Returns the candidate heights for a label, starting at the sender's end. */
   private static List<Double> heights(Arrow arrow) {
     List<Double> heights = new ArrayList<>();
     double length = arrow.y2() - arrow.y1();

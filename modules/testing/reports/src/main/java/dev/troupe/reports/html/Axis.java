@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Time to pixels.
+ * Maps time to pixels.
  *
  * @param from seconds at the left edge
  * @param to seconds at the right edge
  * @param left pixel of the left edge
  * @param right pixel of the right edge
- * @param unit behind each label
+ * @param unit the suffix of each label
  */
 record Axis(double from, double to, double left, double right, String unit) {
   private static final int TICKS = 12;
 
-  /** In seconds. */
+  /** Creates an axis in seconds. */
   Axis(double from, double to, double left, double right) {
     this(from, to, left, right, " s");
   }
@@ -25,7 +25,7 @@ record Axis(double from, double to, double left, double right, String unit) {
     return left + (seconds - from) / (to - from) * (right - left);
   }
 
-  /** As {@link #x}, kept within the chart. */
+  /** Like {@link #x}, but clamped to the chart. */
   double clamped(double seconds) {
     return Math.max(left, Math.min(right, x(seconds)));
   }
@@ -34,12 +34,12 @@ record Axis(double from, double to, double left, double right, String unit) {
     return seconds >= from && seconds <= to;
   }
 
-  /** Whether any part of this span is within the chart. */
+  /** Returns whether any part of this span is within the chart. */
   boolean shows(double start, double end) {
     return end >= from && start <= to;
   }
 
-  /** Round moments, a dozen or fewer. */
+  /** Returns at most a dozen round times. */
   List<Double> ticks() {
     double step = step();
     List<Double> ticks = new ArrayList<>();
@@ -49,7 +49,7 @@ record Axis(double from, double to, double left, double right, String unit) {
     return ticks;
   }
 
-  /** A tick's label with the decimals that its step needs. */
+  /** Formats a tick with the decimals that its step needs. */
   String label(double tick) {
     int decimals = Math.max(0, (int) Math.ceil(-Math.log10(step()) - 1e-9));
     return String.format(Locale.ROOT, "%." + decimals + "f%s", tick, unit);

@@ -16,30 +16,30 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Some moments of a recording by Lamport's clock instead of the machines': each event and message
- * stands to the right of all that led to it, and a burst is as wide as a silence. A step of that
- * clock is a second of the new recording. Faults are left out: they last for a time.
+ * Reorders part of a recording by Lamport clock. Each event and message is to the right of its
+ * causes, whatever the real time between them. One tick is one second of the new recording. Faults
+ * are omitted, because they are intervals.
  */
 final class ByCause {
 
   private static final long STEP = 1_000_000;
 
-  /** What came before these moments. */
+  /** The time of everything that precedes the selected part. */
   private static final long BEFORE = -STEP;
 
   private static final Set<String> WRITES = Set.of("write-accepted", "write-refused");
 
-  /** So many events and ends of messages; a chart with more is not read. */
+  /** The maximum number of events, sends and receipts that keeps a chart readable. */
   private static final int MOST = 72;
 
-  /** Of them so many may come before the moment that it is about. */
+  /** How many of those may precede the time of interest. */
   private static final int MOST_BEFORE = 24;
 
   /**
-   * Something at one node.
+   * An event, send or receipt at one node.
    *
-   * @param heard the time of what it was told of
-   * @param take is given its time
+   * @param heard the Lamport time of the send, for a receipt
+   * @param take receives the assigned time
    */
   private record Happening(
       long atMicros, boolean received, String node, LongSupplier heard, LongConsumer take) {}
@@ -57,7 +57,7 @@ final class ByCause {
   }
 
   /**
-   * What is shown by this axis, or what is nearest to the moment.
+   * Selects what this axis shows, or as much of it as fits around {@code moment}.
    *
    * @param moment in seconds
    */
@@ -65,7 +65,7 @@ final class ByCause {
     return new ByCause(recording, shown).around(moment);
   }
 
-  /** An axis that shows all of what {@link #of} gives. */
+  /** Returns an axis that covers the result of {@link #of}. */
   static Axis axis(Recording ordered) {
     return new Axis(0, ordered.seconds(), LaneChart.LEFT, LaneChart.RIGHT, "");
   }
@@ -137,9 +137,9 @@ final class ByCause {
   }
 
   /**
-   * Gives each its time, later than what its node has done and heard.
+   * Assigns the Lamport times.
    *
-   * @return the latest
+   * @return the highest one
    */
   private long date(double moment) {
     int before =
@@ -161,7 +161,9 @@ final class ByCause {
     return clocks.values().stream().mapToLong(Long::longValue).max().orElse(0);
   }
 
-  /** After what a node has done, and not before what it has heard. */
+  /**
+   * Lamport's rule: later than the node's previous event, and than the send of a received message.
+   */
   private static long next(long own, long afterHeard) {
     return Math.max(own + STEP, afterHeard);
   }

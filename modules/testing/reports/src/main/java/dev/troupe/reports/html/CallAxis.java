@@ -6,12 +6,12 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Order, not time: calls may take a microsecond or a minute, and what an argument needs is who
- * began and ended before whom. One place for each invocation and each answer, so far apart that
- * every bar holds its text.
+ * An axis of order rather than time, because calls may take a microsecond or a minute and a
+ * counterexample depends only on their order. Each invocation and completion has its own position,
+ * spaced so that every bar fits its label.
  */
 final class CallAxis {
-  /** Longer texts are cut; the whole is in the tip. */
+  /** Longer labels are truncated; the tooltip has the full text. */
   private static final int MOST_LETTERS = 44;
 
   private static final double LETTER = 7;
@@ -40,11 +40,11 @@ final class CallAxis {
     }
     double last = x + GAP;
     for (int i = 0; i < left.length; i++) {
-      if (right[i] == 0) { // It is not known to have ended.
+      if (right[i] == 0) { // The call may still be in progress.
         last = Math.max(last, left[i] + least(steps.get(i)) + 3 * GAP);
       }
     }
-    // Few calls use the room there is.
+    // Stretch a few calls to the full width.
     double stretch = Math.max(1, (LaneChart.RIGHT - LaneChart.LEFT) / (last - LaneChart.LEFT));
     end = LaneChart.LEFT + (last - LaneChart.LEFT) * stretch;
     for (int i = 0; i < left.length; i++) {
@@ -82,7 +82,7 @@ final class CallAxis {
     return right[step];
   }
 
-  /** Where what has no end fades out. */
+  /** Returns the position at which calls with an unknown outcome fade out. */
   double end() {
     return end;
   }

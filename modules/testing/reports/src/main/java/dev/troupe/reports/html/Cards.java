@@ -15,7 +15,7 @@ import j2html.tags.DomContent;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The verdict of one side, to be taken in at one glance. */
+/** The summary card with the verdict of the pattern or the twin. */
 final class Cards {
   private Cards() {}
 

@@ -13,19 +13,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The calls of a counterexample: a lane for each process, a bar for each call, from its invocation
- * to its answer. What is not known to have ended fades out. Numbers are places in the order of
- * effects.
+ * Draws the calls of a counterexample: one lane per process, and one bar per call from invocation
+ * to completion. Calls with an unknown outcome fade out. The numbers give the order in which calls
+ * took effect.
  */
 final class CounterexampleChart {
-  /** An answer may be a whole ledger. */
+  /** The maximum length of a tooltip; a response can be a whole ledger. */
   private static final int TIP = 300;
 
   private static final double TOP = 8;
   private static final double BAR = 26;
   private static final double BETWEEN = 12;
 
-  /** Arrows have their reasons written beside them. */
+  /** Leaves space for the arrows' labels. */
   private static final double BETWEEN_WITH_ARROWS = 40;
 
   private static final double SEAL = 9;
@@ -75,7 +75,9 @@ final class CounterexampleChart {
     return new CounterexampleChart(example).draw();
   }
 
-  /** A process goes on while nobody knows whether its last call has ended: that needs a row. */
+  /**
+   * A process continues after a call with an unknown outcome, so its later calls need another row.
+   */
   private int stack(int process, int first, Map<Step, Integer> rows) {
     List<Double> ends = new ArrayList<>();
     for (int i = 0; i < example.steps().size(); i++) {
@@ -153,7 +155,7 @@ final class CounterexampleChart {
         + Texts.clipped(answer, TIP);
   }
 
-  /** Bowed to its right hand, so that there and back are two arrows. */
+  /** Curves to the right, so that opposite arrows do not overlap. */
   private Svg arrow(Arrow arrow, Labels labels) {
     Bar from = bars.get(arrow.from());
     Bar to = bars.get(arrow.to());
@@ -183,7 +185,8 @@ final class CounterexampleChart {
                             Svg.px(x2),
                             Svg.px(y2))),
                 Signs.head(cx, cy, x2, y2));
-    double above = level ? Labels.HEIGHT * 0.8 : 0; // Else the arrow would run through it.
+    double above =
+        level ? Labels.HEIGHT * 0.8 : 0; // Otherwise the arrow would run through its label.
     why(arrow.why(), new double[] {x1, y1 - above, cx, cy - above, x2, y2 - above}, labels)
         .ifPresent(drawn::with);
     return drawn.tip(arrow.why());
@@ -199,7 +202,7 @@ final class CounterexampleChart {
         }
       }
     }
-    return Optional.empty(); // It is told below the chart too.
+    return Optional.empty(); // The reason is also listed below the chart.
   }
 
   private static double at(double t, double from, double by, double to) {

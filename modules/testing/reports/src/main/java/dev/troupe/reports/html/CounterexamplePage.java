@@ -17,16 +17,16 @@ import j2html.tags.specialized.HtmlTag;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
-/** What one check found, as one HTML file like the {@link Report}. */
+/** The result of one check, as a self-contained HTML file like the {@link Report}. */
 public final class CounterexamplePage {
   private CounterexamplePage() {}
 
   /**
    * Writes the page, replacing the file. The same result gives the same bytes.
    *
-   * @param title what was judged, for people: the file's name
+   * @param title names what was checked, such as the history's file
    * @param result with or without a counterexample
-   * @throws UncheckedIOException naming the file when it cannot be written
+   * @throws UncheckedIOException naming the file if it cannot be written
    */
   public static void write(String title, CheckResult result, Path file) {
     Html.write(page(title, result), file);

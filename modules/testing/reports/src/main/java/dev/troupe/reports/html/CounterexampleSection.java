@@ -18,13 +18,13 @@ import dev.troupe.checkers.Counterexample.Arrow;
 import j2html.tags.DomContent;
 import java.util.List;
 
-/** The calls that show what is wrong, for each broken check that can tell them. */
+/** The report's section with the counterexamples of failed checks. */
 final class CounterexampleSection {
   private static final int MOST = 100;
 
   private CounterexampleSection() {}
 
-  /** Nothing when no check can tell. */
+  /** Returns empty content if no check has a counterexample. */
   static DomContent of(List<Side> sides) {
     boolean any = sides.stream().anyMatch(side -> !told(side).isEmpty());
     return any
@@ -49,7 +49,10 @@ final class CounterexampleSection {
         drawn(check.counterexample().orElseThrow()));
   }
 
-  /** Story, chart and reasons. A checker cuts an example to a few calls; if one did not, we do. */
+  /**
+   * Renders the explanation, chart and reasons. Truncates a counterexample that its checker has not
+   * minimized.
+   */
   static DomContent drawn(Counterexample whole) {
     Counterexample example = first(whole);
     int more = whole.steps().size() - example.steps().size();

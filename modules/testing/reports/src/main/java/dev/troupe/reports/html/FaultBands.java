@@ -10,19 +10,19 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The faults of one lane: those of the node hatch all of it, those of its outgoing links have rows
- * of their own below, so that none hides another.
+ * Draws the faults of one lane. Node faults hatch the whole lane. Faults of its outgoing links get
+ * their own rows below it, so that they do not overlap.
  */
 final class FaultBands {
   static final double ROW = 15;
   private static final double LETTER = 6.2;
 
   /**
-   * A link fault towards one or more receivers, and where it is drawn.
+   * A link fault towards one or more receivers, with its position.
    *
-   * @param before whether the label ends where the band begins
-   * @param left of band and label together
-   * @param right of both
+   * @param before whether the label is left of the band
+   * @param left the left edge of band and label together
+   * @param right their right edge
    */
   private record LinkBand(
       AppliedFault fault,
@@ -62,12 +62,12 @@ final class FaultBands {
     sameLinks.values().forEach(this::place);
   }
 
-  /** Height of the rows of link faults. */
+  /** Returns the total height of the rows of link faults. */
   double linkHeight() {
     return rows * ROW;
   }
 
-  /** Hatches the node's own faults between two heights. */
+  /** Hatches the node's own faults. */
   Svg nodeBands(double top, double height) {
     Svg bands = Svg.group("faults");
     for (AppliedFault fault : node) {
@@ -83,7 +83,7 @@ final class FaultBands {
     return bands;
   }
 
-  /** Draws the rows of link faults from this height down. */
+  /** Draws the rows of link faults, starting at {@code top}. */
   Svg linkBands(double top) {
     Svg bands = Svg.group("faults");
     for (LinkBand band : links) {
@@ -101,7 +101,7 @@ final class FaultBands {
     return bands;
   }
 
-  /** In the first row where neither its band nor its label meets another's. */
+  /** Uses the first row in which neither the band nor its label overlaps another. */
   private void place(List<AppliedFault> same) {
     Set<String> receivers = new LinkedHashSet<>();
     same.forEach(fault -> receivers.add(fault.to()));

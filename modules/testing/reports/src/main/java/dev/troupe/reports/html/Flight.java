@@ -1,12 +1,12 @@
 package dev.troupe.reports.html;
 
 /**
- * One arrow of a diagram: a message, or several alike that would be drawn over each other.
+ * One arrow of a message diagram: a message, or several similar ones that would overlap.
  *
- * @param sent pixel; outside the chart when it was sent outside the scene
- * @param received pixel; that of {@code sent} when it never was
- * @param delay seconds under way, of the slowest; 0 when it was never received
- * @param count how many messages it stands for
+ * @param sent the x coordinate; outside the chart if the message was sent outside the scene
+ * @param received the x coordinate; equal to {@code sent} if the message was lost
+ * @param delay seconds in flight of the slowest message; 0 if it was lost
+ * @param count the number of messages
  */
 record Flight(
     String from,
@@ -19,15 +19,15 @@ record Flight(
     int count) {
 
   enum Fate {
-    /** Received at once. */
+    /** Received without unusual delay. */
     ARRIVED,
-    /** Under way for much longer than the others: held by a cut, a pause, a slow link. */
+    /** In flight much longer than the others, because of a partition, a pause or a slow link. */
     LATE,
     /** Never received. */
     LOST
   }
 
-  /** Whether it goes between the same two nodes the same way, and fared alike. */
+  /** Returns whether both have the same kind, sender, receiver and fate. */
   boolean like(Flight other) {
     return from.equals(other.from)
         && to.equals(other.to)
@@ -35,13 +35,13 @@ record Flight(
         && fate == other.fate;
   }
 
-  /** This one, standing for the other too. */
+  /** Merges the other flight into this one. */
   Flight and(Flight other) {
     return new Flight(
         from, to, kind, sent, received, fate, Math.max(delay, other.delay), count + other.count);
   }
 
-  /** {@code Book}, {@code Book ×5}. */
+  /** Returns {@code Book}, or {@code Book ×5}. */
   String label() {
     return count == 1 ? kind : kind + " ×" + count;
   }

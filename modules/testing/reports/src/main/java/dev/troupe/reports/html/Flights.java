@@ -12,28 +12,31 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The arrows of a scene: few enough to be followed.
+ * The arrows of a scene, reduced to a readable number.
  *
  * @param all in the order of sending
- * @param messages how many messages they stand for
+ * @param messages the number of messages that they represent
  */
 record Flights(List<Flight> all, int messages) {
 
-  /** Alike arrows that are closer than this at both ends are one. */
+  /** Similar arrows are merged if both their ends are within this many pixels. */
   private static final double SAME = 6;
 
   private static final int MOST = 48;
 
-  /** Seconds. A network of one machine that is not busy takes a hundredth of this. */
+  /**
+   * The minimum delay of a late message, in seconds. On an idle machine, loopback takes 1 % of
+   * this.
+   */
   private static final double LATE = 0.1;
 
-  /** On a machine that is busy, late is what took so many times as long as the others. */
+  /** On a busy machine, a message is late only if it took this multiple of the median delay. */
   private static final double TIMES_THE_MEDIAN = 8;
 
   private static final double LATE_ANYWHERE = 1;
 
   /**
-   * @param late seconds under way from which on a message is late
+   * @param late the delay in seconds from which a message is late
    */
   static Flights of(Recording recording, Scene scene, Axis axis, double late) {
     List<Flight> flights =
@@ -48,7 +51,7 @@ record Flights(List<Flight> all, int messages) {
         few.stream().sorted(Comparator.comparingDouble(Flight::sent)).toList(), flights.size());
   }
 
-  /** From how many seconds on a message of this run was late. */
+  /** Returns the delay in seconds from which a message of this run is late. */
   static double late(Recording recording) {
     long[] delays =
         recording.traffic().messages().stream()
@@ -84,7 +87,7 @@ record Flights(List<Flight> all, int messages) {
             1));
   }
 
-  /** Those drawn at the same place are one. */
+  /** Merges arrows that would overlap. */
   private static List<Flight> joined(List<Flight> flights, double same) {
     List<Flight> joined = new ArrayList<>();
     for (Flight next : flights) {
@@ -101,7 +104,7 @@ record Flights(List<Flight> all, int messages) {
     return joined;
   }
 
-  /** What was sent before the scene is drawn where it arrives. */
+  /** A message sent before the scene is positioned by its arrival. */
   private static boolean samePlace(Flight one, Flight other, double same) {
     boolean bothBefore = one.sent() < LaneChart.LEFT && other.sent() < LaneChart.LEFT;
     boolean bothAfter = one.received() > LaneChart.RIGHT && other.received() > LaneChart.RIGHT;
@@ -110,8 +113,8 @@ record Flights(List<Flight> all, int messages) {
   }
 
   /**
-   * While there are too many, the repetitions of the most frequent message stand behind its first:
-   * heartbeats, mostly. Never those that tell the story, and none that went wrong.
+   * While there are too many arrows, merges those of the most frequent kind, usually heartbeats,
+   * into its first. Keeps late and lost messages, and those between the nodes in focus.
    */
   private static List<Flight> thinned(List<Flight> flights, Set<String> focus) {
     List<Flight> left = new ArrayList<>(flights);

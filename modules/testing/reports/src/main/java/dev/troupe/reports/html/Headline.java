@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What one side showed, in one sentence. */
+/** Summarizes the result of the pattern or the twin in one sentence. */
 final class Headline {
   private Headline() {}
 
-  /** Why the verdict is what it is: the broken checks, or what is missing, or what held. */
+  /** Returns the reason for the verdict: the failed checks, what is missing, or what held. */
   static String reason(Judged side) {
     return switch (side.verdict()) {
       case BROKEN -> details(side, Verdict.BROKEN);
@@ -33,7 +33,7 @@ final class Headline {
     return String.join("; ", parts);
   }
 
-  /** The first is enough for a headline; the table of checks has all. */
+  /** Returns only the first detail; the table of checks has all of them. */
   private static String details(Judged side, Verdict verdict) {
     return side.checks().stream()
         .filter(check -> check.verdict() == verdict)

@@ -19,7 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Pages that need nothing else: no network, no scripts. They are well-formed XML too. */
+/** Builds self-contained pages without scripts or network access. They are also well-formed XML. */
 final class Html {
   private Html() {}
 
@@ -28,8 +28,8 @@ final class Html {
             head(
                 meta().attr("charset", "utf-8"),
                 meta().withName("viewport").withContent("width=device-width, initial-scale=1"),
-                // Names and values come from clients: even if one were taken for markup, nothing
-                // runs.
+                // Names and values come from clients. Even if one escaped as markup, it could not
+                // run.
                 meta()
                     .attr("http-equiv", "Content-Security-Policy")
                     .withContent("default-src 'none'; style-src 'unsafe-inline'"),
@@ -41,14 +41,14 @@ final class Html {
   }
 
   /**
-   * @throws UncheckedIOException naming the file when it cannot be written
+   * @throws UncheckedIOException naming the file if it cannot be written
    */
   static void write(HtmlTag page, Path file) {
     write(text(page), file);
   }
 
   /**
-   * @throws UncheckedIOException naming the file when it cannot be written
+   * @throws UncheckedIOException naming the file if it cannot be written
    */
   static void write(String text, Path file) {
     try {
@@ -75,7 +75,7 @@ final class Html {
     }
   }
 
-  /** Of pages: that of plots, and the rest. */
+  /** Returns the style sheet of pages, including that of plots. */
   static String css() {
     return css("plot.css") + css("report.css");
   }

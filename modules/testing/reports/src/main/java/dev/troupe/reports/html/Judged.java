@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What one side of a scenario, pattern or twin, showed.
+ * The result of running the pattern or the twin.
  *
- * @param verdict over all of it
+ * @param verdict the overall verdict
  * @param checks in the script's order
- * @param reached how often each reached condition was met, in the script's order
- * @param figures what was measured; the name carries the unit, {@code members-up-ms}
- * @param trace in the simulation, the SHA-256 of all that happened; empty elsewhere
+ * @param reached how often each required condition was met, in the script's order
+ * @param figures measurements; each name includes the unit, as in {@code members-up-ms}
+ * @param trace the SHA-256 of the simulation's trace; empty on real JVMs
  */
 public record Judged(
     RunVerdict verdict,
@@ -31,7 +31,8 @@ public record Judged(
   }
 
   /**
-   * The pattern: broken by any check; else inconclusive by any unknown or unreached; else holds.
+   * Returns the pattern's result: broken if any check failed, else inconclusive if a check is
+   * unknown or a condition was not reached, else holds.
    */
   public static Judged pattern(
       List<CheckResult> checks, Map<String, Long> reached, Map<String, Number> figures) {
@@ -46,10 +47,10 @@ public record Judged(
   }
 
   /**
-   * The twin: its verdict is that of the one check that it must break. That something else broke
-   * does not show what the pattern is for.
+   * Returns the twin's result, whose verdict is that of the one check that it must fail. Failing
+   * another check would not demonstrate the pattern.
    *
-   * @throws IllegalArgumentException when that check is not among the checks
+   * @throws IllegalArgumentException if that check is not among the checks
    */
   public static Judged twin(
       List<CheckResult> checks,
@@ -74,12 +75,12 @@ public record Judged(
     return new Judged(judged, checks, reached, figures, Optional.empty());
   }
 
-  /** The same with this verdict. */
+  /** Returns a copy with this verdict. */
   public Judged as(RunVerdict other) {
     return new Judged(other, checks, reached, figures, trace);
   }
 
-  /** The same with the trace's hash. */
+  /** Returns a copy with this trace hash. */
   public Judged traced(Optional<String> hash) {
     return new Judged(verdict, checks, reached, figures, hash);
   }

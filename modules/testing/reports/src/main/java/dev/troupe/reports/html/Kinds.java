@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * Colours for kinds of messages. A question and its answer share one, told by their names: {@code
- * Book}, {@code Booked}, {@code BookingStale}.
+ * Assigns colours to message kinds. A request shares one with its replies, which are recognized by
+ * name: {@code Book}, {@code Booked}, {@code BookingStale}.
  */
 final class Kinds {
   private static final int COLOURS = 5;
@@ -31,18 +31,18 @@ final class Kinds {
             .toList();
   }
 
-  /** The first name in the order of the alphabet is the shortest of its family. */
+  /** In alphabetical order, the shortest name of a family comes first. */
   private String root(String kind) {
     return families.keySet().stream().filter(kind::startsWith).findFirst().orElse(kind);
   }
 
-  /** The class that gives a message its colour. */
+  /** Returns the CSS class that colours a message. */
   String style(String kind) {
     int place = order.indexOf(root(kind));
     return place < COLOURS ? "k" + place : "k-other";
   }
 
-  /** Style to the names that have it, the most frequent first. */
+  /** Returns the message kinds of each CSS class, the most frequent first. */
   Map<String, String> legend() {
     Map<String, String> legend = new LinkedHashMap<>();
     for (String root : order) {

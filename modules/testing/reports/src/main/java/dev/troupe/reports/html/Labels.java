@@ -3,24 +3,23 @@ package dev.troupe.reports.html;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Where there is room for a text: not on another, nor on what must stay visible. */
+/**
+ * Tracks the occupied areas of a chart, so that labels cover neither each other nor important
+ * shapes.
+ */
 final class Labels {
-  /** Of the small font, in pixels, on average, where fonts are wide. */
+  /** The average width in pixels of a character in the small font, assuming a wide typeface. */
   private static final double LETTER = 6.9;
 
   static final double HEIGHT = 12;
 
-  /**
-   * A rectangle that is taken.
-   *
-   * @param top its upper edge
-   */
+  /** An occupied rectangle. */
   record Box(double left, double top, double right, double bottom) {
     boolean meets(Box other) {
       return left < other.right && other.left < right && top < other.bottom && other.top < bottom;
     }
 
-    /** Whether the line from one point to the other passes through. */
+    /** Returns whether the line segment intersects this rectangle. */
     boolean crossed(double x1, double y1, double x2, double y2) {
       double from = 0;
       double to = 1;
@@ -60,17 +59,17 @@ final class Labels {
     lines.add(new Line(x1, y1, x2, y2));
   }
 
-  /** How long a text is, in pixels. */
+  /** Estimates the width of a text in pixels. */
   static double length(String text) {
     return text.length() * LETTER;
   }
 
   /**
-   * Takes the place of a text if there is room for it.
+   * Reserves the area for a text, if it is free.
    *
-   * @param x its left end
-   * @param y the middle of its height
-   * @param strict whether no line may pass behind it either
+   * @param x its left edge
+   * @param y its vertical centre
+   * @param strict whether the area must also be free of lines
    */
   boolean place(String text, double x, double y, boolean strict) {
     Box box = new Box(x - 2, y - HEIGHT / 2, x + length(text) + 2, y + HEIGHT / 2);

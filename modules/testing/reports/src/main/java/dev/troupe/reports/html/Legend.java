@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What the signs mean; and the hatchings, which all charts of the page share. */
+/** The legends, and the hatch patterns that all charts of a page share. */
 final class Legend {
   private record Entry(boolean shown, Svg sign, String text) {
     Entry(Svg sign, String text) {
@@ -25,7 +25,7 @@ final class Legend {
 
   private Legend() {}
 
-  /** Of what these recordings show, and of nothing else. */
+  /** Explains only the symbols that occur in these recordings. */
   static DomContent of(List<Recording> recordings) {
     var shown = new Shown(recordings);
     var entries = new ArrayList<>(faults(shown));
@@ -129,7 +129,7 @@ final class Legend {
     }
   }
 
-  /** What the colours and shapes of arrows mean. */
+  /** Explains the colours and shapes of arrows. */
   static DomContent messages(Kinds kinds, double late) {
     List<Entry> entries = new ArrayList<>();
     kinds
@@ -154,7 +154,7 @@ final class Legend {
         .condWith(arrives, Signs.head(4, 3, 24, 18));
   }
 
-  /** What the bars of a counterexample mean. */
+  /** Explains the bars of a counterexample. */
   static DomContent calls() {
     return list(
         List.of(
@@ -186,7 +186,7 @@ final class Legend {
     return Svg.chart(28, 20, "").attr("width", "28").attr("height", "20").with(sign);
   }
 
-  /** Patterns that the style sheet refers to by name. */
+  /** Returns the SVG patterns that the style sheet refers to. */
   static DomContent patterns() {
     return rawHtml(
         """

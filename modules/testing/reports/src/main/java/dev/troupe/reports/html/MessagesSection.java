@@ -12,7 +12,7 @@ import j2html.tags.DomContent;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The decisive moments, message by message: there the twin and the pattern part. */
+/** The report's section with the messages around the point at which twin and pattern diverge. */
 final class MessagesSection {
 
   private record Shown(Side side, Scene scene, Axis axis, Flights flights) {}
@@ -22,7 +22,7 @@ final class MessagesSection {
   static DomContent of(List<Side> sides) {
     List<Scene> scenes =
         sides.stream().map(side -> Scene.of(side.recording(), side.timeline())).toList();
-    // One scale, and the anchors below each other.
+    // Use one scale for both, with the anchors aligned.
     double before = scenes.stream().mapToDouble(Scene::before).max().orElse(0);
     double after = scenes.stream().mapToDouble(Scene::after).max().orElse(1);
     double late =
@@ -56,7 +56,7 @@ final class MessagesSection {
         byCause(shown, kinds));
   }
 
-  /** The same by Lamport's clock. */
+  /** Draws the same scene ordered by Lamport clock. */
   private static DomContent byCause(Shown shown, Kinds kinds) {
     Recording ordered = ByCause.of(shown.side().recording(), shown.axis(), shown.scene().anchor());
     Axis axis = ByCause.axis(ordered);

@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** The moments of a run that are worth telling one by one, as a list that can be unfolded. */
+/** A collapsible list of a run's notable events. */
 final class Moments {
   private static final int MOST = 150;
 
   private Moments() {}
 
-  /** Each time leads to that moment in the recording, which is beside the report. */
+  /** Each timestamp links to that time in the replay page next to the report. */
   static DomContent list(Side side) {
     List<Mark> marks = side.timeline().marks();
     return details()
@@ -40,7 +40,9 @@ final class Moments {
             p("and " + (marks.size() - MOST) + " more in the trace").withClass("note"));
   }
 
-  /** {@code 8.08 s node-1 stepped-down (generation 1, reason newer generation)}. */
+  /**
+   * Formats an event: {@code 8.08 s node-1 stepped-down (generation 1, reason newer generation)}.
+   */
   static String text(Mark mark) {
     String said = said(mark);
     return "%s s: %s %s%s"

@@ -6,7 +6,7 @@ import dev.troupe.harness.recording.Recording;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A contender's lane: what it led, what was done to it, what it noticed. */
+/** A node's lane: its terms as leader, its faults and its events. */
 final class NodeLane implements LaneChart.Lane {
   private static final double BODY = 46;
   private static final double BAND_TOP = 17;
@@ -47,7 +47,7 @@ final class NodeLane implements LaneChart.Lane {
     Svg reigns = Svg.group("reigns");
     double drawnTo = Double.NEGATIVE_INFINITY;
     for (Timeline.Reign reign : timeline.reigns()) {
-      // Reigns too short to be seen share a pixel with the first of them.
+      // Skip terms that would be drawn on the same pixel as the previous one.
       if (reign.node().equals(node)
           && axis.shows(reign.start(), reign.end())
           && axis.clamped(reign.end()) - drawnTo > 1) {
@@ -72,7 +72,7 @@ final class NodeLane implements LaneChart.Lane {
                     Texts.number(reign.end())));
   }
 
-  /** Above the hatching, so that they stay legible. */
+  /** Drawn above the hatching, so that they stay legible. */
   private Svg labels(double y) {
     Svg labels = Svg.group("labels");
     for (Timeline.Reign reign : timeline.reigns()) {
@@ -89,7 +89,7 @@ final class NodeLane implements LaneChart.Lane {
     return labels;
   }
 
-  /** What comes often. */
+  /** Draws frequent events as thin lines. */
   private Svg lines(double y) {
     StringBuilder path = new StringBuilder();
     String last = "";
@@ -110,7 +110,7 @@ final class NodeLane implements LaneChart.Lane {
     return recording.marks().of(event).filter(sign -> sign.symbol() == Symbol.LINE).isPresent();
   }
 
-  /** A sign that would hide the one before it, being the same, is left out: a chart stays small. */
+  /** Omits a symbol that would cover an identical one, which bounds the size of the chart. */
   private Svg marks(double y) {
     Svg marks = Svg.group("marks");
     Map<String, Double> last = new LinkedHashMap<>();

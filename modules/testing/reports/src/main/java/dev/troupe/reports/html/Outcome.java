@@ -9,14 +9,14 @@ import dev.troupe.checkers.CheckResult;
 import java.util.Optional;
 
 /**
- * How a scenario ended.
+ * The result of a scenario.
  *
  * @param scenario the script's name
  * @param world {@code cluster} or {@code sim}
- * @param seed of clients and, in the simulation, of everything
- * @param pattern what the pattern showed
- * @param twin what the naive twin showed, where the script has one
- * @param report path of the HTML report, {@code ""} when none was written
+ * @param seed seeds the clients, and in the simulation everything else
+ * @param pattern the pattern's result
+ * @param twin the naive twin's result, if the script has a twin
+ * @param report the path of the HTML report; {@code ""} if none was written
  */
 public record Outcome(
     String scenario,
@@ -28,19 +28,19 @@ public record Outcome(
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** The pattern holds, everything was reached, and the twin, if there is one, broke. */
+  /** The pattern holds, all conditions were reached, and the twin, if there is one, broke. */
   public static final int HOLDS = 0;
 
   /** The pattern is broken. */
   public static final int BROKEN = 1;
 
-  /** Nothing ran: the input is bad. */
+  /** Nothing ran, because the input is invalid. */
   public static final int BAD_INPUT = 2;
 
-  /** Nothing was shown: something was never reached or never seen, or the twin did not break. */
+  /** A condition was not reached, a check saw too little, or the twin did not break. */
   public static final int INCONCLUSIVE = 3;
 
-  /** What the process ends with. */
+  /** Returns the exit code of the process. */
   public int exitCode() {
     return switch (pattern.verdict()) {
       case BROKEN -> BROKEN;
@@ -50,7 +50,7 @@ public record Outcome(
     };
   }
 
-  /** What it shows, in a sentence. */
+  /** Returns the conclusion in one sentence. */
   public String conclusion() {
     return switch (exitCode()) {
       case HOLDS ->
@@ -66,17 +66,18 @@ public record Outcome(
   }
 
   /**
-   * For machines, indented, ending in a line feed: {@code {"scenario", "world", "seed", "pattern":
+   * Returns indented JSON that ends in a line feed: {@code {"scenario", "world", "seed", "pattern":
    * {"verdict": "holds|broken|inconclusive", "checks": [{"name", "verdict", "detail"}], "reached":
    * {name: count}, "figures": {...}}, "twin": {same}, "report": path}}. A check's verdict is {@code
-   * holds}, {@code broken} or {@code unknown}. Without a twin there is no {@code twin}. In the
-   * simulation each side has the hash of its {@code trace}, and the whole that of the pattern's.
+   * holds}, {@code broken} or {@code unknown}. The field {@code twin} is absent if there is no
+   * twin. In the simulation, each side has the hash of its {@code trace}, and the top level repeats
+   * the pattern's.
    */
   public String toJson() {
     return json(JSON.writerWithDefaultPrettyPrinter());
   }
 
-  /** The same in one line. */
+  /** Returns the same JSON on one line. */
   public String toJsonLine() {
     return json(JSON.writer());
   }

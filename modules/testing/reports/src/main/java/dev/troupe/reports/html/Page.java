@@ -24,7 +24,7 @@ import j2html.tags.specialized.HtmlTag;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The page: what is on it, and in which order. */
+/** Assembles the sections of the report. */
 final class Page {
   private Page() {}
 
@@ -33,7 +33,7 @@ final class Page {
     return Html.page(input.outcome().scenario(), bodyOf(input, sides));
   }
 
-  /** The twin first: what goes wrong makes plain what the pattern is for. */
+  /** The twin comes first, because its failure shows what the pattern is for. */
   private static List<Side> sides(ReportInput input) {
     List<Side> sides = new ArrayList<>();
     input

@@ -5,26 +5,24 @@ import java.util.List;
 /**
  * Curves over one pair of axes.
  *
- * @param title for people
- * @param x what is measured to the right
- * @param y what is measured upwards
- * @param curves at most six, so that their colours differ
+ * @param x the horizontal axis
+ * @param y the vertical axis
+ * @param curves at most {@link #MOST_CURVES}
  */
 public record Plot(String title, Scale x, Scale y, List<Curve> curves) {
 
   /**
    * An axis.
    *
-   * @param label with the unit
-   * @param logarithmic by powers of ten; what is 0 then stands below all else
+   * @param label including the unit
+   * @param logarithmic whether it is in powers of ten; 0 is then drawn below all other values
    */
   public record Scale(String label, boolean logarithmic) {}
 
   /**
-   * Points that belong together.
+   * A named series.
    *
-   * @param name for people
-   * @param points in the order in which they are joined
+   * @param points in the order in which they are connected
    */
   public record Curve(String name, List<Point> points) {
     public Curve {
@@ -35,7 +33,7 @@ public record Plot(String title, Scale x, Scale y, List<Curve> curves) {
   /**
    * A point.
    *
-   * @param name what is told when the pointer rests on it; {@code ""} for nothing
+   * @param name its tooltip; {@code ""} for none
    */
   public record Point(double x, double y, String name) {
     public Point {
@@ -45,7 +43,7 @@ public record Plot(String title, Scale x, Scale y, List<Curve> curves) {
     }
   }
 
-  /** How many curves have a colour of their own. */
+  /** The number of distinct curve colours. */
   public static final int MOST_CURVES = 6;
 
   public Plot {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.DoubleStream;
 
-/** Values to pixels, for one axis of a plot. */
+/** Maps values to pixels, for one axis of a plot. */
 final class PlotAxis {
 
   private static final int TICKS = 8;
@@ -18,9 +18,9 @@ final class PlotAxis {
   private final double to;
 
   /**
-   * @param values all that is to be seen
-   * @param from pixel of the least
-   * @param to pixel of the greatest
+   * @param values the values that must be visible
+   * @param from the pixel of the minimum
+   * @param to the pixel of the maximum
    */
   PlotAxis(boolean logarithmic, double[] values, double from, double to) {
     this.logarithmic = logarithmic;
@@ -43,7 +43,7 @@ final class PlotAxis {
     return from + (Math.max(low, shown) - low) / (high - low) * (to - from);
   }
 
-  /** Round values within. */
+  /** Returns round values within the range. */
   List<Double> ticks() {
     var ticks = new ArrayList<Double>();
     double step = logarithmic ? Math.max(1, Math.ceil((high - low) / TICKS)) : step();
@@ -63,7 +63,7 @@ final class PlotAxis {
         .orElse(10 * power);
   }
 
-  /** What stands at a tick. Below all powers of ten that were met stands 0. */
+  /** Formats a tick. On a logarithmic axis, the tick below the smallest power of ten is 0. */
   String label(double value) {
     if (zero && Math.log10(value) < low + 1e-9) {
       return "0";

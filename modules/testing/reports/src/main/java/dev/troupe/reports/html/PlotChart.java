@@ -4,7 +4,7 @@ import dev.troupe.reports.html.Plot.Curve;
 import dev.troupe.reports.html.Plot.Point;
 import java.util.function.ToDoubleFunction;
 
-/** A plot as a picture. */
+/** Draws a plot as SVG. */
 final class PlotChart {
 
   static final double WIDTH = 1100;
@@ -73,7 +73,7 @@ final class PlotChart {
     }
   }
 
-  /** The colour of a curve, for the legend. */
+  /** Draws a curve's colour sample for the legend. */
   static Svg sample(int colour) {
     return Svg.chart(28, 12, "")
         .with(

@@ -3,7 +3,7 @@ package dev.troupe.reports.html;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
-/** A plot as an SVG file of its own, with its legend, for documents that show pictures. */
+/** Writes a plot with its legend as a standalone SVG file, for use in documents. */
 public final class PlotImage {
 
   private static final double TITLE = 28;
@@ -15,9 +15,9 @@ public final class PlotImage {
   private PlotImage() {}
 
   /**
-   * Writes the picture, replacing the file. The same input gives the same bytes.
+   * Writes the image, replacing the file. The same input gives the same bytes.
    *
-   * @throws UncheckedIOException naming the file when it cannot be written
+   * @throws UncheckedIOException naming the file if it cannot be written
    */
   public static void write(Plot plot, Path file) {
     Html.write(Html.xml(draw(plot)), file);

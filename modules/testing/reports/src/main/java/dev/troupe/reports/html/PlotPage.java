@@ -26,23 +26,23 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Plots and the table behind them, as one HTML file like the {@link Report}. */
+/** Plots and their data table, as a self-contained HTML file like the {@link Report}. */
 public final class PlotPage {
   private PlotPage() {}
 
   /**
    * A table.
    *
-   * @param head names of the columns
-   * @param rows each as long as the head
+   * @param head the column names
+   * @param rows each with one cell per column
    */
   public record Figures(List<String> head, List<List<String>> rows) {}
 
   /**
    * Writes the page, replacing the file. The same input gives the same bytes.
    *
-   * @param story what was measured and how, for people
-   * @throws UncheckedIOException naming the file when it cannot be written
+   * @param story describes what was measured and how
+   * @throws UncheckedIOException naming the file if it cannot be written
    */
   public static void write(
       String title, String story, List<Plot> plots, Figures figures, Path file) {

@@ -8,11 +8,11 @@ import java.util.Optional;
  * Everything that a report shows.
  *
  * @param outcome the verdicts
- * @param story the script's story
- * @param patterns what the scenario is about
- * @param replay the command that plays it again
- * @param pattern what the pattern did
- * @param twin what the twin did; there exactly when the outcome has a twin
+ * @param story the script's description
+ * @param patterns the patterns that the scenario demonstrates
+ * @param replay the command that runs it again
+ * @param pattern the pattern's recording
+ * @param twin the twin's recording; present exactly if the outcome has a twin
  */
 public record ReportInput(
     Outcome outcome,

@@ -2,14 +2,14 @@ package dev.troupe.reports.html;
 
 import java.util.Locale;
 
-/** What one side of a scenario showed. */
+/** The verdict on the run of the pattern or the twin. */
 public enum RunVerdict {
   HOLDS,
   BROKEN,
-  /** Neither was shown: a check saw too little, or something in {@code reached} never happened. */
+  /** A check saw too little, or a condition in {@code reached} was never met. */
   INCONCLUSIVE;
 
-  /** The name in files: {@code holds}, {@code broken}, {@code inconclusive}. */
+  /** Returns the name used in files: {@code holds}, {@code broken} or {@code inconclusive}. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }

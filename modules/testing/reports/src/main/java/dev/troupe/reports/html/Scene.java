@@ -15,34 +15,34 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The moments of a run in which it was decided, short enough for single messages. Times are seconds
- * since the recording's zero.
+ * The decisive interval of a run, short enough to show single messages. Times are seconds since the
+ * start of the recording.
  *
- * @param anchor the moment that it is about
- * @param before how long before it the scene begins
- * @param after how long after it the scene ends
- * @param why this one, in words
- * @param focus the two nodes whose messages tell the story; empty when all do
+ * @param anchor the time of the decisive event
+ * @param before the length of the interval before the anchor
+ * @param after its length after the anchor
+ * @param why explains the choice to the reader
+ * @param focus the two nodes whose messages matter; empty if all do
  */
 record Scene(double anchor, double before, double after, String why, Set<String> focus) {
 
-  /** A stale write that comes later than this after the first belongs to another accident. */
+  /** A stale write more than this many seconds after the first belongs to another incident. */
   private static final double ONE_ACCIDENT = 1.0;
 
-  /** A leader that woke up longer ago than this did not write because of that. */
+  /** A stale write is attributed to a pause that ended at most this many seconds earlier. */
   private static final double JUST_WOKEN = 1.0;
 
   private static final double LEAST = 0.02;
 
-  /** Before a verdict, so much is shown. */
+  /** The seconds shown before a failure detector's verdict. */
   private static final double SILENCE = 4;
 
-  /** Of the messages that tell the story, so many are shown: a chart with more is not read. */
+  /** The maximum number of messages between the nodes in focus that keeps a chart readable. */
   private static final int MOST_IN_FOCUS = 24;
 
   /**
-   * Around the first stale write; else the first election after the first fault; else before the
-   * first verdict on a peer; else what is.
+   * Chooses the first stale write; else the first election after the first fault; else the time
+   * before a peer is first marked as failed; else the first fault or the start.
    */
   static Scene of(Recording recording, Timeline timeline) {
     if (!timeline.late().isEmpty()) {
@@ -99,7 +99,9 @@ record Scene(double anchor, double before, double after, String why, Set<String>
     double span = Math.max(end - begin, LEAST);
     return new Scene(
         first.at(),
-        first.at() - begin + 0.16 * span, // Room for the names of what has waited until then.
+        first.at()
+            - begin
+            + 0.16 * span, // Leave space for the labels of messages that were delayed until then.
         Math.max(end - first.at(), LEAST) + 0.04 * span,
         "%sthe first write of a stale leader, %s of generation %d, at %s s, and its result."
             .formatted(
@@ -111,7 +113,7 @@ record Scene(double anchor, double before, double after, String why, Set<String>
         focus);
   }
 
-  /** Until when the messages between the two can be told one by one. */
+  /** Returns the time until which the messages between the two nodes can be drawn individually. */
   private static double tellable(Recording recording, Set<String> focus, double begin) {
     return between(recording, focus)
         .mapToDouble(message -> recording.secondsAtMicros(message.sentMicros()))
@@ -161,7 +163,7 @@ record Scene(double anchor, double before, double after, String why, Set<String>
     return event.what().equals("level-changed") && event.text("to").equals(level);
   }
 
-  /** What the two had heard of each other, and a little more. */
+  /** Shows the last messages between the two nodes before the verdict, with a margin. */
   private static Scene verdict(Mark failed) {
     String observer = failed.event().node();
     String peer = failed.event().text("peer");

@@ -3,14 +3,14 @@ package dev.troupe.reports.html;
 import dev.troupe.harness.recording.Marks;
 import java.util.Optional;
 
-/** Small signs for single moments, told apart by shape, not by colour. */
+/** Symbols for events. They differ in shape, so they do not rely on colour. */
 final class Signs {
   private static final double R = 4.5;
   private static final double HEAD = 7;
 
   private Signs() {}
 
-  /** The sign of a moment, if it has one. */
+  /** Returns the symbol of an event, if it has one. */
   static Optional<Svg> of(Marks marks, Timeline.Mark mark, double x, double y) {
     return marks.of(mark.event()).map(sign -> draw(sign, x, y).tip(Moments.text(mark)));
   }
@@ -22,11 +22,11 @@ final class Signs {
       case SQUARE -> square(style, x, y);
       case DOWN -> closed(style, x - R, y - R + 1, x + R, y - R + 1, x, y + R - 1);
       case UP -> closed(style, x - R, y + R - 1, x + R, y + R - 1, x, y - R + 1);
-      case LINE -> Svg.path("batches", "M8 7v6M14 7v6M20 7v6"); // several, for the legend
+      case LINE -> Svg.path("batches", "M8 7v6M14 7v6M20 7v6"); // three lines, for the legend
     };
   }
 
-  /** The head of an arrow that comes from the first point, at the second. */
+  /** Draws the head of an arrow from the first point to the second. */
   static Svg head(double x1, double y1, double x2, double y2) {
     double length = Math.max(1e-6, Math.hypot(x2 - x1, y2 - y1));
     double dx = (x2 - x1) / length;
@@ -42,7 +42,7 @@ final class Signs {
     return closed(style, x - r, y - r, x + r, y - r, x + r, y + r, x - r, y + r);
   }
 
-  /** The commands of a cross, to be joined into one path. */
+  /** Returns the path commands of a cross. */
   static String cross(double x, double y, double r) {
     String d = Svg.px(2 * r);
     return "M%s %sl%s %sm0-%sl-%s %s".formatted(Svg.px(x - r), Svg.px(y - r), d, d, d, d, d);

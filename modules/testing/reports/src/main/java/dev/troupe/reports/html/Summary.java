@@ -5,7 +5,7 @@ import dev.troupe.checkers.Verdict;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** An outcome as a few lines of plain text, for a terminal or a log. */
+/** Formats an outcome as a few lines of plain text, for a terminal or a log. */
 public final class Summary {
   private static final int EVIDENCE = 10;
   private static final String RESET = "\u001b[0m";
@@ -18,9 +18,9 @@ public final class Summary {
   }
 
   /**
-   * The lines, each ended by a line feed.
+   * Returns the lines, each with a line feed.
    *
-   * @param colours whether to use ANSI colours: only when the reader is a terminal
+   * @param colours whether to use ANSI colours
    */
   public static String of(Outcome outcome, boolean colours) {
     Summary summary = new Summary(colours);

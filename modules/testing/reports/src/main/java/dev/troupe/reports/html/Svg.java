@@ -5,7 +5,7 @@ import static j2html.TagCreator.rawHtml;
 import j2html.tags.ContainerTag;
 import java.util.Locale;
 
-/** An SVG element. Everything that comes from outside passes through text and attributes here. */
+/** An SVG element. All external text passes through its methods, which escape it. */
 final class Svg extends ContainerTag<Svg> {
   private Svg(String name) {
     super(name);
@@ -48,22 +48,22 @@ final class Svg extends ContainerTag<Svg> {
         .withText(Texts.clean(text));
   }
 
-  /** A style sheet of ours, for a picture that stands alone. */
+  /** Embeds a style sheet, for a standalone image. */
   static Svg style(String css) {
     return new Svg("style").with(rawHtml(css));
   }
 
-  /** Where a chart within a chart is. */
+  /** Positions a nested chart. */
   Svg at(double x, double y, double width, double height) {
     return attr("x", px(x)).attr("y", px(y)).attr("width", px(width)).attr("height", px(height));
   }
 
-  /** What a browser shows when the pointer rests on the element. */
+  /** Adds a tooltip. */
   Svg tip(String text) {
     return with(new Svg("title").withText(Texts.clean(text)));
   }
 
-  /** A coordinate with one decimal at most: finer is not seen, and longer. */
+  /** Formats a coordinate with at most one decimal; more would only enlarge the file. */
   static String px(double value) {
     double rounded = Math.round(value * 10) / 10.0;
     return rounded == Math.rint(rounded)

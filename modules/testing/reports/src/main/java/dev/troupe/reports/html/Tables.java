@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** What was judged and measured, a column for each side. */
+/** The tables of checks and measurements, with one column each for twin and pattern. */
 final class Tables {
   private static final int EVIDENCE = 200;
   private static final int OPEN = 40;
@@ -77,7 +77,7 @@ final class Tables {
         .condWith(more > 0, p("and %d more in the history".formatted(more)).withClass("note"));
   }
 
-  /** Reached conditions and figures by name. */
+  /** Returns the table of reached conditions and measurements. */
   static DomContent figures(List<Side> sides) {
     return table(
             thead(tr(th("What"), each(sides, side -> th(side.role()).withClass("number")))),

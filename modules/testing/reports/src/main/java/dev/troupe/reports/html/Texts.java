@@ -3,13 +3,13 @@ package dev.troupe.reports.html;
 import dev.troupe.checkers.Verdict;
 import java.util.Locale;
 
-/** Small pieces of text that page and terminal share. */
+/** Text formatting that the page and the terminal output share. */
 final class Texts {
   private Texts() {}
 
   /**
-   * What a stranger wrote, fit to be shown: control characters steer terminals and are no XML, so
-   * they become U+FFFD. Lone surrogates too.
+   * Sanitizes untrusted text. Control characters and lone surrogates become U+FFFD, because they
+   * can control a terminal and are invalid in XML.
    */
   static String clean(String text) {
     StringBuilder clean = new StringBuilder(text.length());
@@ -25,7 +25,7 @@ final class Texts {
     return clean.toString();
   }
 
-  /** At most so many letters, the last an ellipsis when there are more. */
+  /** Truncates to {@code most} characters, the last of which is then an ellipsis. */
   static String clipped(String text, int most) {
     return text.length() <= most ? text : text.substring(0, most - 1) + "…";
   }
@@ -46,13 +46,13 @@ final class Texts {
     };
   }
 
-  /** A number with at most two decimals, without trailing zeros. */
+  /** Formats a number with at most two decimals and no trailing zeros. */
   static String number(Number value) {
     String text = String.format(Locale.ROOT, "%.2f", value.doubleValue());
     return text.replaceFirst("\\.?0+$", "");
   }
 
-  /** {@code 1 write}, {@code 2 writes}. */
+  /** Returns {@code 1 write} or {@code 2 writes}. */
   static String count(long count, String one) {
     return count + " " + one + (count == 1 ? "" : "s");
   }

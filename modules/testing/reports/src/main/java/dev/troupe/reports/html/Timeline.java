@@ -11,31 +11,31 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a trace says about leadership and writes. Times are seconds since the recording's zero.
+ * The leadership and writes in a trace. Times are seconds since the start of the recording.
  *
- * @param reigns who believed to lead, when
- * @param writes what arrived where a fence checks tokens
- * @param marks single moments worth a sign, in order
- * @param resources what took writes: a node, or a state machine that several nodes have
+ * @param reigns the intervals in which nodes considered themselves leader
+ * @param writes the writes that reached a fence
+ * @param marks the events that get a symbol, in order
+ * @param resources the targets of writes: nodes, or replicated state machines
  */
 record Timeline(List<Reign> reigns, List<Write> writes, List<Mark> marks, Set<String> resources) {
 
-  /** A node believed to lead in this generation. */
+  /** An interval in which a node considered itself leader of this generation. */
   record Reign(String node, long generation, double start, double end) {}
 
-  /** What became of a write. */
+  /** The outcome of a write. */
   enum Fate {
-    /** Accepted, by the newest generation that had been seen there. */
+    /** Accepted, and from the newest generation that the resource had seen. */
     CURRENT,
-    /** Accepted although a newer generation had been seen there. */
+    /** Accepted although the resource had seen a newer generation. */
     STALE,
-    /** Refused. */
+    /** Rejected. */
     REFUSED
   }
 
   /**
-   * @param resource what took it
-   * @param node where it took effect first
+   * @param resource the target of the write
+   * @param node the node that applied it first
    */
   record Write(
       double at, String resource, String node, long generation, String by, String what, Fate fate) {
@@ -54,7 +54,7 @@ record Timeline(List<Reign> reigns, List<Write> writes, List<Mark> marks, Set<St
     return reader.timeline();
   }
 
-  /** What the event's write is about: a state machine, or else the node itself. */
+  /** Returns the target of a write: a state machine, or else the node itself. */
   static String resource(TraceEvent event) {
     String machine = event.text("machine");
     return machine.isEmpty() ? event.node() : machine;
@@ -68,7 +68,7 @@ record Timeline(List<Reign> reigns, List<Write> writes, List<Mark> marks, Set<St
     return writes.stream().filter(Write::late).toList();
   }
 
-  /** One pass over the trace in the order of time. */
+  /** Builds the timeline in one pass over the trace, in time order. */
   private static final class Reader {
     private final Recording recording;
     private final Map<String, Reign> open = new LinkedHashMap<>();
@@ -101,7 +101,7 @@ record Timeline(List<Reign> reigns, List<Write> writes, List<Mark> marks, Set<St
         }
         case "write-refused" -> write(event, at, Fate.REFUSED);
         default -> {
-          // Marked below, where it is worth it.
+          // Other events may get a symbol below.
         }
       }
       if (!recording.marks().untold().contains(event.what())) {

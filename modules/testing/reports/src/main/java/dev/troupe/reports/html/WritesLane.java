@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The lane of what checks tokens: bars of writes per few pixels. Above the line those of the newest
- * generation; below it those of older ones, refused (crosses) or accepted (solid).
+ * The lane of a fenced resource: a histogram of writes. Those of the newest generation are above
+ * the line. Those of older generations are below it, as crosses if rejected and solid if accepted.
  */
 final class WritesLane implements LaneChart.Lane {
   private static final double BIN = 4;
@@ -36,7 +36,7 @@ final class WritesLane implements LaneChart.Lane {
     this.faults = new FaultBands(node, recording, axis);
   }
 
-  /** Writes of the newest generation in the fullest bin. */
+  /** Returns the largest number of writes of the newest generation in one bin. */
   static int peak(Timeline timeline, Axis axis) {
     return timeline.resources().stream()
         .mapToInt(node -> most(bins(timeline, node, axis, false)))
@@ -110,7 +110,7 @@ final class WritesLane implements LaneChart.Lane {
     return Svg.path("refused", crosses.toString());
   }
 
-  /** Bins that are close share one label. */
+  /** Adjacent bins share one label. */
   private Svg lateLabels(List<Map.Entry<Integer, List<Write>>> bins, double y) {
     Svg labels = Svg.group("late-labels");
     int from = 0;
@@ -142,7 +142,7 @@ final class WritesLane implements LaneChart.Lane {
     return Svg.text("late-label" + anchor, x, y, String.join(", ", parts));
   }
 
-  /** The moments at which a new leader had the token raised. */
+  /** Marks the times at which a new leader raised the fencing token. */
   private Svg tokens(double y) {
     Svg tokens = Svg.group("tokens");
     double free = Double.NEGATIVE_INFINITY;
@@ -154,7 +154,7 @@ final class WritesLane implements LaneChart.Lane {
         continue;
       }
       double x = axis.x(mark.at());
-      // Lines only where there is room to tell them apart, labels only where there is more.
+      // Draw a line only if it is distinguishable from the previous one; labels need more space.
       if (x - last > 3) {
         last = x;
         tokens.with(Svg.line("token-line", x, y + 4, x, y + LINE).tip(Moments.text(mark)));

@@ -56,7 +56,7 @@ final class Answers implements AutoCloseable {
     return get(node, list).thenCompose(names -> each(node, list + "/", names));
   }
 
-  /** The answer of a list has one field, with names. */
+  /** The response to a list request has one field, which holds the names. */
   private CompletableFuture<JsonNode> each(URI node, String path, JsonNode names) {
     if (names.has("problem")) {
       return CompletableFuture.completedFuture(names);

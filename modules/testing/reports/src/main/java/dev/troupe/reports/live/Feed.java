@@ -58,7 +58,7 @@ final class Feed {
           case "leader-elected", "stepped-down" -> "leader " + event.text("group");
           case "link" -> "link " + event.text("to");
           case "disk", "clocks-drift" -> event.what();
-          case "clock-jumped" -> "jump " + event.atMicros(); // they add up
+          case "clock-jumped" -> "jump " + event.atMicros(); // clock jumps accumulate
           default -> "";
         };
     if (!kind.isEmpty()) {

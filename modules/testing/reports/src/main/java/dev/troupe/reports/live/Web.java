@@ -80,7 +80,7 @@ final class Web {
     return all.toString(StandardCharsets.UTF_8);
   }
 
-  /** The parameters of a request; of several with the same name the last. */
+  /** Returns the query parameters. The last value of a repeated name wins. */
   static Map<String, String> query(HttpExchange request) {
     var query = new TreeMap<String, String>();
     String raw = request.getRequestURI().getRawQuery();
