@@ -1,7 +1,8 @@
 package dev.troupe.cli.check;
 
+import static dev.troupe.harness.support.Tooling.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.checkers.CheckResult;
@@ -26,8 +27,6 @@ import java.util.TreeMap;
  */
 record CheckReport(
     String place, HistoryFile file, String model, CheckResult result, Duration took) {
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   /** What the process ends with. */
   int exitCode() {

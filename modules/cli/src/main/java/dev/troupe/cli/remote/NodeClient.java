@@ -1,8 +1,10 @@
 package dev.troupe.cli.remote;
 
+import static dev.troupe.harness.support.Tooling.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.troupe.harness.support.Tooling;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -20,8 +22,6 @@ public final class NodeClient {
   /** Longer than a node's own timeouts. */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  private static final ObjectMapper JSON = new ObjectMapper();
-
   /** A node's response. */
   public record Reply(int status, JsonNode body) {
     public boolean isOk() {
@@ -34,13 +34,7 @@ public final class NodeClient {
   private final Duration timeout;
 
   NodeClient(URI node) {
-    this(
-        node,
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(PATIENCE)
-            .build(),
-        PATIENCE);
+    this(node, Tooling.httpClient(PATIENCE), PATIENCE);
   }
 
   private NodeClient(URI node, HttpClient client, Duration timeout) {

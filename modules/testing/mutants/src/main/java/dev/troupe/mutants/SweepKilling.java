@@ -1,7 +1,8 @@
 package dev.troupe.mutants;
 
+import static dev.troupe.harness.support.Tooling.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.scenarios.sweep.SweepWorker;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
@@ -13,8 +14,6 @@ import java.util.OptionalLong;
 
 /** Runs the seeds of a scenario on mutated or unmodified classes, until the first one fails. */
 final class SweepKilling {
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private SweepKilling() {}
 

@@ -1,6 +1,7 @@
 package dev.troupe.mutants;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static dev.troupe.harness.support.Tooling.JSON;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.mutants.Hunt.Tried;
 import java.io.IOException;
@@ -14,7 +15,6 @@ import java.util.Locale;
 /** Formats results for a terminal of 100 columns, as Markdown, and as JSON. */
 public final class Table {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final int TEXT = 50;
   private static final int WIDTH = 100;
 

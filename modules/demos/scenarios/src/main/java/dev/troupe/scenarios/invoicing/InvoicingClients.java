@@ -1,6 +1,7 @@
 package dev.troupe.scenarios.invoicing;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static dev.troupe.harness.support.Tooling.JSON;
+
 import dev.troupe.demos.invoicing.InvoiceRequest;
 import dev.troupe.scenarios.stage.AskingClients;
 import dev.troupe.scenarios.stage.Caller;
@@ -16,7 +17,6 @@ import java.util.random.RandomGenerator;
  */
 final class InvoicingClients extends AskingClients {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final String[] CUSTOMERS = {"Ada", "Barbara", "Edsger", "Grace", "Leslie", "Tony"};
 
   InvoicingClients(ClientContext context) {

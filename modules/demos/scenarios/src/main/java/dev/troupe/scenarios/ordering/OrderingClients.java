@@ -1,6 +1,7 @@
 package dev.troupe.scenarios.ordering;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static dev.troupe.harness.support.Tooling.JSON;
+
 import dev.troupe.demos.shop.OrderRequest;
 import dev.troupe.scenarios.stage.AskingClients;
 import dev.troupe.scenarios.stage.Caller;
@@ -16,8 +17,6 @@ import java.util.random.RandomGenerator;
  * <p>In the history an order is {@code CLIENT/SEQUENCE}.
  */
 class OrderingClients extends AskingClients {
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   /** One in this many orders has a bad card, a bad address, or is for ropes. */
   private static final int ODD = 8;

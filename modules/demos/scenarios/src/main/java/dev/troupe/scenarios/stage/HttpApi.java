@@ -1,7 +1,9 @@
 package dev.troupe.scenarios.stage;
 
+import static dev.troupe.harness.support.Tooling.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.troupe.harness.support.Tooling;
 import dev.troupe.harness.world.World;
 import java.net.ConnectException;
 import java.net.URI;
@@ -19,12 +21,9 @@ import java.util.function.Function;
 /** Calls a node over HTTP, as a real client does. */
 final class HttpApi implements NodeApi {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
-
   private final World world;
   private final Function<String, URI> addresses;
-  private final HttpClient client =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(PATIENCE).build();
+  private final HttpClient client = Tooling.httpClient(PATIENCE);
 
   /**
    * @param addresses the base address of each node's API

@@ -1,8 +1,9 @@
 package dev.troupe.scenarios.storing;
 
+import static dev.troupe.harness.support.Tooling.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,8 +66,6 @@ enum Goods {
       return items;
     }
   };
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final String level;
 

@@ -1,7 +1,8 @@
 package dev.troupe.scenarios.sweep;
 
+import static dev.troupe.harness.support.Tooling.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.harness.cluster.Spawner;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.world.WorldException;
@@ -28,8 +29,6 @@ import java.util.stream.IntStream;
 
 /** Runs a script in the simulation with many seeds, spread over the threads of worker processes. */
 public final class SeedSweep {
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
    * A worker lives for a minute or two and would spend a third of it in the JIT compiler, so

@@ -1,8 +1,9 @@
 package dev.troupe.scenarios.sweep;
 
+import static dev.troupe.harness.support.Tooling.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.harness.script.Script;
 import dev.troupe.reports.html.Outcome;
@@ -24,8 +25,6 @@ import java.util.TreeMap;
  * holding, but each condition must be reached by at least one seed.
  */
 public final class SweepOutcome {
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Script script;
   private final Map<String, Integer> reached = new LinkedHashMap<>();

@@ -1,6 +1,6 @@
 package dev.troupe.benchmarks.barelog;
 
-import dev.troupe.benchmarks.barelog.Fork.Turn;
+import dev.troupe.benchmarks.barelog.TurnsMain.Turn;
 import dev.troupe.benchmarks.load.Forks;
 import dev.troupe.benchmarks.results.Results;
 import java.io.IOException;
@@ -33,14 +33,14 @@ public final class BareLogMain {
         """;
 
     Table(int jvms, int turns) {
-      super(HEAD, Fork.RECORD_BYTES, turns, jvms);
+      super(HEAD, TurnsMain.RECORD_BYTES, turns, jvms);
       line("");
       table(
           "| writers | written to | records/s | vs. plain file | CPU per record | vs. plain file |");
     }
 
     void rows(List<Turn> all) {
-      for (int writers : Fork.WRITERS) {
+      for (int writers : TurnsMain.WRITERS) {
         double plainRate = median(all, Contestant.PLAIN, writers, Turn::perSecond);
         double plainCpu = median(all, Contestant.PLAIN, writers, Turn::cpuMicros);
         for (Contestant contestant : Contestant.values()) {
@@ -64,7 +64,7 @@ public final class BareLogMain {
     var all = new ArrayList<Turn>();
     for (int i = 1; i <= jvms; i++) {
       Path folder = Path.of(arguments[1]).resolve("jvm-" + i);
-      for (String line : Forks.lines(Fork.class, folder, turns)) {
+      for (String line : Forks.lines(TurnsMain.class, folder, turns)) {
         all.add(Turn.parse(line));
       }
     }

@@ -1,7 +1,9 @@
 package dev.troupe.benchmarks.load;
 
+import static dev.troupe.harness.support.Tooling.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.troupe.harness.support.Tooling;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,11 +19,10 @@ import java.time.Duration;
  */
 public record Api(URI node, HttpClient client) {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   public Api(URI node) {
-    this(node, HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build());
+    this(node, Tooling.httpClient(PATIENCE));
   }
 
   /** A node's response. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.troupe.benchmarks.load.Api;
 import dev.troupe.benchmarks.load.Jvms;
 import dev.troupe.harness.cluster.NodeSpec;
+import dev.troupe.harness.support.Tooling;
 import dev.troupe.node.NodeMain;
 import java.io.IOException;
 import java.net.URI;
@@ -47,8 +48,7 @@ public final class TroupeByHttp implements Contestant {
   private static final int KEYS = 100;
 
   private final Jvms jvms;
-  private final HttpClient client =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final HttpClient client = Tooling.httpClient(PATIENCE);
   private final URI leader;
   private final AtomicLong asked = new AtomicLong();
 

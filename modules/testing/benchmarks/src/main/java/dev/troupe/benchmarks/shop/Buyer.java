@@ -1,14 +1,13 @@
 package dev.troupe.benchmarks.shop;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static dev.troupe.harness.support.Tooling.JSON;
+
 import dev.troupe.benchmarks.load.Api;
 import dev.troupe.benchmarks.load.ClosedLoop;
 import java.io.IOException;
 
 /** A client that places an order, waits until it has finished, and places the next. */
 final class Buyer implements ClosedLoop.Client {
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Api api;
   private final String name;

@@ -2,7 +2,7 @@ package dev.troupe.benchmarks.simulation;
 
 import java.time.Duration;
 
-/** Measures one row, in the JVM that {@link Fork} started for it. */
+/** Measures one row, in a JVM of its own. */
 final class RowMain {
 
   /** With fewer nodes, the JVM's own heap fluctuations of a few MiB exceed their memory use. */

@@ -1,5 +1,6 @@
 package dev.troupe.benchmarks.simulation;
 
+import dev.troupe.benchmarks.load.Forks;
 import dev.troupe.simulation.network.Messages;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -34,7 +35,7 @@ public final class SuiteMain {
     Table table = new Table(flags, ROWS.getFirst().rounds());
     for (Row row : ROWS) {
       System.out.println("Measuring " + row);
-      table.add(row, Fork.measure(row));
+      table.add(row, Measured.parse(Forks.lines(RowMain.class, (Object[]) row.arguments())));
     }
     table.write(file);
   }

@@ -1,6 +1,7 @@
 package dev.troupe.benchmarks.store;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static dev.troupe.harness.support.Tooling.JSON;
+
 import dev.troupe.benchmarks.load.Api;
 import dev.troupe.benchmarks.load.ClosedLoop;
 import dev.troupe.node.endpoints.StoreContext;
@@ -14,7 +15,6 @@ import java.util.Arrays;
  */
 final class StoreClient {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final int MOST_TRIES = 20;
 
   private final String name;

@@ -1,6 +1,7 @@
 package dev.troupe.benchmarks.views;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static dev.troupe.harness.support.Tooling.JSON;
+
 import dev.troupe.benchmarks.load.Jvms;
 import dev.troupe.benchmarks.views.Till.Pay;
 import dev.troupe.core.node.NodeContext;
@@ -32,7 +33,6 @@ public final class ViewingNode {
   private static final String BEGUN = "view-begun";
   private static final String BUILT = "view-built";
   private static final Duration LIMIT = Duration.ofMinutes(10);
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private ViewingNode() {}
 

@@ -2,7 +2,7 @@ package dev.troupe.benchmarks.barelog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.benchmarks.barelog.Fork.Turn;
+import dev.troupe.benchmarks.barelog.TurnsMain.Turn;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -23,8 +23,8 @@ class BareLogSmokeTest {
       try (var log = contestant.open(folder)) {
         Path own = folder.resolve(contestant.name());
         long before = bytes(own);
-        log.write(ByteBuffer.allocate(Fork.RECORD_BYTES));
-        log.write(ByteBuffer.allocate(Fork.RECORD_BYTES));
+        log.write(ByteBuffer.allocate(TurnsMain.RECORD_BYTES));
+        log.write(ByteBuffer.allocate(TurnsMain.RECORD_BYTES));
         assertThat(bytes(own) - before).as(contestant.title).isEqualTo(2 * (36 + 8 + 256));
       }
     }
@@ -41,8 +41,8 @@ class BareLogSmokeTest {
     var all = new ArrayList<Turn>();
     for (Contestant contestant : Contestant.values()) {
       try (var log = contestant.open(folder)) {
-        for (int writers : Fork.WRITERS) {
-          Turn turn = Fork.turn(contestant, log, writers);
+        for (int writers : TurnsMain.WRITERS) {
+          Turn turn = TurnsMain.turn(contestant, log, writers);
           assertThat(turn.perSecond()).isPositive();
           assertThat(Turn.parse(turn.toString())).isEqualTo(turn);
           all.add(turn);

@@ -1,5 +1,6 @@
 package dev.troupe.harness.cluster;
 
+import dev.troupe.harness.support.Tooling;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -19,8 +20,7 @@ final class Readiness implements AutoCloseable {
   /** Loopback answers at once; a full backlog of connections does not. */
   private static final int PROBE_MILLIS = 20;
 
-  private final HttpClient client =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(PATIENCE).build();
+  private final HttpClient client = Tooling.httpClient(PATIENCE);
   private final WorldLoop loop;
 
   Readiness(WorldLoop loop) {

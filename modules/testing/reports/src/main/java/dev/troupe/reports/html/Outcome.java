@@ -1,7 +1,8 @@
 package dev.troupe.reports.html;
 
+import static dev.troupe.harness.support.Tooling.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -26,16 +27,11 @@ public record Outcome(
     Optional<Judged> twin,
     String report) {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
-
   /** The pattern holds, all conditions were reached, and the twin, if there is one, broke. */
   public static final int HOLDS = 0;
 
   /** The pattern is broken. */
   public static final int BROKEN = 1;
-
-  /** Nothing ran, because the input is invalid. */
-  public static final int BAD_INPUT = 2;
 
   /** A condition was not reached, a check saw too little, or the twin did not break. */
   public static final int INCONCLUSIVE = 3;

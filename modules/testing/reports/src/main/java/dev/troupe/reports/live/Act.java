@@ -1,5 +1,7 @@
 package dev.troupe.reports.live;
 
+import static dev.troupe.harness.support.Tooling.JSON;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.harness.recording.Marks;
 import dev.troupe.harness.world.World;
@@ -51,17 +53,17 @@ final class Act {
 
   private static ObjectNode facts(About about, List<String> nodes) {
     ObjectNode facts = facts(about.title(), about.group(), nodes, about.marks());
-    facts.set("addresses", Telling.JSON.valueToTree(about.addresses()));
+    facts.set("addresses", JSON.valueToTree(about.addresses()));
     facts.put("pattern", about.pattern());
     return facts.put("play", about.byHand().map(LivePage.ByHand::play).orElse(""));
   }
 
   /** Returns what the page needs to draw the events. */
   static ObjectNode facts(String title, String group, List<String> nodes, Marks marks) {
-    ObjectNode facts = Telling.JSON.createObjectNode().put("title", title).put("group", group);
-    facts.set("nodes", Telling.JSON.valueToTree(nodes));
-    facts.set("signs", Telling.JSON.valueToTree(marks.signs()));
-    facts.set("addresses", Telling.JSON.valueToTree(Map.of()));
+    ObjectNode facts = JSON.createObjectNode().put("title", title).put("group", group);
+    facts.set("nodes", JSON.valueToTree(nodes));
+    facts.set("signs", JSON.valueToTree(marks.signs()));
+    facts.set("addresses", JSON.valueToTree(Map.of()));
     return facts;
   }
 }

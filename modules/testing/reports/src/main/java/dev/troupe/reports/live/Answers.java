@@ -1,7 +1,10 @@
 package dev.troupe.reports.live;
 
+import static dev.troupe.harness.support.Tooling.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.harness.support.Tooling;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -23,7 +26,7 @@ final class Answers implements AutoCloseable {
 
   private static final String EACH = "/*";
 
-  private final HttpClient client = HttpClient.newBuilder().connectTimeout(PATIENCE).build();
+  private final HttpClient client = Tooling.httpClient(PATIENCE);
 
   /**
    * Returns the request path with the name substituted for the braces, or with the default name.
@@ -43,7 +46,7 @@ final class Answers implements AutoCloseable {
   ObjectNode ask(Map<String, URI> nodes, String question) {
     var asked = new LinkedHashMap<String, CompletableFuture<JsonNode>>();
     nodes.forEach((node, address) -> asked.put(node, ask(address, question)));
-    ObjectNode answers = Telling.JSON.createObjectNode();
+    ObjectNode answers = JSON.createObjectNode();
     asked.forEach((node, answer) -> answers.set(node, answer.join()));
     return answers;
   }
@@ -61,7 +64,7 @@ final class Answers implements AutoCloseable {
     if (names.has("problem")) {
       return CompletableFuture.completedFuture(names);
     }
-    var answers = Telling.JSON.createObjectNode();
+    var answers = JSON.createObjectNode();
     var all = CompletableFuture.<Void>completedFuture(null);
     for (JsonNode name : names.path(names.fieldNames().next())) {
       var told = get(node, path + encoded(name.asText()));
@@ -85,7 +88,7 @@ final class Answers implements AutoCloseable {
 
   private static JsonNode read(HttpResponse<String> response) {
     try {
-      JsonNode body = Telling.JSON.readTree(response.body());
+      JsonNode body = JSON.readTree(response.body());
       return body.has("error") ? problem(body.get("error").asText()) : body;
     } catch (IOException e) {
       return problem("the response is not JSON: " + response.body());
@@ -93,7 +96,7 @@ final class Answers implements AutoCloseable {
   }
 
   private static ObjectNode problem(String why) {
-    return Telling.JSON.createObjectNode().put("problem", why);
+    return JSON.createObjectNode().put("problem", why);
   }
 
   @Override

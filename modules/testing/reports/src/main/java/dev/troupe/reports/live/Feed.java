@@ -1,5 +1,7 @@
 package dev.troupe.reports.live;
 
+import static dev.troupe.harness.support.Tooling.JSON;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.core.trace.TraceEvent;
 import java.util.ArrayDeque;
@@ -108,7 +110,7 @@ final class Feed {
   }
 
   private ObjectNode message(long nowMicros, Collection<TraceEvent> events) {
-    ObjectNode message = Telling.JSON.createObjectNode().put("now", nowMicros / 1000);
+    ObjectNode message = JSON.createObjectNode().put("now", nowMicros / 1000);
     message.put("said", said).set("events", Telling.json(events, 0));
     return message;
   }

@@ -1,5 +1,7 @@
 package dev.troupe.reports.live;
 
+import static dev.troupe.harness.support.Tooling.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -161,7 +163,7 @@ public final class LivePage implements AutoCloseable {
   }
 
   private static void json(HttpExchange request, Object body) throws IOException {
-    Web.send(request, 200, "application/json", Telling.JSON.writeValueAsBytes(body));
+    Web.send(request, 200, "application/json", JSON.writeValueAsBytes(body));
   }
 
   /**
@@ -201,7 +203,7 @@ public final class LivePage implements AutoCloseable {
     }
     Click click;
     try (InputStream body = request.getRequestBody()) {
-      click = Telling.JSON.readValue(body.readNBytes(MOST_BYTES), Click.class);
+      click = JSON.readValue(body.readNBytes(MOST_BYTES), Click.class);
     } catch (JsonProcessingException e) {
       Web.say(request, 400, "not a click: " + e.getOriginalMessage());
       return;

@@ -1,5 +1,7 @@
 package dev.troupe.reports.live;
 
+import static dev.troupe.harness.support.Tooling.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -70,8 +72,7 @@ public final class Replay {
   /** Escapes everything that is not valid in UTF-8 or could close the script element. */
   private static String json(ObjectNode recording) {
     try {
-      return Telling.JSON
-          .writer()
+      return JSON.writer()
           .with(JsonWriteFeature.ESCAPE_NON_ASCII)
           .writeValueAsString(recording)
           .replace("<", "\\u003c");
@@ -96,7 +97,7 @@ public final class Replay {
   }
 
   private static ObjectNode recording(ReportInput input) {
-    ObjectNode all = Telling.JSON.createObjectNode().put("scenario", input.outcome().scenario());
+    ObjectNode all = JSON.createObjectNode().put("scenario", input.outcome().scenario());
     var sides = all.putArray("sides");
     input
         .twin()
@@ -106,7 +107,7 @@ public final class Replay {
   }
 
   private static ObjectNode side(String role, Judged judged, Recording run) {
-    ObjectNode side = Telling.JSON.createObjectNode().put("role", role);
+    ObjectNode side = JSON.createObjectNode().put("role", role);
     side.put("verdict", judged.verdict().label()).put("end", run.duration().toMillis());
     side.set("about", Act.facts(run.title(), run.group().orElse(""), run.nodes(), run.marks()));
     side.set("events", Telling.json(told(run), run.zeroMicros()));

@@ -1,6 +1,7 @@
 package dev.troupe.reports.live;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static dev.troupe.harness.support.Tooling.JSON;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.troupe.core.trace.TraceEvent;
 import java.util.ArrayList;
@@ -11,8 +12,6 @@ import java.util.Map;
 
 /** Converts a trace for the page. Writes are too frequent to list, so they are counted per node. */
 final class Telling {
-
-  static final ObjectMapper JSON = new ObjectMapper();
 
   private final List<String> untold;
   private final List<TraceEvent> news = new ArrayList<>();

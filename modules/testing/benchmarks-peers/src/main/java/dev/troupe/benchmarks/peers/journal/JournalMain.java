@@ -33,7 +33,7 @@ public final class JournalMain {
         """;
 
     Table() {
-      super(HEAD, FORKS, Fork.ENTITIES, Load.EVENTS);
+      super(HEAD, FORKS, OneJournalMain.ENTITIES, Load.EVENTS);
       line("");
       table(
           "| journal | fsync before acknowledgement | 1 actor | 16 | 256 | write all | recover all |");
@@ -80,11 +80,11 @@ public final class JournalMain {
       for (Plugin plugin : Plugin.values()) {
         Path folder = runs.resolve("%s-%d".formatted(plugin, i));
         few.computeIfAbsent(plugin, first -> new ArrayList<>())
-            .add(fork(Fork.class, plugin, folder, "few"));
+            .add(fork(OneJournalMain.class, plugin, folder, "few"));
       }
     }
     for (Plugin plugin : Plugin.values()) {
-      var many = fork(Fork.class, plugin, runs.resolve(plugin + "-many"), "many");
+      var many = fork(OneJournalMain.class, plugin, runs.resolve(plugin + "-many"), "many");
       var row = new StringBuilder("| %s | %s |".formatted(plugin.title, plugin.durability));
       for (int count : Load.ACTORS) {
         row.append(Results.format(" %.0f/s |", median(few.get(plugin), "" + count)));

@@ -15,7 +15,7 @@ import java.util.List;
  * Runs all contestants in one JVM in short turns, because the speed of a shared disk can triple
  * within a second. Prints one line per turn.
  */
-public final class Fork {
+public final class TurnsMain {
 
   static final List<Integer> WRITERS = List.of(1, 64);
   static final int RECORD_BYTES = 256;
@@ -25,7 +25,7 @@ public final class Fork {
   /** The number of warm-up turns, for JIT compilation. */
   private static final int WARM = 10;
 
-  private Fork() {}
+  private TurnsMain() {}
 
   /** Arguments: a folder, and the number of turns per contestant. */
   public static void main(String[] arguments) throws Exception {

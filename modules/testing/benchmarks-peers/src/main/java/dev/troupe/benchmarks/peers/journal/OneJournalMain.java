@@ -8,11 +8,11 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Measures one journal in its own JVM. */
-public final class Fork {
+public final class OneJournalMain {
 
   static final int ENTITIES = 20_000;
 
-  private Fork() {}
+  private OneJournalMain() {}
 
   /** Arguments: the plugin's name, a folder, and "few" or "many" entities. */
   public static void main(String[] arguments) throws Exception {
