@@ -55,6 +55,9 @@ final class SagaIndex {
       case Heard heard -> {
         predatesEpochs |= heard.epoch().isEmpty();
         RequestKey saga = heard.event().saga();
+        if (finished.remove(saga) != null) {
+          stories.remove(saga); // its id was reused after a lower limit had evicted it
+        }
         stories.put(saga, find(saga).orElse(Story.empty(saga)).with(heard.event()));
       }
       case Finished end -> {

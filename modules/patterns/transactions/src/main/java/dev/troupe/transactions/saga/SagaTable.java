@@ -46,6 +46,7 @@ final class SagaTable {
         event instanceof SagaStarted started ? Progress.of(started) : before.apply(event);
     if (before != null) {
       leave(before);
+      ended.remove(before.id()); // its id was reused after a lower limit had evicted it
     }
     enter(after);
     if (after.status().ended()) {
