@@ -74,8 +74,16 @@ record ParticipantState(
     return found;
   }
 
-  /** Returns why a transaction cannot lock these keys, if it cannot. */
+  /**
+   * Returns why a transaction cannot be prepared with these keys, if it cannot.
+   *
+   * <p>A name is not prepared again while this participant still repeats its acknowledgement of an
+   * earlier commit. If that names no attempt, the group would count it for the new decision.
+   */
   Optional<String> conflict(String transaction, List<String> keys) {
+    if (unacknowledged.containsKey(transaction)) {
+      return Optional.of("an earlier transaction with this name has committed here");
+    }
     return prepared.containsKey(transaction)
         ? Optional.of("another attempt of this transaction is in progress")
         : keys.stream()
