@@ -1,9 +1,7 @@
 package dev.troupe.transactions.cqrs;
 
-import java.util.UUID;
+import dev.troupe.transactions.offsets.Offsets;
 import org.apache.pekko.persistence.query.Offset;
-import org.apache.pekko.persistence.query.Sequence;
-import org.apache.pekko.persistence.query.TimeBasedUUID;
 
 /**
  * One build of a view. There can be two at a time: one that serves queries, and one that is being
@@ -12,7 +10,7 @@ import org.apache.pekko.persistence.query.TimeBasedUUID;
  * @param view the name of the view
  * @param number higher than that of every earlier generation
  * @param version of the projection
- * @param source a description of its {@link Events}
+ * @param source a description of its {@link Events}, or {@code reset} after {@code ReadModel.reset}
  * @param events the number of events applied
  * @param seenTo the offset of the last event applied
  */
@@ -51,44 +49,6 @@ public record Generation(
 
   /** Returns whether the other generation has a later offset. */
   boolean isBehind(Generation other) {
-    return compare(seenTo, other.seenTo) < 0;
-  }
-
-  private static int compare(Offset one, Offset other) {
-    if (one instanceof Sequence a && other instanceof Sequence b) {
-      return a.compareTo(b);
-    }
-    if (one instanceof TimeBasedUUID a && other instanceof TimeBasedUUID b) {
-      return a.compareTo(b);
-    }
-    return Boolean.compare(isNone(other), isNone(one));
-  }
-
-  private static boolean isNone(Offset offset) {
-    return offset.equals(Offset.noOffset());
-  }
-
-  /** Returns an offset in its stored form. */
-  static String text(Offset offset) {
-    if (isNone(offset)) {
-      return "";
-    }
-    return switch (offset) {
-      case Sequence sequence -> "" + sequence.value();
-      case TimeBasedUUID time -> time.value().toString();
-      default ->
-          throw new IllegalArgumentException(
-              "%s cannot be kept: a view needs a journal whose offsets are Sequence or TimeBasedUUID"
-                  .formatted(offset));
-    };
-  }
-
-  static Offset offset(String text) {
-    if (text == null || text.isEmpty()) { // some databases store the empty string as null
-      return Offset.noOffset();
-    }
-    return text.contains("-")
-        ? Offset.timeBasedUUID(UUID.fromString(text))
-        : Offset.sequence(Long.parseLong(text));
+    return Offsets.isBefore(seenTo, other.seenTo);
   }
 }

@@ -1,6 +1,7 @@
 package dev.troupe.transactions.cqrs;
 
 import dev.troupe.transactions.cqrs.Generation.State;
+import dev.troupe.transactions.offsets.Cursor;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.apache.pekko.persistence.query.EventEnvelope;
+import org.apache.pekko.persistence.query.Offset;
 
 /**
  * All SQL for the generations of a view. Each generation has its own schema. The table {@code
@@ -70,7 +72,7 @@ final class Generations {
             State.BUILDING,
             projection.events().toString(),
             0,
-            Generation.offset(""));
+            Offset.noOffset());
     // Some databases commit DDL at once. A crash here leaves a schema that nothing refers to yet.
     transact(
         (connection, views) -> {
@@ -86,11 +88,7 @@ final class Generations {
         });
     transact(
         (connection, views) -> {
-          run(
-              connection,
-              "UPDATE %s SET state = 'REPLACED' WHERE name = ? AND state IN ('BUILDING', 'INCOMPLETE')"
-                  .formatted(views),
-              made.view());
+          replaceUnfinished(connection, views);
           return run(
               connection,
               "INSERT INTO %s (name, %s) VALUES (?, ?, ?, ?, ?, 0, '')".formatted(views, COLUMNS),
@@ -101,6 +99,31 @@ final class Generations {
               made.source());
         });
     return all();
+  }
+
+  /**
+   * Discards the generations that do not serve, and lets the next one take over from the serving
+   * one without being compared to it.
+   */
+  void reset() throws SQLException {
+    transact(
+        (connection, views) -> {
+          run(connection, TABLE.formatted(views));
+          replaceUnfinished(connection, views);
+          return run(
+              connection,
+              "UPDATE %s SET source = 'reset' WHERE name = ? AND state = 'SERVING'"
+                  .formatted(views),
+              projection.name());
+        });
+  }
+
+  private void replaceUnfinished(Connection connection, String views) throws SQLException {
+    run(
+        connection,
+        "UPDATE %s SET state = 'REPLACED' WHERE name = ? AND state IN ('BUILDING', 'INCOMPLETE')"
+            .formatted(views),
+        projection.name());
   }
 
   private boolean isOurs(Generation it) {
@@ -155,7 +178,7 @@ final class Generations {
             return before.in(State.REPLACED);
           }
           throw new SQLException(
-              before + "  was advanced by another process: this batch was rolled back");
+              before + " was advanced by another process: this batch was rolled back");
         });
   }
 
@@ -185,19 +208,23 @@ final class Generations {
               && change(connection, views, present.get(), State.REPLACED) == 0) {
             return built; // the serving generation has just advanced
           }
-          change(connection, views, built, State.SERVING);
+          if (change(connection, views, built, State.SERVING) == 0) {
+            connection.rollback(); // the generation was discarded while it was being built
+            return built;
+          }
           return built.in(State.SERVING);
         });
   }
 
   /**
-   * @return 0 if the generation has advanced meanwhile, so that nothing was changed
+   * @return 0 if the generation has advanced or was replaced meanwhile, so that nothing was changed
    */
   private static int change(Connection connection, String views, Generation it, State state)
       throws SQLException {
     return run(
         connection,
-        "UPDATE %s SET state = ? WHERE name = ? AND number = ? AND events = ?".formatted(views),
+        "UPDATE %s SET state = ? WHERE name = ? AND number = ? AND events = ? AND state <> 'REPLACED'"
+            .formatted(views),
         state.name(),
         it.view(),
         it.number(),

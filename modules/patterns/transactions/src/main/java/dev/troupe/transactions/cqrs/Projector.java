@@ -2,7 +2,10 @@ package dev.troupe.transactions.cqrs;
 
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.journal.query.ConsumerOffsets;
+import dev.troupe.resilience.Guard;
 import dev.troupe.transactions.cqrs.Generation.State;
+import dev.troupe.transactions.offsets.Cursor;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,10 +43,11 @@ final class Projector extends AbstractBehavior<Projector.Message> {
   sealed interface Message {}
 
   /** A request to rebuild the view. */
-  record Rebuild(CompletableFuture<Done> begun) implements Message {}
+  record Rebuild(boolean isReset, CompletableFuture<Done> begun) implements Message {}
 
   private enum Next implements Message {
-    LOOK
+    LOOK,
+    RELEASE
   }
 
   private record Looked(
@@ -68,6 +72,7 @@ final class Projector extends AbstractBehavior<Projector.Message> {
   private final SortedMap<Integer, SharedKillSwitch> feeds = new TreeMap<>();
 
   private List<Rebuild> orders = new ArrayList<>();
+  private Optional<Generation> serving = Optional.empty();
   private boolean isLooking;
   private boolean looksAgain;
 
@@ -105,12 +110,14 @@ final class Projector extends AbstractBehavior<Projector.Message> {
     this.materializer = SystemMaterializer.get(system).materializer();
     this.journal =
         PersistenceQuery.get(system).getReadJournalFor(ReadJournal.class, settings.readJournal());
+    timers.startTimerWithFixedDelay(Next.RELEASE, Cursor.RELEASE_INTERVAL);
   }
 
   @Override
   public Receive<Message> createReceive() {
     return newReceiveBuilder()
         .onMessageEquals(Next.LOOK, this::look)
+        .onMessageEquals(Next.RELEASE, this::releaseIfCaughtUp)
         .onMessage(Rebuild.class, this::order)
         .onMessage(Looked.class, this::feed)
         .onMessage(Ended.class, this::ended)
@@ -137,12 +144,17 @@ final class Projector extends AbstractBehavior<Projector.Message> {
       orders = new ArrayList<>();
       getContext()
           .pipeToSelf(
-              blocking
-                  .call(() -> database.prepare(!now.isEmpty()))
-                  .thenCompose(this::withoutReplaced),
+              blocking.call(() -> prepare(now)).thenCompose(this::withoutReplaced),
               (found, failure) -> new Looked(found, now, Optional.ofNullable(failure)));
     }
     return this;
+  }
+
+  private List<Generation> prepare(List<Rebuild> requests) throws SQLException {
+    if (requests.stream().anyMatch(Rebuild::isReset)) {
+      database.reset();
+    }
+    return database.prepare(!requests.isEmpty());
   }
 
   /**
@@ -173,7 +185,7 @@ final class Projector extends AbstractBehavior<Projector.Message> {
       return look();
     }
     var all = looked.generations();
-    var serving = all.stream().filter(it -> it.state() == State.SERVING).findFirst();
+    serving = all.stream().filter(it -> it.state() == State.SERVING).findFirst();
     for (Generation it : all) {
       if (versions.containsKey(it.version())
           && it.state() != State.INCOMPLETE
@@ -207,7 +219,7 @@ final class Projector extends AbstractBehavior<Projector.Message> {
           getContext()
               .getLog()
               .error(
-                  "generation {} does not take over: the journal no longer has all events that the serving generation has applied",
+                  "generation {} does not take over: the journal no longer has all events that the serving generation has applied. To accept that, call ReadModel.reset",
                   ended.generation());
       default -> {} // it has more to read
     }
@@ -224,9 +236,12 @@ final class Projector extends AbstractBehavior<Projector.Message> {
     getContext()
         .getLog()
         .warn(
-            "a view is paused after a failure, and retries in {}: {}",
+            "a view is paused after a failure, and retries in {}: {}{}",
             settings.pause(),
-            "" + failure);
+            Guard.cause(failure).toString(),
+            Guard.cause(failure) instanceof IllegalArgumentException
+                ? ". If the journal rejects the view's offset, call ReadModel.reset"
+                : "");
     timers.startSingleTimer(Next.LOOK, settings.pause());
     return this;
   }
@@ -259,7 +274,7 @@ final class Projector extends AbstractBehavior<Projector.Message> {
                 (it.state() == State.SERVING
                         ? events.live(journal, cursor.resumeAfter())
                         : events.current(journal, cursor.resumeAfter()))
-                    .via(cursor.skipApplied())
+                    .via(cursor.skipConsumed())
                     .via(until.flow())
                     .batch(
                         settings.batch(),
@@ -300,6 +315,23 @@ final class Projector extends AbstractBehavior<Projector.Message> {
             && versions.get(it.version()).events() instanceof Events.Tagged
         ? log.seen(it.schema(), upTo).thenApply(done -> it)
         : CompletableFuture.completedStage(it);
+  }
+
+  /** A failure only makes the journal retain events until the next time. */
+  private Projector releaseIfCaughtUp() {
+    serving
+        .filter(it -> feeds.containsKey(it.number()))
+        .ifPresent(
+            it -> {
+              if (journal instanceof ConsumerOffsets log
+                  && versions.get(it.version()).events() instanceof Events.Tagged(String tag)) {
+                blocking
+                    .call(() -> database.cursor(it))
+                    .thenCompose(
+                        cursor -> cursor.releaseIfCaughtUp(log, it.schema(), tag, materializer));
+              }
+            });
+    return this;
   }
 
   private CompletionStage<?> forget(Generation it) {

@@ -92,8 +92,24 @@ public final class ReadModel {
    * @return completes when the rebuild is recorded, so that it resumes after a crash
    */
   public CompletionStage<Done> rebuild() {
+    return rebuild(false);
+  }
+
+  /**
+   * Rebuilds the view from the events that the journal has now, in place of any rebuild in
+   * progress. Unlike {@link #rebuild}, the new generation takes over even if it has fewer events
+   * than the current one, which serves queries until then. Use it when the journal rejects the
+   * view's offset, or was replaced, restored or truncated.
+   *
+   * @return completes when the reset is recorded, so that it resumes after a crash
+   */
+  public CompletionStage<Done> reset() {
+    return rebuild(true);
+  }
+
+  private CompletionStage<Done> rebuild(boolean isReset) {
     var begun = new CompletableFuture<Done>();
-    projector.tell(new Rebuild(begun));
+    projector.tell(new Rebuild(isReset, begun));
     return begun.minimalCompletionStage();
   }
 

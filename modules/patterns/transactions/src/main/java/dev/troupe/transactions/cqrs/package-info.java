@@ -21,11 +21,11 @@
  * <p><b>Not guaranteed.</b> Read-your-writes: a view is eventually consistent. Rebuilding from
  * deleted events: Troupe's journals retain them until a view by tag has read them, but no longer. A
  * rebuilt generation with fewer events than the old one is {@code INCOMPLETE} and does not take
- * over.
+ * over, unless the view is {@linkplain dev.troupe.transactions.cqrs.ReadModel#reset reset}.
  *
  * <p><b>API.</b> The application implements {@link dev.troupe.transactions.cqrs.Projection}. {@link
  * dev.troupe.transactions.cqrs.ReadModel} starts, queries and rebuilds a view. Any JDBC database
- * with schemas and transactions should work; H2 and PostgreSQL were tried.
+ * with schemas and transactions should work; H2 and PostgreSQL are tested.
  *
  * <p><b>Persisted.</b> In the database: the table {@code troupe_views}, with the progress of each
  * generation, and one schema per generation, such as {@code sales_1}.

@@ -1,9 +1,12 @@
 package dev.troupe.transactions.outbox;
 
+import dev.troupe.transactions.outbox.OffsetTracker.Checkpoint;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.pekko.persistence.query.EventEnvelope;
@@ -15,30 +18,22 @@ final class Backlog {
   static final class Item {
     Message message;
 
+    /** Where to find the message after a crash; empty if it is part of the outbox's own state. */
+    final Optional<Checkpoint> checkpoint;
+
     /** The event, as long as the payload function fails for it. The message has no payload then. */
     Optional<EventEnvelope> unmapped = Optional.empty();
 
     /** Why the payload function failed in the last attempt, if it did. */
     Optional<String> problem = Optional.empty();
 
-    /** Where to find the message after a crash; empty if it is part of the outbox's own state. */
-    Optional<Checkpoint> checkpoint = Optional.empty();
-
     int attempts;
 
-    Item(Message message) {
+    Item(Message message, Optional<Checkpoint> checkpoint) {
       this.message = message;
+      this.checkpoint = checkpoint;
     }
   }
-
-  /**
-   * The progress that may be persisted while a message is the oldest unsettled one.
-   *
-   * @param number the message's position in reading order
-   * @param offset of the event before the message
-   * @param settled how many messages were settled when this one was read
-   */
-  record Checkpoint(long number, String offset, long settled) {}
 
   private final SortedMap<String, Deque<Item>> byKey = new TreeMap<>();
 
@@ -46,25 +41,18 @@ final class Backlog {
   private final Deque<String> ready = new ArrayDeque<>();
 
   /** The items with a checkpoint, in reading order. */
-  private final SortedMap<Long, Item> unsettled = new TreeMap<>();
+  private final SequencedSet<Item> unsettled = new LinkedHashSet<>();
 
-  private long read;
   private int size;
 
   /** Adds a message that was redriven from the outbox's own state. */
-  void add(Message redriven) {
-    enqueue(new Item(redriven));
+  void addRedriven(Message message) {
+    add(new Item(message, Optional.empty()));
   }
 
-  /** Adds a message that was read from the journal; see {@link Checkpoint}. */
-  void add(Item item, String offset, long settled) {
-    item.checkpoint = Optional.of(new Checkpoint(++read, offset, settled));
-    unsettled.put(read, item);
-    enqueue(item);
-  }
-
-  private void enqueue(Item item) {
+  void add(Item item) {
     size++;
+    item.checkpoint.ifPresent(checkpoint -> unsettled.add(item));
     String key = item.message.key();
     if (!byKey.containsKey(key)) {
       byKey.put(key, new ArrayDeque<>());
@@ -112,14 +100,12 @@ final class Backlog {
 
   private void untrack(Item item) {
     size--;
-    item.checkpoint.ifPresent(checkpoint -> unsettled.remove(checkpoint.number()));
+    unsettled.remove(item);
   }
 
   /** Returns the unsettled item that was read first. */
   Optional<Item> oldest() {
-    return unsettled.isEmpty()
-        ? Optional.empty()
-        : Optional.of(unsettled.get(unsettled.firstKey()));
+    return unsettled.stream().findFirst();
   }
 
   /** Returns a failure of the payload function that currently blocks a key. */

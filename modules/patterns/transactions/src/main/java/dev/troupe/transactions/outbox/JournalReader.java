@@ -1,8 +1,10 @@
 package dev.troupe.transactions.outbox;
 
 import dev.troupe.resilience.Guard;
+import dev.troupe.transactions.offsets.Cursor;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -27,12 +29,10 @@ final class JournalReader {
   private final TaggedEvents events;
   private final Materializer materializer;
   private final Consumer<Signal> actor;
-
-  /** The offset of the last event read. */
-  private String offset = "";
+  private Cursor cursor;
 
   /** Identifies the current stream, so that signals of earlier ones are ignored. */
-  private Object stream = new Object();
+  private Object stream;
 
   private Optional<CompletableFuture<Done>> demand = Optional.empty();
   private Optional<String> problem = Optional.empty();
@@ -46,20 +46,23 @@ final class JournalReader {
     this.actor = actor;
   }
 
-  /** Starts reading after this offset. */
-  void start(String after) {
-    offset = after;
+  /** Starts reading after this offset, in place of any earlier stream. */
+  void start(String offset) {
+    cursor = Cursor.parse(offset);
+    problem = Optional.empty();
     restart();
   }
 
-  /** Starts a new stream after the last event read. */
+  /** Starts a new stream after the last envelope read. */
   void restart() {
+    demand.ifPresent(JournalReader::cancel);
+    demand = Optional.empty();
     Object current = new Object();
     stream = current;
     events
         .read(
             materializer,
-            offset,
+            cursor,
             batch -> {
               var more = new CompletableFuture<Done>();
               actor.accept(new Batch(current, batch, more));
@@ -68,37 +71,46 @@ final class JournalReader {
         .whenComplete((done, failure) -> actor.accept(new Stopped(current, failure)));
   }
 
+  private static void cancel(CompletableFuture<Done> demand) {
+    demand.completeExceptionally(new CancellationException("the stream was replaced"));
+  }
+
   /**
    * Processes a signal of the stream.
    *
-   * @param consumer receives each event with the offset of the event before it
+   * @param consumer receives each envelope with the cursor after it
    * @return false if the stream has stopped, and must be restarted after a pause
    */
-  boolean handle(Signal signal, BiConsumer<EventEnvelope, String> consumer) {
+  boolean handle(Signal signal, BiConsumer<EventEnvelope, Cursor> consumer) {
     switch (signal) {
       case Batch batch when batch.stream() == stream -> {
         problem = Optional.empty();
         demand = Optional.of(batch.demand());
-        try {
-          for (EventEnvelope event : batch.events()) {
-            String next = TaggedEvents.text(event.offset());
-            consumer.accept(event, offset);
-            offset = next;
-          }
-        } catch (IllegalArgumentException unusable) {
-          batch.demand().completeExceptionally(unusable);
+        for (EventEnvelope event : batch.events()) {
+          cursor = cursor.after(List.of(event));
+          consumer.accept(event, cursor);
         }
       }
+      case Batch stale -> cancel(stale.demand());
       case Stopped(var stopped, var cause) when stopped == stream -> {
         stream = new Object();
         demand = Optional.empty();
-        problem =
-            Optional.of(cause == null ? "the event stream completed" : "" + Guard.cause(cause));
+        problem = Optional.of(describe(cause));
         return false;
       }
-      default -> {} // from an earlier stream
+      case Stopped stale -> {}
     }
     return true;
+  }
+
+  private String describe(Throwable failure) {
+    if (failure == null) {
+      return "the event stream completed";
+    }
+    Throwable cause = Guard.cause(failure);
+    return cause instanceof IllegalArgumentException
+        ? cause + ". If the journal rejects the outbox's offset, call Outbox.resetOffset"
+        : cause.toString();
   }
 
   /** Requests the next batch. */
@@ -117,10 +129,6 @@ final class JournalReader {
     return problem;
   }
 
-  String offset() {
-    return offset;
-  }
-
   /** Lets the journal discard deleted events up to this offset. */
   void release(String upTo) {
     events.release(upTo);
@@ -128,6 +136,6 @@ final class JournalReader {
 
   /** Releases all events read, and any later ones that do not have the tag. */
   void releaseAll() {
-    events.releaseAll(materializer, offset);
+    events.releaseAll(materializer, cursor);
   }
 }

@@ -1,6 +1,7 @@
 package dev.troupe.transactions.outbox;
 
 import dev.troupe.text.Texts;
+import dev.troupe.transactions.offsets.Offsets;
 import dev.troupe.transactions.outbox.OutboxState.Unmapped;
 import java.time.Instant;
 import java.util.Base64;
@@ -32,22 +33,25 @@ record MessageMapper(
    */
   record Failed(Message placeholder, String reason) implements Result {}
 
-  Result map(EventEnvelope event) {
+  /**
+   * @param part see {@link Message#part}
+   */
+  Result map(EventEnvelope event, int part) {
     try {
       return Objects.requireNonNull(payload.apply(event), "it returned null")
-          .<Result>map(text -> new Mapped(message(event, text)))
+          .<Result>map(text -> new Mapped(message(event, part, text)))
           .orElseGet(Skipped::new);
     } catch (RuntimeException | AssertionError | LinkageError e) {
       return new Failed(
-          message(event, ""),
+          message(event, part, ""),
           "the payload function failed for event %d of %s: %s"
               .formatted(event.sequenceNr(), event.persistenceId(), e));
     }
   }
 
-  private Message message(EventEnvelope event, String text) {
+  private Message message(EventEnvelope event, int part, String text) {
     return new Message(
-        key(event), event.sequenceNr(), text, Instant.ofEpochMilli(event.timestamp()));
+        key(event), event.sequenceNr(), text, Instant.ofEpochMilli(event.timestamp()), part);
   }
 
   /** An event for which the lane function fails is in the default lane. */
@@ -73,7 +77,7 @@ record MessageMapper(
     } catch (Exception e) {
       // An event adapter produced a type without a serializer: retry() reports that.
     }
-    String offset = TaggedEvents.text(event.offset());
+    String offset = Offsets.text(event.offset());
     return new Unmapped(placeholder, event.persistenceId(), offset, serializerId, manifest, bytes);
   }
 
@@ -90,10 +94,11 @@ record MessageMapper(
     }
     return map(
         new EventEnvelope(
-            TaggedEvents.offset(stored.offset()),
+            Offsets.parse(stored.offset()),
             stored.persistenceId(),
             placeholder.sequence(),
             event.get(),
-            placeholder.at().toEpochMilli()));
+            placeholder.at().toEpochMilli()),
+        placeholder.part());
   }
 }

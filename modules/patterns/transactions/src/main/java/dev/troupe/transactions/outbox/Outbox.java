@@ -2,9 +2,15 @@ package dev.troupe.transactions.outbox;
 
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.transactions.outbox.OutboxActor.Command;
-import dev.troupe.transactions.outbox.OutboxActor.Drop;
-import dev.troupe.transactions.outbox.OutboxActor.Redrive;
+import dev.troupe.transactions.outbox.OutboxProtocol.Command;
+import dev.troupe.transactions.outbox.OutboxProtocol.Drop;
+import dev.troupe.transactions.outbox.OutboxProtocol.GetMetrics;
+import dev.troupe.transactions.outbox.OutboxProtocol.ListDeadLetters;
+import dev.troupe.transactions.outbox.OutboxProtocol.Metrics;
+import dev.troupe.transactions.outbox.OutboxProtocol.Redrive;
+import dev.troupe.transactions.outbox.OutboxProtocol.RedriveAll;
+import dev.troupe.transactions.outbox.OutboxProtocol.ResetOffset;
+import dev.troupe.transactions.outbox.OutboxState.DeadLetterQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -15,6 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
@@ -172,12 +179,35 @@ public final class Outbox {
 
   /** Returns the current state. */
   public CompletionStage<Status> status() {
-    return Asks.get(system).ask(actor, OutboxActor.GetStatus::new, TIMEOUT);
+    return Asks.get(system)
+        .<Command, Metrics>ask(actor, GetMetrics::new, TIMEOUT)
+        .thenApply(
+            it ->
+                new Status(
+                    it.sent(),
+                    it.waiting(),
+                    it.inFlight(),
+                    it.lag(),
+                    it.deadLetters(),
+                    it.problem()));
   }
 
   /** Returns the dead letters, sorted by key. */
   public CompletionStage<List<DeadLetter>> deadLetters() {
-    return Asks.get(system).ask(actor, OutboxActor.ListDeadLetters::new, TIMEOUT);
+    return Asks.get(system)
+        .<Command, List<DeadLetterQueue>>ask(actor, ListDeadLetters::new, TIMEOUT)
+        .thenApply(queues -> queues.stream().map(Outbox::deadLetter).toList());
+  }
+
+  private static DeadLetter deadLetter(DeadLetterQueue queue) {
+    var failure = queue.failure().orElseThrow();
+    List<Message> messages = queue.messages();
+    return new DeadLetter(
+        messages.getFirst(),
+        failure.reason(),
+        failure.attempts(),
+        failure.at(),
+        messages.size() - 1);
   }
 
   /**
@@ -195,7 +225,7 @@ public final class Outbox {
    * @return the number of dead letters redriven
    */
   public CompletionStage<Integer> retryAll() {
-    return Asks.get(system).ask(actor, OutboxActor.RedriveAll::new, TIMEOUT);
+    return Asks.get(system).ask(actor, RedriveAll::new, TIMEOUT);
   }
 
   /**
@@ -210,5 +240,16 @@ public final class Outbox {
       throw new IllegalArgumentException("give a reason for dropping the dead letter of " + key);
     }
     return Asks.get(system).ask(actor, replyTo -> new Drop(key, why, replyTo), TIMEOUT);
+  }
+
+  /**
+   * Starts over from the first event, and publishes every tagged event that the journal has. Use it
+   * when {@link Status#problem} says that the journal rejects the offset. Receivers get earlier
+   * messages again, with the same ids. Dead letters are kept.
+   *
+   * @return completes when the reset is persisted
+   */
+  public CompletionStage<Done> resetOffset() {
+    return Asks.get(system).ask(actor, ResetOffset::new, TIMEOUT);
   }
 }

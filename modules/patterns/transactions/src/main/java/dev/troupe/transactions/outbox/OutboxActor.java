@@ -2,32 +2,36 @@ package dev.troupe.transactions.outbox;
 
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.retention.PersistentActor;
-import dev.troupe.resilience.Guard;
-import dev.troupe.resilience.deadline.Deadline;
-import dev.troupe.resilience.deadline.TimeLimiter;
-import dev.troupe.resilience.retry.RetryAfter;
 import dev.troupe.text.Texts;
-import dev.troupe.transactions.outbox.Backlog.Checkpoint;
+import dev.troupe.transactions.offsets.Cursor;
 import dev.troupe.transactions.outbox.Backlog.Item;
 import dev.troupe.transactions.outbox.MessageMapper.Failed;
 import dev.troupe.transactions.outbox.MessageMapper.Mapped;
 import dev.troupe.transactions.outbox.MessageMapper.Skipped;
-import dev.troupe.transactions.outbox.Outbox.DeadLetter;
-import dev.troupe.transactions.outbox.Outbox.Status;
+import dev.troupe.transactions.outbox.OffsetTracker.Checkpoint;
+import dev.troupe.transactions.outbox.OutboxProtocol.Attempted;
+import dev.troupe.transactions.outbox.OutboxProtocol.Command;
+import dev.troupe.transactions.outbox.OutboxProtocol.Drop;
+import dev.troupe.transactions.outbox.OutboxProtocol.GetMetrics;
+import dev.troupe.transactions.outbox.OutboxProtocol.ListDeadLetters;
+import dev.troupe.transactions.outbox.OutboxProtocol.Metrics;
+import dev.troupe.transactions.outbox.OutboxProtocol.Read;
+import dev.troupe.transactions.outbox.OutboxProtocol.Redrive;
+import dev.troupe.transactions.outbox.OutboxProtocol.RedriveAll;
+import dev.troupe.transactions.outbox.OutboxProtocol.ResetOffset;
+import dev.troupe.transactions.outbox.OutboxProtocol.RetryDue;
+import dev.troupe.transactions.outbox.OutboxProtocol.Tick;
 import dev.troupe.transactions.outbox.OutboxState.Advanced;
 import dev.troupe.transactions.outbox.OutboxState.AllRedriven;
 import dev.troupe.transactions.outbox.OutboxState.Died;
 import dev.troupe.transactions.outbox.OutboxState.Event;
 import dev.troupe.transactions.outbox.OutboxState.Followed;
 import dev.troupe.transactions.outbox.OutboxState.Revived;
-import dev.troupe.transactions.outbox.OutboxState.Sent;
-import dev.troupe.transactions.outbox.Receipt.Refused;
-import dev.troupe.transactions.outbox.Receipt.Taken;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
@@ -48,47 +52,16 @@ import org.apache.pekko.stream.Materializer;
 /**
  * The outbox actor. It reads, sends, and only then persists its progress, so a crash duplicates
  * messages but loses none. A dead letter is persisted before the offset moves past it.
+ *
+ * <p>Events flow from the {@link JournalReader} through the {@link MessageMapper} into the {@link
+ * Backlog}, and from there to the {@link Sender}. The {@link OffsetTracker} turns the
+ * acknowledgements into progress for the {@link OutboxState}.
  */
-final class OutboxActor extends PersistentActor<OutboxActor.Command, Event, OutboxState> {
+final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
 
   private static final Duration RESTART_DELAY = Duration.ofSeconds(1);
   private static final Duration MAX_RESTART_DELAY = Duration.ofSeconds(30);
-
-  /** How often an idle outbox lets the journal discard untagged events. */
-  private static final Duration RELEASE_INTERVAL = Duration.ofSeconds(10);
-
-  /** A receiver cannot block a key for longer than this with one {@code Retry-After}. */
-  private static final Duration MAX_RETRY_AFTER = Duration.ofHours(1);
-
-  /** A failing payload function rarely recovers by itself, so it gets few attempts. */
-  private static final int MAX_MAPPING_ATTEMPTS = 10;
-
   private static final int MAX_REASON_LENGTH = 1_000;
-
-  sealed interface Command {}
-
-  private record Read(JournalReader.Signal signal) implements Command {}
-
-  /** The outcome of one attempt: a receipt or a failure. */
-  private record Attempted(Item item, Receipt receipt, Throwable failure) implements Command {}
-
-  private record RetryDue(Item item) implements Command {}
-
-  private enum Tick implements Command {
-    RESTART_READER,
-    SAVE_PROGRESS,
-    RELEASE
-  }
-
-  record GetStatus(ActorRef<Status> replyTo) implements Command {}
-
-  record ListDeadLetters(ActorRef<List<DeadLetter>> replyTo) implements Command {}
-
-  record Redrive(String key, ActorRef<Boolean> replyTo) implements Command {}
-
-  record RedriveAll(ActorRef<Integer> replyTo) implements Command {}
-
-  record Drop(String key, String reason, ActorRef<Boolean> replyTo) implements Command {}
 
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
@@ -96,15 +69,12 @@ final class OutboxActor extends PersistentActor<OutboxActor.Command, Event, Outb
   private final OutboxSettings settings;
   private final String name;
   private final MessageMapper mapper;
-  private final Sink sink;
-  private final TimeLimiter limiter;
-  private final RandomGenerator random;
+  private final Sender sender;
   private final JournalReader reader;
-  private final Backlog backlog = new Backlog();
 
-  /** Acknowledged by the sink, but not persisted yet. */
-  private final List<Sent> sent = new ArrayList<>();
-
+  // These start afresh at recovery, and when the offset is reset.
+  private Backlog backlog;
+  private OffsetTracker tracker;
   private int inFlight;
 
   /** While the disk is full the actor restarts with backoff, which loses nothing. */
@@ -144,9 +114,7 @@ final class OutboxActor extends PersistentActor<OutboxActor.Command, Event, Outb
     this.settings = settings;
     this.name = name;
     this.mapper = mapper;
-    this.sink = sink;
-    this.limiter = new TimeLimiter(context.getSystem(), settings.patience(), 0);
-    this.random = node.random("outbox-" + name);
+    this.sender = new Sender(context.getSystem(), node, settings, name, mapper, sink);
     this.reader =
         new JournalReader(
             events,
@@ -180,8 +148,11 @@ final class OutboxActor extends PersistentActor<OutboxActor.Command, Event, Outb
   }
 
   private void recovered(OutboxState state) {
-    state.redriven().forEach(backlog::add);
-    timers.startTimerWithFixedDelay(Tick.RELEASE, RELEASE_INTERVAL);
+    backlog = new Backlog();
+    tracker = new OffsetTracker(state);
+    inFlight = 0;
+    state.redriven().forEach(backlog::addRedriven);
+    timers.startTimerWithFixedDelay(Tick.RELEASE, Cursor.RELEASE_INTERVAL);
     reader.start(state.offset());
     pump(state);
   }
@@ -189,67 +160,82 @@ final class OutboxActor extends PersistentActor<OutboxActor.Command, Event, Outb
   private Effect<Event, OutboxState> handle(OutboxState state, Command command) {
     return switch (command) {
       case Read(var signal) -> read(state, signal);
-      case Attempted attempt when backlog.isHead(attempt.item()) -> attempted(state, attempt);
+      case Attempted(var item, var outcome) when backlog.isHead(item) -> attempted(item, outcome);
       case RetryDue(Item item) when backlog.isHead(item) -> {
         backlog.retry(item);
         yield Effect().none().thenRun(this::pump);
       }
       case Tick.RESTART_READER -> Effect().none().thenRun(now -> reader.restart());
-      case Tick.SAVE_PROGRESS ->
-          sent.isEmpty() && progress(state).offset().equals(state.offset())
-              ? Effect().none()
-              : saveProgress(state, List.of());
+      case Tick.SAVE_PROGRESS -> {
+        Advanced progress = takeProgress();
+        yield progress.sent().isEmpty() && progress.offset().equals(state.offset())
+            ? Effect().none()
+            : save(progress, List.of());
+      }
       case Tick.RELEASE -> Effect().none().thenRun(now -> releaseIfIdle());
-      case GetStatus(var replyTo) -> Effect().none().thenRun(now -> replyTo.tell(status(now)));
-      case ListDeadLetters(var replyTo) ->
-          Effect().none().thenRun(now -> replyTo.tell(now.deadLetters()));
-      case Redrive(var key, var replyTo) -> unblock(state, new Revived(key, ""), replyTo);
+      case GetMetrics(var replyTo) -> Effect().reply(replyTo, metrics(state));
+      case ListDeadLetters(var replyTo) -> Effect().reply(replyTo, state.blockedQueues());
+      case Redrive(var key, var replyTo) -> unblock(state, Revived.redriven(key), replyTo);
       case Drop(var key, var reason, var replyTo) ->
-          unblock(state, new Revived(key, Texts.cut(reason, MAX_REASON_LENGTH)), replyTo);
+          unblock(state, Revived.dropped(key, Texts.cut(reason, MAX_REASON_LENGTH)), replyTo);
       case RedriveAll(var replyTo) -> redriveAll(state, replyTo);
-      default -> Effect().none(); // refers to an item from before this actor was restarted
+      case ResetOffset(var replyTo) ->
+          Effect()
+              .persist(tracker.reset(state))
+              .thenRun(this::recovered)
+              .thenReply(replyTo, now -> Done.getInstance());
+      default -> Effect().none(); // refers to an item of an earlier backlog
     };
   }
 
   // Reading
 
   private Effect<Event, OutboxState> read(OutboxState state, JournalReader.Signal signal) {
+    var items = new ArrayList<Item>();
+    Optional<String> known = reader.problem();
+    if (!reader.handle(
+        signal, (event, cursor) -> item(state, event, cursor).ifPresent(items::add))) {
+      readerStopped(known);
+    }
     var blocked = new ArrayList<Item>();
-    boolean isReading =
-        reader.handle(
-            signal,
-            (event, before) ->
-                item(event)
-                    .filter(item -> !state.isSettled(item.message))
-                    .ifPresent(
-                        item -> {
-                          if (state.isBlocked(item.message.key())) {
-                            blocked.add(item);
-                          } else {
-                            backlog.add(item, before, state.count() + sent.size());
-                          }
-                        }));
-    if (!isReading) {
-      String reason = reader.problem().orElseThrow();
-      node.trace().emit("outbox-reads-nothing", "outbox", name, "why", reason);
-      timers.startSingleTimer(Tick.RESTART_READER, RESTART_DELAY);
+    for (Item item : items) {
+      if (state.isBlocked(item.message.key())) {
+        blocked.add(item);
+      } else {
+        backlog.add(item);
+      }
     }
     scheduleSave();
     return blocked.isEmpty()
         ? Effect().none().thenRun(this::pump)
-        : saveProgress(state, followers(blocked));
+        : save(takeProgress(), queuedBehindDeadLetters(blocked));
   }
 
-  private Optional<Item> item(EventEnvelope event) {
-    return switch (mapper.map(event)) {
-      case Mapped(var message) -> Optional.of(new Item(message));
-      case Skipped() -> Optional.empty();
-      case Failed failed -> {
-        var item = new Item(failed.placeholder());
-        item.unmapped = Optional.of(event);
-        yield Optional.of(item);
-      }
-    };
+  /** Returns the message for an envelope, unless it is skipped or already settled. */
+  private Optional<Item> item(OutboxState state, EventEnvelope event, Cursor cursor) {
+    Optional<Checkpoint> checkpoint = Optional.of(tracker.read(cursor, state));
+    Optional<Item> mapped =
+        switch (mapper.map(event, cursor.parts() - 1)) {
+          case Mapped(var message) -> Optional.of(new Item(message, checkpoint));
+          case Skipped() -> Optional.empty();
+          case Failed failed -> {
+            var item = new Item(failed.placeholder(), checkpoint);
+            item.unmapped = Optional.of(event);
+            yield Optional.of(item);
+          }
+        };
+    return mapped.filter(item -> !tracker.isSettled(item.message, event.offset(), state));
+  }
+
+  private void readerStopped(Optional<String> knownProblem) {
+    String reason = reader.problem().orElseThrow();
+    if (knownProblem.isEmpty()) {
+      context
+          .getLog()
+          .warn("outbox {} cannot read the journal, and keeps trying: {}", name, reason);
+    }
+    node.trace().emit("outbox-reads-nothing", "outbox", name, "why", reason);
+    timers.startSingleTimer(Tick.RESTART_READER, RESTART_DELAY);
   }
 
   // Sending
@@ -262,70 +248,32 @@ final class OutboxActor extends PersistentActor<OutboxActor.Command, Event, Outb
         break;
       }
       inFlight++;
-      attempt(state, next.get());
+      context.pipeToSelf(
+          sender.attempt(next.get(), state),
+          (outcome, never) -> new Attempted(next.get(), outcome));
     }
-    if (backlog.size() + state.blocked() < settings.maxWaiting()) {
+    if (backlog.size() + state.blockedMessages() < settings.maxWaiting()) {
       reader.requestMore();
     }
   }
 
-  private void attempt(OutboxState state, Item item) {
-    var mapping =
-        item.unmapped
-            .map(mapper::map)
-            .or(() -> state.unmapped(item.message).map(mapper::retry))
-            .orElseGet(() -> new Mapped(item.message));
-    item.problem = Optional.empty();
-    switch (mapping) {
-      case Mapped(var message) -> {
-        item.message = item.message.withPayload(message.payload());
-        item.unmapped = Optional.empty();
-        context.pipeToSelf(
-            limiter.call(
-                Deadline.in(node.monotonic(), settings.patience()),
-                deadline -> sink.send(item.message, deadline)),
-            (receipt, failure) -> new Attempted(item, receipt, failure));
-      }
-      case Skipped() -> context.getSelf().tell(new Attempted(item, new Taken(), null));
-      case Failed failed -> {
-        item.problem = Optional.of(failed.reason());
-        context.getSelf().tell(new Attempted(item, null, null));
-      }
-    }
-  }
-
-  private Effect<Event, OutboxState> attempted(OutboxState state, Attempted attempt) {
-    Item item = attempt.item();
+  private Effect<Event, OutboxState> attempted(Item item, Sender.Outcome outcome) {
     inFlight--;
-    item.attempts++;
-    return switch (attempt.receipt()) {
-      case Taken taken -> {
+    switch (outcome) {
+      case Sender.Acknowledged() -> {
         backlog.acknowledge(item);
-        sent.add(new Sent(item.message.key(), item.message.sequence()));
+        tracker.acknowledged(item.message);
         scheduleSave();
-        yield Effect().none().thenRun(this::pump);
       }
-      case Refused(String reason) -> deadLetter(state, item, String.valueOf(reason));
-      case null -> failed(state, item, Optional.ofNullable(attempt.failure()).map(Guard::cause));
-    };
-  }
-
-  private Effect<Event, OutboxState> failed(
-      OutboxState state, Item item, Optional<Throwable> failure) {
-    String reason = item.problem.or(() -> failure.map(Throwable::toString)).orElse("no receipt");
-    if (item.attempts >= settings.maxAttempts()
-        || item.problem.isPresent() && item.attempts >= MAX_MAPPING_ATTEMPTS) {
-      return deadLetter(state, item, reason);
+      case Sender.Failed(String reason, Duration delay) -> {
+        node.trace()
+            .emit("outbox-failed", "outbox", name, "message", item.message.id(), "why", reason);
+        timers.startSingleTimer(item, new RetryDue(item), delay);
+      }
+      case Sender.Undeliverable(String reason) -> {
+        return deadLetter(item, Texts.cut(reason, MAX_REASON_LENGTH));
+      }
     }
-    node.trace().emit("outbox-failed", "outbox", name, "message", item.message.id(), "why", reason);
-    Duration backoff = settings.backoff().delay(item.attempts, random.nextDouble());
-    Duration delay =
-        failure
-            .map(it -> it instanceof RetryAfter hint ? hint.retryAfter() : Duration.ZERO)
-            .map(asked -> asked.compareTo(MAX_RETRY_AFTER) > 0 ? MAX_RETRY_AFTER : asked)
-            .filter(asked -> asked.compareTo(backoff) > 0)
-            .orElse(backoff);
-    timers.startSingleTimer(item, new RetryDue(item), delay);
     return Effect().none().thenRun(this::pump);
   }
 
@@ -337,20 +285,14 @@ final class OutboxActor extends PersistentActor<OutboxActor.Command, Event, Outb
     }
   }
 
-  /** The offset stays before the oldest message that is neither sent nor part of the state. */
-  private Advanced progress(OutboxState state) {
-    Optional<Checkpoint> oldest = backlog.oldest().flatMap(item -> item.checkpoint);
-    return new Advanced(
-        oldest.map(Checkpoint::offset).orElse(reader.offset()),
-        oldest.map(Checkpoint::settled).orElse(state.count() + sent.size()),
-        List.copyOf(sent));
+  private Advanced takeProgress() {
+    return tracker.takeProgress(backlog.oldest().flatMap(item -> item.checkpoint));
   }
 
   /** Persists the progress atomically with further events. */
-  private Effect<Event, OutboxState> saveProgress(OutboxState state, List<Event> further) {
-    var events = new ArrayList<Event>(List.of(progress(state)));
+  private Effect<Event, OutboxState> save(Advanced progress, List<Event> further) {
+    var events = new ArrayList<Event>(List.of(progress));
     events.addAll(further);
-    sent.clear();
     return Effect()
         .persist(events)
         .thenRun(
@@ -361,26 +303,25 @@ final class OutboxActor extends PersistentActor<OutboxActor.Command, Event, Outb
   }
 
   private void releaseIfIdle() {
-    if (backlog.size() == 0 && sent.isEmpty()) {
+    if (backlog.size() == 0 && tracker.unsaved() == 0) {
       reader.releaseAll();
     }
   }
 
   // Dead letters
 
-  private Effect<Event, OutboxState> deadLetter(OutboxState state, Item item, String cause) {
+  private Effect<Event, OutboxState> deadLetter(Item item, String reason) {
     Message message = item.message;
-    String reason = Texts.cut(cause, MAX_REASON_LENGTH);
     node.trace().emit("outbox-dead-letter", "outbox", name, "message", message.id(), "why", reason);
     var events = new ArrayList<Event>();
     events.add(new Died(message, reason, item.attempts, node.wall().now()));
     item.unmapped.ifPresent(event -> events.add(mapper.store(message, event)));
-    events.addAll(followers(backlog.removeQueue(item)));
-    return saveProgress(state, events);
+    events.addAll(queuedBehindDeadLetters(backlog.removeQueue(item)));
+    return save(takeProgress(), events);
   }
 
   /** Returns the events that put these items behind the dead letters of their keys. */
-  private List<Event> followers(List<Item> items) {
+  private List<Event> queuedBehindDeadLetters(List<Item> items) {
     var events = new ArrayList<Event>();
     events.add(new Followed(items.stream().map(item -> item.message).toList()));
     items.forEach(
@@ -397,14 +338,14 @@ final class OutboxActor extends PersistentActor<OutboxActor.Command, Event, Outb
         .persist(event)
         .thenRun(
             now -> {
-              unblocked(now, event.key(), event.dropped());
+              unblocked(now, event.key(), event.dropReason());
               replyTo.tell(true);
               pump(now);
             });
   }
 
   private Effect<Event, OutboxState> redriveAll(OutboxState state, ActorRef<Integer> replyTo) {
-    var keys = state.deadLetters().stream().map(letter -> letter.message().key()).toList();
+    List<String> keys = state.blockedKeys();
     return (keys.isEmpty() ? Effect().none() : Effect().persist(new AllRedriven()))
         .thenRun(
             now -> {
@@ -416,10 +357,10 @@ final class OutboxActor extends PersistentActor<OutboxActor.Command, Event, Outb
 
   private void unblocked(OutboxState state, String key, String dropReason) {
     node.trace().emit("outbox-revived", "outbox", name, "key", key, "dropped", dropReason);
-    state.messages(key).forEach(backlog::add);
+    state.messages(key).forEach(backlog::addRedriven);
   }
 
-  private Status status(OutboxState state) {
+  private Metrics metrics(OutboxState state) {
     Duration lag =
         backlog
             .oldest()
@@ -428,12 +369,12 @@ final class OutboxActor extends PersistentActor<OutboxActor.Command, Event, Outb
             .orElse(Duration.ZERO);
     Optional<String> full =
         Optional.of("troupe.outbox.max-waiting is reached").filter(it -> reader.isPaused());
-    return new Status(
-        state.sent() + sent.size(),
+    return new Metrics(
+        state.sent() + tracker.unsaved(),
         backlog.size(),
         inFlight,
         lag,
-        state.deadLetters().size(),
+        state.blockedKeys().size(),
         reader.problem().or(() -> full).or(backlog::problem));
   }
 }

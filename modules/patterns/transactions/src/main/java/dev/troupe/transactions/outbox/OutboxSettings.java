@@ -8,13 +8,13 @@ import java.time.Duration;
 /**
  * The settings of {@code troupe.outbox}; {@code reference.conf} explains each.
  *
- * @param patience the timeout of one attempt
+ * @param timeout of one attempt
  */
 record OutboxSettings(
     String readJournal,
     int maxInFlight,
     int maxWaiting,
-    Duration patience,
+    Duration timeout,
     int maxAttempts,
     Backoff backoff,
     Duration progressInterval,
@@ -27,7 +27,7 @@ record OutboxSettings(
         readJournal,
         maxInFlight,
         maxWaiting,
-        patience,
+        timeout,
         Integer.MAX_VALUE,
         backoff,
         progressInterval,

@@ -1,12 +1,13 @@
 package dev.troupe.transactions.outbox;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
-import dev.troupe.transactions.outbox.Outbox.DeadLetter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
@@ -15,12 +16,14 @@ import org.apache.pekko.persistence.typed.SnapshotAdapter;
 
 /**
  * The persistent state of an outbox: its offset, and the dead letters with the messages queued
- * behind them. Mutable; owned by one actor. The names of the nested records are a stored format.
+ * behind them. Mutable; owned by one actor. The class names of the events and of the snapshot are a
+ * stored format, and so are the field names, given by {@code JsonProperty} where they differ.
  *
  * <p>A message is <em>settled</em> when it was acknowledged or has become part of this state.
  * Invariant: every message up to the offset is settled. Messages after the offset may be settled
- * too; they settle in order per key, so one sequence number per key records which. That entry is
- * removed once the offset has passed the message, because it is never read again.
+ * too, and must be skipped when they are read again after a restart. They settle in order per key,
+ * so the last {@link Settlement} of each key records which. Settlements are numbered, and evicted
+ * by number once the offset has passed their messages, which are then never read again.
  */
 final class OutboxState {
 
@@ -30,17 +33,29 @@ final class OutboxState {
    * The outbox has made progress.
    *
    * @param offset all messages up to this offset are settled
-   * @param unneeded the first {@code unneeded} messages that were settled lie before the offset
+   * @param evictTo the settlements up to this number concern messages up to the offset
    * @param sent the messages acknowledged since the last such event, in order
+   * @param readTo no message after this offset is settled; absent before version 3
    */
-  record Advanced(String offset, long unneeded, List<Sent> sent) implements Event {}
+  record Advanced(
+      String offset,
+      @JsonProperty("unneeded") long evictTo,
+      List<Sent> sent,
+      Optional<String> readTo)
+      implements Event {
+    Advanced {
+      readTo = Objects.requireNonNullElse(readTo, Optional.empty());
+    }
+  }
 
-  record Sent(String key, long sequence) {}
+  /** An acknowledged message. */
+  record Sent(String key, long sequence, int part) {}
 
-  /** The message has become a dead letter, and blocks its key. */
-  record Died(Message message, String why, int attempts, Instant at) implements Event {}
+  /** The message was dead-lettered, and blocks its key. */
+  record Died(Message message, @JsonProperty("why") String reason, int attempts, Instant at)
+      implements Event {}
 
-  /** These messages are queued behind the dead letters of their keys. */
+  /** These messages were queued behind the dead letters of their keys. */
   record Followed(List<Message> messages) implements Event {}
 
   /**
@@ -59,13 +74,24 @@ final class OutboxState {
       implements Event {}
 
   /**
-   * The key is unblocked: its dead letter was either redriven or dropped.
+   * The stored form of two events that unblock a key: {@link #redriven} and {@link #dropped}.
    *
-   * @param dropped the reason for dropping it; empty if it was redriven
+   * @param dropReason empty for a redrive
    */
-  record Revived(String key, String dropped) implements Event {
-    boolean isDrop() {
-      return !dropped.isEmpty();
+  record Revived(String key, @JsonProperty("dropped") String dropReason) implements Event {
+
+    /** The dead letter is to be sent again. */
+    static Revived redriven(String key) {
+      return new Revived(key, "");
+    }
+
+    /** The dead letter was discarded, for a reason that is not empty. */
+    static Revived dropped(String key, String reason) {
+      return new Revived(key, reason);
+    }
+
+    private boolean dropsDeadLetter() {
+      return !dropReason.isEmpty();
     }
   }
 
@@ -73,139 +99,172 @@ final class OutboxState {
   record AllRedriven() implements Event {}
 
   /**
-   * @param count how many messages were ever settled
-   * @param settled in the order in which they were settled
+   * @param settlements the number of the last settlement
+   * @param settled the settlements that are not evicted yet, by number
    * @param unmapped absent in version 1
+   * @param readTo absent before version 3
    */
   record Snapshot(
       String offset,
-      long count,
+      @JsonProperty("count") long settlements,
       long sent,
-      List<Settled> settled,
-      SortedMap<String, Lane> lanes,
-      List<Unmapped> unmapped)
+      List<Settlement> settled,
+      @JsonProperty("lanes") SortedMap<String, DeadLetterQueue> queues,
+      List<Unmapped> unmapped,
+      Optional<String> readTo)
       implements Wire {
-
     Snapshot {
-      unmapped = unmapped == null ? List.of() : unmapped;
+      unmapped = Objects.requireNonNullElse(unmapped, List.of());
+      readTo = Objects.requireNonNullElse(readTo, Optional.empty());
     }
   }
 
   /**
-   * The last settled message of a key.
+   * Records that the messages of a key are settled up to a sequence number.
    *
-   * @param number its position in the order in which messages were settled
+   * @param key as in {@link Message#id}, so each part of split events has its own
    */
-  record Settled(String key, long sequence, long number) {}
+  record Settlement(String key, long sequence, long number) {}
 
   /**
-   * The dead-letter queue of one key. Unrelated to the lanes of {@link Outbox#start}.
+   * A dead letter, followed by the later messages of its key.
    *
-   * @param death why the first message is a dead letter; empty while the queue is being redriven
+   * @param failure of the first message; empty while the queue is being redriven
    */
-  record Lane(List<Message> messages, Optional<Death> death) {}
+  record DeadLetterQueue(List<Message> messages, @JsonProperty("death") Optional<Failure> failure) {
+    DeadLetterQueue copy() {
+      return new DeadLetterQueue(new ArrayList<>(messages), failure);
+    }
+  }
 
-  record Death(String why, int attempts, Instant at) {}
+  /** Why and when a message became a dead letter. */
+  record Failure(@JsonProperty("why") String reason, int attempts, Instant at) {}
 
   private String offset = "";
-  private long count;
+  private Optional<String> readTo = Optional.of("");
+  private long settlements;
   private long sent;
-  private final SequencedMap<String, Settled> settled = new LinkedHashMap<>();
-  private final TreeMap<String, Lane> queues = new TreeMap<>();
+  private final SequencedMap<String, Settlement> settled = new LinkedHashMap<>();
+  private final TreeMap<String, DeadLetterQueue> queues = new TreeMap<>();
   private final SequencedMap<RequestKey, Unmapped> unmapped = new LinkedHashMap<>();
 
   OutboxState apply(Event event) {
     switch (event) {
-      case Advanced now -> {
-        now.sent().forEach(this::sent);
-        offset = now.offset();
-        while (!settled.isEmpty() && settled.firstEntry().getValue().number() <= now.unneeded()) {
+      case Advanced progress -> {
+        progress.sent().forEach(this::acknowledge);
+        offset = progress.offset();
+        readTo = progress.readTo();
+        while (!settled.isEmpty()
+            && settled.firstEntry().getValue().number() <= progress.evictTo()) {
           settled.pollFirstEntry();
         }
       }
       case Died(Message message, String reason, int attempts, Instant at) -> {
-        Lane queue = queues.get(message.key());
-        List<Message> messages = queue == null ? new ArrayList<>() : queue.messages();
-        if (queue == null) {
+        DeadLetterQueue redriven = queues.get(message.key());
+        List<Message> messages = redriven == null ? new ArrayList<>() : redriven.messages();
+        if (redriven == null) {
           messages.add(message);
-          settle(message.key(), message.sequence());
+          settle(message.id());
         }
-        queues.put(message.key(), new Lane(messages, Optional.of(new Death(reason, attempts, at))));
+        var failure = new Failure(reason, attempts, at);
+        queues.put(message.key(), new DeadLetterQueue(messages, Optional.of(failure)));
       }
       case Followed(List<Message> messages) ->
           messages.forEach(
               message -> {
                 queues.get(message.key()).messages().add(message);
-                settle(message.key(), message.sequence());
+                settle(message.id());
               });
       case Unmapped stored -> unmapped.put(stored.placeholder().id(), stored);
-      case Revived revived -> {
-        if (revived.isDrop()) {
-          removeHead(revived.key());
+      case Revived unblocked -> {
+        if (unblocked.dropsDeadLetter()) {
+          removeHead(unblocked.key());
         }
-        unblock(revived.key());
+        unblock(unblocked.key());
       }
       case AllRedriven() -> List.copyOf(queues.keySet()).forEach(this::unblock);
     }
     return this;
   }
 
-  private void sent(Sent message) {
+  private void acknowledge(Sent message) {
     sent++;
-    settle(message.key(), message.sequence());
-    Lane queue = queues.get(message.key());
-    if (queue != null && queue.messages().getFirst().sequence() == message.sequence()) {
+    RequestKey id = Message.id(message.key(), message.sequence(), message.part());
+    DeadLetterQueue redriven = queues.get(message.key());
+    if (redriven != null && redriven.messages().getFirst().id().equals(id)) {
+      settlements++; // every acknowledgement has a number, though this message was settled before
       removeHead(message.key());
       unblock(message.key());
+    } else {
+      settle(id);
     }
   }
 
+  /** After a reset of the offset, a queue can contain a message twice. */
   private void removeHead(String key) {
-    unmapped.remove(queues.get(key).messages().removeFirst().id());
+    List<Message> messages = queues.get(key).messages();
+    RequestKey id = messages.removeFirst().id();
+    if (unmapped.containsKey(id) && messages.stream().noneMatch(it -> it.id().equals(id))) {
+      unmapped.remove(id);
+    }
   }
 
   private void unblock(String key) {
     List<Message> messages = queues.remove(key).messages();
     if (!messages.isEmpty()) {
-      queues.put(key, new Lane(messages, Optional.empty()));
+      queues.put(key, new DeadLetterQueue(messages, Optional.empty()));
     }
   }
 
-  private void settle(String key, long sequence) {
-    Settled before = settled.get(key);
-    long last = before == null ? sequence : Math.max(before.sequence(), sequence);
-    settled.putLast(key, new Settled(key, last, ++count));
+  private void settle(RequestKey id) {
+    settled.putLast(id.client(), new Settlement(id.client(), id.sequence(), ++settlements));
   }
 
   String offset() {
     return offset;
   }
 
-  /** Returns how many messages were ever settled. */
-  long count() {
-    return count;
+  /** See {@link Advanced#readTo}. */
+  Optional<String> readTo() {
+    return readTo;
   }
 
+  /** Returns the number of the last settlement. */
+  long settlements() {
+    return settlements;
+  }
+
+  /** Returns how many messages were ever acknowledged. */
   long sent() {
     return sent;
   }
 
   boolean isSettled(Message message) {
-    Settled last = settled.get(message.key());
+    Settlement last = settled.get(message.id().client());
     return last != null && message.sequence() <= last.sequence();
   }
 
   /** Returns whether the key has a dead letter. */
   boolean isBlocked(String key) {
-    return queues.containsKey(key) && queues.get(key).death().isPresent();
+    return queues.containsKey(key) && queues.get(key).failure().isPresent();
+  }
+
+  /** Returns the keys that have a dead letter, sorted. */
+  List<String> blockedKeys() {
+    return queues.keySet().stream().filter(this::isBlocked).toList();
   }
 
   /** Returns the number of dead letters and of messages behind them. */
-  int blocked() {
+  int blockedMessages() {
     return queues.values().stream()
-        .filter(queue -> queue.death().isPresent())
+        .filter(queue -> queue.failure().isPresent())
         .mapToInt(queue -> queue.messages().size())
         .sum();
+  }
+
+  /** Returns copies of the queues that a dead letter blocks, sorted by key. */
+  List<DeadLetterQueue> blockedQueues() {
+    return blockedKeys().stream().map(key -> queues.get(key).copy()).toList();
   }
 
   /** Returns the dead-letter queue of a key. */
@@ -216,7 +275,7 @@ final class OutboxState {
   /** Returns the messages that were redriven and are not acknowledged yet. */
   List<Message> redriven() {
     return queues.values().stream()
-        .filter(queue -> queue.death().isEmpty())
+        .filter(queue -> queue.failure().isEmpty())
         .flatMap(queue -> queue.messages().stream())
         .toList();
   }
@@ -226,25 +285,6 @@ final class OutboxState {
     return Optional.ofNullable(unmapped.get(message.id()));
   }
 
-  /** Returns the dead letters, sorted by key. */
-  List<DeadLetter> deadLetters() {
-    var letters = new ArrayList<DeadLetter>();
-    for (Lane queue : queues.values()) {
-      queue
-          .death()
-          .map(
-              death ->
-                  new DeadLetter(
-                      queue.messages().getFirst(),
-                      death.why(),
-                      death.attempts(),
-                      death.at(),
-                      queue.messages().size() - 1))
-          .ifPresent(letters::add);
-    }
-    return letters;
-  }
-
   /** Converts between the mutable state and its snapshot. */
   static final class Snapshots implements SnapshotAdapter<OutboxState> {
 
@@ -252,11 +292,12 @@ final class OutboxState {
     public Object toJournal(OutboxState state) {
       return new Snapshot(
           state.offset,
-          state.count,
+          state.settlements,
           state.sent,
           List.copyOf(state.settled.values()),
           copy(state.queues),
-          List.copyOf(state.unmapped.values()));
+          List.copyOf(state.unmapped.values()),
+          state.readTo);
     }
 
     @Override
@@ -264,17 +305,19 @@ final class OutboxState {
       var snapshot = (Snapshot) from;
       var state = new OutboxState();
       state.offset = snapshot.offset();
-      state.count = snapshot.count();
+      state.readTo = snapshot.readTo();
+      state.settlements = snapshot.settlements();
       state.sent = snapshot.sent();
       snapshot.settled().forEach(it -> state.settled.put(it.key(), it));
-      state.queues.putAll(copy(snapshot.lanes()));
+      state.queues.putAll(copy(snapshot.queues()));
       snapshot.unmapped().forEach(state::apply);
       return state;
     }
 
-    private static SortedMap<String, Lane> copy(SortedMap<String, Lane> queues) {
+    private static SortedMap<String, DeadLetterQueue> copy(
+        SortedMap<String, DeadLetterQueue> queues) {
       var copy = new TreeMap<>(queues);
-      copy.replaceAll((key, queue) -> new Lane(new ArrayList<>(queue.messages()), queue.death()));
+      copy.replaceAll((key, queue) -> queue.copy());
       return copy;
     }
   }

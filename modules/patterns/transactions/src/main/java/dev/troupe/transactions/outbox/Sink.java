@@ -56,8 +56,8 @@ public interface Sink {
 
   /**
    * Returns a sink that POSTs each payload to an HTTP endpoint, as JSON unless the request sets a
-   * {@code Content-Type}. The {@code Idempotency-Key} header holds key and sequence number, as in
-   * {@code "order|17/3"}.
+   * {@code Content-Type}. The {@code Idempotency-Key} header holds {@link Message#uniqueId}, as in
+   * {@code "order|17/3/1767225600123"}.
    *
    * <p>A 2xx status acknowledges the message. A 4xx status other than 408, 409, 425 and 429 refuses
    * it. Any other status is retried, no sooner than a {@code Retry-After} header asks.
@@ -67,13 +67,13 @@ public interface Sink {
    * @throws IllegalArgumentException if the client follows redirects
    */
   static Sink webhook(ActorSystem<?> system, HttpClient client, HttpRequest request) {
-    return webhook(system, client, request, message -> message.id().toString());
+    return webhook(system, client, request, Message::uniqueId);
   }
 
   /**
-   * Returns a webhook with another {@code Idempotency-Key}. Use {@link Message#uniqueId} for new
-   * endpoints: with the default key, an endpoint discards new messages as duplicates after the
-   * sender's journal was lost or restored from a backup.
+   * Returns a webhook with another {@code Idempotency-Key}. With {@link Message#id}, an endpoint
+   * discards new messages as duplicates after the sender's journal was lost or restored from a
+   * backup.
    *
    * @throws IllegalArgumentException if the client follows redirects
    */
@@ -82,6 +82,6 @@ public interface Sink {
       HttpClient client,
       HttpRequest request,
       Function<Message, String> idempotencyKey) {
-    return new Webhook(system, client, request, idempotencyKey);
+    return new Webhook(system, client, request, idempotencyKey)::send;
   }
 }

@@ -5,19 +5,17 @@ import dev.troupe.core.trace.Trace;
 import dev.troupe.journal.query.ConsumerOffsets;
 import dev.troupe.journal.store.ConsumerCutOffException;
 import dev.troupe.resilience.Guard;
+import dev.troupe.transactions.offsets.Cursor;
+import dev.troupe.transactions.offsets.Offsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.query.EventEnvelope;
-import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
-import org.apache.pekko.persistence.query.Sequence;
-import org.apache.pekko.persistence.query.TimeBasedUUID;
 import org.apache.pekko.persistence.query.javadsl.EventsByTagQuery;
 import org.apache.pekko.persistence.query.javadsl.ReadJournal;
 import org.apache.pekko.stream.Materializer;
@@ -60,22 +58,30 @@ final class TaggedEvents {
   /**
    * Streams events, including future ones.
    *
-   * @param offset reading starts after it
-   * @param taker receives one batch at a time, in order
+   * @param cursor reading starts after it
+   * @param handler receives one batch at a time, in order
    * @return completes only when the stream has failed
    */
   CompletionStage<Done> read(
       Materializer materializer,
-      String offset,
-      Function<List<EventEnvelope>, CompletionStage<Done>> taker) {
-    return release(offset)
+      Cursor cursor,
+      Function<List<EventEnvelope>, CompletionStage<Done>> handler) {
+    return release(Offsets.text(cursor.resumeAfter()))
         .thenCompose(
-            told ->
+            released ->
                 journal
-                    .eventsByTag(tag, offset(offset))
+                    .eventsByTag(tag, cursor.resumeAfter())
+                    .via(cursor.skipConsumed())
+                    .map(TaggedEvents::storable)
                     .batch(BATCH_SIZE, first -> new ArrayList<>(List.of(first)), TaggedEvents::with)
-                    .mapAsync(1, taker::apply)
+                    .mapAsync(1, handler::apply)
                     .runWith(Sink.ignore(), materializer));
+  }
+
+  /** Fails the stream, and not the actor, for an offset that cannot be stored. */
+  private static EventEnvelope storable(EventEnvelope event) {
+    Offsets.text(event.offset());
+    return event;
   }
 
   private static ArrayList<EventEnvelope> with(ArrayList<EventEnvelope> some, EventEnvelope next) {
@@ -89,7 +95,7 @@ final class TaggedEvents {
    */
   CompletionStage<Done> release(String offset) {
     return journal instanceof ConsumerOffsets log
-        ? log.seen(consumer, offset(offset))
+        ? log.seen(consumer, Offsets.parse(offset))
             .exceptionallyCompose(
                 failure ->
                     Guard.cause(failure) instanceof ConsumerCutOffException
@@ -100,47 +106,13 @@ final class TaggedEvents {
 
   private CompletionStage<Done> registerAgain(ConsumerOffsets log, String offset) {
     trace.emit("outbox-cut-off", "outbox", outbox, "offset", offset);
-    return log.forget(consumer).thenCompose(forgotten -> log.seen(consumer, offset(offset)));
+    return log.forget(consumer).thenCompose(forgotten -> log.seen(consumer, Offsets.parse(offset)));
   }
 
-  /**
-   * For an idle outbox: also releases the untagged events after the last tagged one.
-   *
-   * @param offset of the last event read
-   */
-  CompletionStage<Done> releaseAll(Materializer materializer, String offset) {
-    return journal instanceof ConsumerOffsets log
-        ? log.newest()
-            .thenCompose(
-                newest ->
-                    log.currentEventsByTag(tag, offset(offset))
-                        .runWith(Sink.headOption(), materializer)
-                        .thenCompose(
-                            next ->
-                                next.isPresent()
-                                    ? CompletableFuture.completedStage(Done.getInstance())
-                                    : log.seen(consumer, newest)))
-        : CompletableFuture.completedStage(Done.getInstance());
-  }
-
-  /** Returns an offset in its stored form. */
-  static String text(Offset offset) {
-    return switch (offset) {
-      case Sequence sequence -> Long.toString(sequence.value());
-      case TimeBasedUUID uuid -> uuid.value().toString();
-      default ->
-          throw new IllegalArgumentException(
-              "an outbox cannot store the offset %s: it needs a Sequence or a TimeBasedUUID"
-                  .formatted(offset));
-    };
-  }
-
-  static Offset offset(String text) {
-    if (text.isEmpty()) {
-      return Offset.noOffset();
+  /** For an outbox that has settled everything up to the cursor: releases all it does not need. */
+  void releaseAll(Materializer materializer, Cursor cursor) {
+    if (journal instanceof ConsumerOffsets log) {
+      cursor.releaseIfCaughtUp(log, consumer, tag, materializer);
     }
-    return text.contains("-")
-        ? Offset.timeBasedUUID(UUID.fromString(text))
-        : Offset.sequence(Long.parseLong(text));
   }
 }

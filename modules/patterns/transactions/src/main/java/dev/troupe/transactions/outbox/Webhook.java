@@ -21,8 +21,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** A sink that POSTs each message; see {@link Sink#webhook}. */
-final class Webhook implements Sink {
+/** POSTs messages to an HTTP endpoint; the implementation of {@code Sink.webhook}. */
+final class Webhook {
 
   /** Defined by the IETF draft "The Idempotency-Key HTTP Header Field". */
   private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
@@ -65,8 +65,7 @@ final class Webhook implements Sink {
     this.idempotencyKey = idempotencyKey;
   }
 
-  @Override
-  public CompletionStage<Receipt> send(Message message, Deadline deadline) {
+  CompletionStage<Receipt> send(Message message, Deadline deadline) {
     var post =
         HttpRequest.newBuilder(request, (name, value) -> true)
             .POST(BodyPublishers.ofString(message.payload()))

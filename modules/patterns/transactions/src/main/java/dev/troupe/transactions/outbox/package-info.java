@@ -9,7 +9,7 @@
  * <p><b>Guarantees.</b> The message for every tagged event is delivered at least once, whatever
  * crashes. Messages with the same key, by default the persistence id, are delivered in order. A
  * receiver that deduplicates by {@link dev.troupe.transactions.outbox.Message#id()} applies each
- * exactly once, and needs only the last sequence number per key for that.
+ * exactly once, and needs only the last sequence number per client of that id.
  *
  * <p><b>How it works.</b> The application tags the events to publish. The outbox reads them from
  * the journal, sends different keys in parallel, and persists its offset after the
@@ -26,10 +26,13 @@
  *     40  c/1      dead letter
  * </pre>
  *
- * <p>It persists offset 10, the last one before the oldest message that is still open. It also
- * persists that {@code a} is settled up to 2 and {@code c} up to 1, and the dead letter itself.
- * After a crash it reads from offset 10, sends {@code b/1} again, and skips the other two. Once
- * {@code b/1} is acknowledged, the offset becomes 40, and the entries per key are removed.
+ * <p>It persists offset 10, the last one before the oldest message that is not <em>settled</em>,
+ * that is, neither acknowledged nor stored as or behind a dead letter. It also persists that {@code
+ * a} is settled up to 2 and {@code c} up to 1, and the dead letter itself. After a crash it reads
+ * from offset 10, sends {@code b/1} again, and skips the other two. Once {@code b/1} is
+ * acknowledged, the offset becomes 30. It stays before the last event read, because an event
+ * adapter may split that event into parts that have not all arrived. The entries per key are
+ * evicted as the offset moves on.
  *
  * <p><b>Dead letters.</b> A message that is refused, or has used up its attempts, becomes a dead
  * letter. Later messages with the same key wait behind it until an operator redrives or drops it.
@@ -41,10 +44,10 @@
  * continues with the rest. Unique sequence numbers after the sender's journal is lost; see {@link
  * dev.troupe.transactions.outbox.Message#uniqueId()}.
  *
- * <p><b>API.</b> {@link dev.troupe.transactions.outbox.Outbox} starts an outbox, reports its status
- * and manages its dead letters. A {@link dev.troupe.transactions.outbox.Sink} is the destination:
- * actors, an HTTP endpoint or your own code. A {@link dev.troupe.transactions.outbox.Topic} is a
- * durable, deduplicated log of messages.
+ * <p><b>API.</b> {@link dev.troupe.transactions.outbox.Outbox} starts an outbox, reports its
+ * status, manages its dead letters and resets its offset. A {@link
+ * dev.troupe.transactions.outbox.Sink} is the destination: actors, an HTTP endpoint or your own
+ * code. A {@link dev.troupe.transactions.outbox.Topic} is a durable, deduplicated log of messages.
  *
  * <p><b>Persisted.</b> Under {@code outbox|NAME}: the progress, by default at most ten times a
  * second, and the dead letters with the messages behind them. By a topic: every message,

@@ -107,6 +107,19 @@ class GenerationsTest {
   }
 
   @Test
+  void generationThatAResetHasDiscardedDoesNotTakeOver() throws SQLException {
+    var first = serving(1, 2);
+    var second = sell(generations.prepare(true).getLast(), 1, 2);
+    generations.reset();
+
+    generations.takeOver(second, Optional.of(first));
+
+    assertThat(generations.all())
+        .extracting(Generation::state)
+        .containsExactly(State.SERVING, State.REPLACED);
+  }
+
+  @Test
   void concurrentWritersApplyNoEventTwice() throws SQLException {
     var first = serving(1);
     sell(first, 2);

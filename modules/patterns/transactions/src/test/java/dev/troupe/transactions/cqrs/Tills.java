@@ -32,6 +32,9 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 /** A node that sells things, and has a view of its sales. */
 final class Tills implements AutoCloseable {
 
+  /** A customer whose events have no tag, and are not counted. */
+  static final String UNTAGGED = "untagged";
+
   record Sell(List<Sold> sales) implements Wire {}
 
   /** By customer. */
@@ -57,7 +60,9 @@ final class Tills implements AutoCloseable {
     @Override
     public EventHandler<Books, Sold> eventHandler() {
       return (state, event) -> {
-        state.sold().merge(event.customer(), event.cents(), Long::sum);
+        if (!event.customer().equals(UNTAGGED)) {
+          state.sold().merge(event.customer(), event.cents(), Long::sum);
+        }
         sold = state.sold();
         return state;
       };
@@ -80,7 +85,7 @@ final class Tills implements AutoCloseable {
 
     @Override
     public Set<String> tagsFor(Sold event) {
-      return Set.of("sales");
+      return event.customer().equals(UNTAGGED) ? Set.of() : Set.of("sales");
     }
   }
 
@@ -103,10 +108,14 @@ final class Tills implements AutoCloseable {
   private SortedMap<String, Long> sold = new TreeMap<>();
 
   Tills(long seed, Consumer<TraceEvent> onEvent) {
+    this(seed, "", onEvent);
+  }
+
+  Tills(long seed, String config, Consumer<TraceEvent> onEvent) {
     database = new FragileDatabase("tills-" + seed, this::crash);
     sim =
         Simulation.seeded(seed)
-            .config("troupe.cqrs { batch-size = 2, retry-interval = 500ms }")
+            .config("troupe.cqrs { batch-size = 2, retry-interval = 500ms }\n" + config)
             .onEvent(onEvent)
             .nodes(1, this::guardian)
             .start();

@@ -88,6 +88,43 @@ class ViewTest {
     }
   }
 
+  @Test
+  void idleViewIsNotCutOffByEventsOfOtherTags() throws Exception {
+    String small =
+        "troupe.journal { segment-size = 4KiB, checkpoint-interval = 4KiB, consumer-lag = 16KiB }";
+    try (var tills = new Tills(1, small, event -> {})) {
+      tills.sell("ada", 1);
+      for (int i = 0; i < 20; i++) {
+        tills.sell(Tills.UNTAGGED, new long[20]);
+        tills.sim.runFor(Duration.ofSeconds(11));
+      }
+      tills.sell("ada", 10);
+
+      tills.awaitAll(1);
+    }
+  }
+
+  @Test
+  void resetRebuildsAViewWhoseOffsetTheJournalRejects() throws Exception {
+    try (var tills = new Tills(1, event -> {})) {
+      tills.sell("ada", 1, 2, 3);
+      tills.awaitAll(1);
+      tills.crash();
+      tills.sim.node("n1").disk().replace();
+      tills.sim.runFor(Duration.ofSeconds(2));
+      tills.sell("bob", 10);
+      tills.sim.runFor(Duration.ofSeconds(1));
+      tills.view.rebuild();
+      tills.sim.runFor(Duration.ofSeconds(1));
+      assertThat(tills.rows()).containsOnlyKeys("ada");
+
+      tills.view.reset();
+
+      tills.awaitAll(3);
+      assertThat(tills.rows()).containsOnlyKeys("bob");
+    }
+  }
+
   /** As a new version that knows not all events. */
   private record Broken() implements Projection {
     private static final Projection REAL = new Sales(2);

@@ -17,7 +17,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -225,6 +227,14 @@ final class Books implements AutoCloseable {
       told = told();
     }
     assertThat(told).isEqualTo(expected);
+  }
+
+  /** Makes a call on the node {@code shop}, and runs until its result arrives. */
+  <T> T await(Supplier<CompletionStage<T>> call) {
+    var results = new ArrayList<T>();
+    sim.node("shop").call("ask", system -> call.get().thenAccept(results::add));
+    sim.eventually(Duration.ofSeconds(5), "a result", () -> !results.isEmpty());
+    return results.getFirst();
   }
 
   @Override

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.core.StoredForms;
 import dev.troupe.transactions.outbox.OutboxState.Advanced;
-import dev.troupe.transactions.outbox.OutboxState.Death;
+import dev.troupe.transactions.outbox.OutboxState.DeadLetterQueue;
 import dev.troupe.transactions.outbox.OutboxState.Died;
+import dev.troupe.transactions.outbox.OutboxState.Failure;
 import dev.troupe.transactions.outbox.OutboxState.Followed;
-import dev.troupe.transactions.outbox.OutboxState.Lane;
 import dev.troupe.transactions.outbox.OutboxState.Revived;
 import dev.troupe.transactions.outbox.OutboxState.Sent;
-import dev.troupe.transactions.outbox.OutboxState.Settled;
+import dev.troupe.transactions.outbox.OutboxState.Settlement;
 import dev.troupe.transactions.outbox.OutboxState.Snapshot;
 import java.time.Instant;
 import java.util.List;
@@ -32,7 +32,8 @@ class OutboxFormTest {
         List.of(
             unmapped,
             new OutboxState.AllRedriven(),
-            new Snapshot("12", 9, 8, List.of(), new TreeMap<>(), List.of(unmapped)),
+            new Snapshot(
+                "12", 9, 8, List.of(), new TreeMap<>(), List.of(unmapped), Optional.empty()),
             new Topic.Last(
                 new TreeMap<>(Map.of("order|17", 3L)), new TreeMap<>(Map.of("order|17", at))));
     assertThat(StoredForms.read(getClass(), "version-2.txt", expected)).isEqualTo(expected);
@@ -45,7 +46,7 @@ class OutboxFormTest {
     List<Object> expected =
         List.of(
             message,
-            new Advanced("12", 7, List.of(new Sent("order|17", 2))),
+            new Advanced("12", 7, List.of(new Sent("order|17", 2, 0)), Optional.empty()),
             new Died(message, "refused", 2, at),
             new Followed(List.of(message)),
             new Revived("order|17", "no such order"),
@@ -53,14 +54,16 @@ class OutboxFormTest {
                 "12",
                 9,
                 8,
-                List.of(new Settled("order|17", 3, 9)),
+                List.of(new Settlement("order|17", 3, 9)),
                 new TreeMap<>(
                     Map.of(
                         "order|17",
-                        new Lane(List.of(message), Optional.of(new Death("refused", 2, at))),
+                        new DeadLetterQueue(
+                            List.of(message), Optional.of(new Failure("refused", 2, at))),
                         "order|18",
-                        new Lane(List.of(message), Optional.empty()))),
-                List.of()),
+                        new DeadLetterQueue(List.of(message), Optional.empty()))),
+                List.of(),
+                Optional.empty()),
             new Topic.Last(new TreeMap<>(Map.of("order|17", 3L)), new TreeMap<>()));
     assertThat(StoredForms.read(getClass(), "version-1.txt", expected)).isEqualTo(expected);
   }

@@ -15,8 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,15 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What a receiver, an application and an operator may do to an outbox. */
 class OutboxTest {
 
-  private static <T> T ask(Books books, Supplier<CompletionStage<T>> question) {
-    var answers = new ArrayList<T>();
-    books.sim.node("shop").call("ask", system -> question.get().thenAccept(answers::add));
-    books.sim.eventually(Duration.ofSeconds(5), "an answer", () -> !answers.isEmpty());
-    return answers.getFirst();
-  }
-
   private static Status status(Books books) {
-    return ask(books, () -> books.outbox.status());
+    return books.await(() -> books.outbox.status());
   }
 
   /** Refuses one entry of a book for good. */
@@ -60,21 +51,21 @@ class OutboxTest {
       books.sim.runFor(Duration.ofSeconds(1));
       books.fill("ada", 6);
       books.sim.runFor(Duration.ofSeconds(5));
-      DeadLetter letter = ask(books, () -> books.outbox.deadLetters()).getFirst();
+      DeadLetter letter = books.await(() -> books.outbox.deadLetters()).getFirst();
       assertThat(letter.message().id()).hasToString("book|ada/2");
       assertThat(letter.why()).isEqualTo("no 2");
       assertThat(letter.behind()).isEqualTo(4);
       assertThat(status(books).deadLetters()).isEqualTo(1);
-      assertThat(ask(books, () -> books.outbox.retry("book|bob"))).isFalse();
+      assertThat(books.await(() -> books.outbox.retry("book|bob"))).isFalse();
 
-      assertThat(ask(books, () -> books.outbox.retry("book|ada"))).isTrue();
+      assertThat(books.await(() -> books.outbox.retry("book|ada"))).isTrue();
       books.sim.runFor(Duration.ofSeconds(5));
       assertThat(books.told().get("book|ada")).as("refused again").containsExactly("1");
       refuse(books, "book|ada", "5");
-      assertThat(ask(books, () -> books.outbox.retry("book|ada"))).isTrue();
+      assertThat(books.await(() -> books.outbox.retry("book|ada"))).isTrue();
       books.sim.runFor(Duration.ofSeconds(5));
       assertThat(books.told().get("book|ada")).containsExactly("1", "2", "3", "4");
-      assertThat(ask(books, () -> books.outbox.drop("book|ada", "out of stock"))).isTrue();
+      assertThat(books.await(() -> books.outbox.drop("book|ada", "out of stock"))).isTrue();
       books.fill("ada", 7);
       books.sim.runFor(Duration.ofSeconds(5));
       assertThat(books.told().get("book|ada")).containsExactly("1", "2", "3", "4", "6", "7");
@@ -110,7 +101,7 @@ class OutboxTest {
           world -> (message, deadline) -> CompletableFuture.failedStage(new Exception("never"));
       books.fill("eve", 1);
       books.sim.runFor(Duration.ofSeconds(30));
-      DeadLetter letter = ask(books, () -> books.outbox.deadLetters()).getFirst();
+      DeadLetter letter = books.await(() -> books.outbox.deadLetters()).getFirst();
       assertThat(letter.attempts()).isEqualTo(8);
       assertThat(letter.why()).contains("never");
     }
@@ -128,7 +119,7 @@ class OutboxTest {
       books.sim.runFor(Duration.ofSeconds(5));
       assertThat(books.told()).as("stays in the journal").isEmpty();
       books.other = world -> world;
-      assertThat(ask(books, () -> books.outbox.retry("book|ada"))).isTrue();
+      assertThat(books.await(() -> books.outbox.retry("book|ada"))).isTrue();
       books.check(new TreeMap<>(Map.of("ada", 20, "bob", 20)));
     }
   }
@@ -212,14 +203,14 @@ class OutboxTest {
       books.sim.node("shop").crash();
       books.sim.node("shop").restart();
       books.sim.runFor(Duration.ofSeconds(1));
-      assertThat(ask(books, () -> books.outbox.deadLetters()))
+      assertThat(books.await(() -> books.outbox.deadLetters()))
           .hasSize(2)
           .allSatisfy(letter -> assertThat(letter.why()).contains("3 cannot be told"));
 
       books.untellable = 0;
-      assertThat(ask(books, () -> books.outbox.retryAll())).isEqualTo(2);
+      assertThat(books.await(() -> books.outbox.retryAll())).isEqualTo(2);
       books.check(new TreeMap<>(Map.of("ada", 40, "bob", 2, "eve", 4)));
-      assertThat(ask(books, () -> books.outbox.retryAll())).isZero();
+      assertThat(books.await(() -> books.outbox.retryAll())).isZero();
     }
   }
 
@@ -235,7 +226,7 @@ class OutboxTest {
       books.fill("ada", 1);
       books.fill("bob", 2);
       books.check(new TreeMap<>(Map.of("bob", 2)));
-      assertThat(ask(books, () -> books.outbox.deadLetters()).getFirst().why()).isEqualTo("no ?");
+      assertThat(books.await(() -> books.outbox.deadLetters()).getFirst().why()).isEqualTo("no ?");
     }
   }
 

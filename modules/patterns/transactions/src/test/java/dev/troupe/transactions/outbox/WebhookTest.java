@@ -93,8 +93,8 @@ class WebhookTest {
         .isEqualTo(new Taken());
     assertThat(HEARD)
         .containsExactly(
-            "POST \"order|17/3\" application/json Bearer of-this-test {\"a\":1}",
-            "POST \"a\\\"b\\\\c%25%C3%A9%0A/1\" application/json Bearer of-this-test ");
+            "POST \"order|17/3/0\" application/json Bearer of-this-test {\"a\":1}",
+            "POST \"a\\\"b\\\\c%25%C3%A9%0A/1/0\" application/json Bearer of-this-test ");
   }
 
   @Test
@@ -117,16 +117,27 @@ class WebhookTest {
   }
 
   @Test
-  void idempotencyKeyCanIncludeTheTimestamp() {
+  void eventsOfALostJournalAndPartsOfASplitEventHaveDifferentKeys() {
+    HEARD.clear();
+    send(new Message("order|17", 3, "", Instant.ofEpochMilli(1_234)), 200).join();
+    send(new Message("order|17", 3, "", Instant.ofEpochMilli(1_234), 1), 200).join();
+    send(new Message("order|17", 3, "", Instant.ofEpochMilli(5_678)), 200).join();
+
+    assertThat(HEARD)
+        .extracting(request -> request.split("\"")[1])
+        .containsExactly("order|17/3/1234", "order|17#part-1/3/1234", "order|17/3/5678");
+  }
+
+  @Test
+  void applicationCanChooseTheIdempotencyKey() {
     HEARD.clear();
     var uri = URI.create("http://127.0.0.1:%d/200".formatted(server.getAddress().getPort()));
-    Sink.webhook(kit.system(), CLIENT, HttpRequest.newBuilder(uri).build(), Message::uniqueId)
-        .send(
-            new Message("order|17", 3, "", Instant.ofEpochMilli(1_234)),
-            Deadline.in(kit.system(), Duration.ofSeconds(10)))
+    Sink.webhook(kit.system(), CLIENT, HttpRequest.newBuilder(uri).build(), it -> "" + it.id())
+        .send(MESSAGE, Deadline.in(kit.system(), Duration.ofSeconds(10)))
         .toCompletableFuture()
         .join();
-    assertThat(HEARD).singleElement().asString().startsWith("POST \"order|17/3/1234\"");
+
+    assertThat(HEARD).singleElement().asString().startsWith("POST \"order|17/3\"");
   }
 
   @Test

@@ -1,0 +1,119 @@
+package dev.troupe.transactions.outbox;
+
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.resilience.Guard;
+import dev.troupe.resilience.deadline.Deadline;
+import dev.troupe.resilience.deadline.TimeLimiter;
+import dev.troupe.resilience.retry.RetryAfter;
+import dev.troupe.transactions.outbox.Backlog.Item;
+import dev.troupe.transactions.outbox.MessageMapper.Mapped;
+import dev.troupe.transactions.outbox.MessageMapper.Skipped;
+import dev.troupe.transactions.outbox.Receipt.Refused;
+import dev.troupe.transactions.outbox.Receipt.Taken;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** Makes single delivery attempts, and decides whether and when to retry. Used by one actor. */
+final class Sender {
+
+  /** A receiver cannot block a key for longer than this with one {@code Retry-After}. */
+  private static final Duration MAX_RETRY_AFTER = Duration.ofHours(1);
+
+  /** A failing payload function rarely recovers by itself, so it gets few attempts. */
+  private static final int MAX_MAPPING_ATTEMPTS = 10;
+
+  /** The outcome of one attempt. */
+  sealed interface Outcome {}
+
+  record Acknowledged() implements Outcome {}
+
+  /** The message was refused or has used up its attempts, and becomes a dead letter. */
+  record Undeliverable(String reason) implements Outcome {}
+
+  /** The message is to be sent again after the delay. */
+  record Failed(String reason, Duration delay) implements Outcome {}
+
+  private final NodeContext node;
+  private final OutboxSettings settings;
+  private final MessageMapper mapper;
+  private final Sink sink;
+  private final TimeLimiter limiter;
+  private final RandomGenerator jitter;
+
+  Sender(
+      ActorSystem<?> system,
+      NodeContext node,
+      OutboxSettings settings,
+      String outbox,
+      MessageMapper mapper,
+      Sink sink) {
+    this.node = node;
+    this.settings = settings;
+    this.mapper = mapper;
+    this.sink = sink;
+    this.limiter = new TimeLimiter(system, settings.timeout(), 0);
+    this.jitter = node.random("outbox-" + outbox);
+  }
+
+  /**
+   * Sends a message. If its payload function has failed so far, it first calls that again.
+   *
+   * @return never fails
+   */
+  CompletionStage<Outcome> attempt(Item item, OutboxState state) {
+    item.attempts++;
+    item.problem = Optional.empty();
+    Duration backoff = settings.backoff().delay(item.attempts, jitter.nextDouble());
+    var mapping =
+        item.unmapped
+            .map(event -> mapper.map(event, item.message.part()))
+            .or(() -> state.unmapped(item.message).map(mapper::retry))
+            .orElseGet(() -> new Mapped(item.message));
+    return switch (mapping) {
+      case Mapped(var message) -> {
+        item.message = item.message.withPayload(message.payload());
+        item.unmapped = Optional.empty();
+        yield send(item.message, item.attempts >= settings.maxAttempts(), backoff);
+      }
+      case Skipped() -> CompletableFuture.completedStage(new Acknowledged());
+      case MessageMapper.Failed failed -> {
+        item.problem = Optional.of(failed.reason());
+        boolean isLast = item.attempts >= Math.min(settings.maxAttempts(), MAX_MAPPING_ATTEMPTS);
+        yield CompletableFuture.completedStage(failed(failed.reason(), isLast, backoff));
+      }
+    };
+  }
+
+  private CompletionStage<Outcome> send(Message message, boolean isLast, Duration backoff) {
+    return limiter
+        .call(
+            Deadline.in(node.monotonic(), settings.timeout()),
+            deadline -> sink.send(message, deadline))
+        .handle(
+            (receipt, failure) ->
+                switch (receipt) {
+                  case Taken taken -> new Acknowledged();
+                  case Refused(String reason) -> new Undeliverable(String.valueOf(reason));
+                  case null -> {
+                    Throwable cause = failure == null ? null : Guard.cause(failure);
+                    String reason = cause == null ? "no receipt" : cause.toString();
+                    yield failed(reason, isLast, delay(cause, backoff));
+                  }
+                });
+  }
+
+  private static Outcome failed(String reason, boolean isLast, Duration delay) {
+    return isLast ? new Undeliverable(reason) : new Failed(reason, delay);
+  }
+
+  private static Duration delay(Throwable cause, Duration backoff) {
+    return Optional.ofNullable(cause instanceof RetryAfter hint ? hint.retryAfter() : null)
+        .map(asked -> asked.compareTo(MAX_RETRY_AFTER) > 0 ? MAX_RETRY_AFTER : asked)
+        .filter(asked -> asked.compareTo(backoff) > 0)
+        .orElse(backoff);
+  }
+}
