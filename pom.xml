@@ -59,7 +59,9 @@
     <jackson.version>2.21.6</jackson.version>
     <pcollections.version>4.0.2</pcollections.version>
     <pekko.projection.version>1.0.0</pekko.projection.version>
+    <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
     <h2.version>2.3.232</h2.version>
+    <postgresql.version>42.7.13</postgresql.version>
     <edn.version>0.7.1</edn.version>
     <config.version>1.4.9</config.version>
     <logback.version>1.5.38</logback.version>
@@ -136,9 +138,19 @@
         <version>${pekko.projection.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.apache.pekko</groupId>
+        <artifactId>pekko-persistence-jdbc_${scala.binary}</artifactId>
+        <version>${pekko-persistence-jdbc.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.h2database</groupId>
         <artifactId>h2</artifactId>
         <version>${h2.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${postgresql.version}</version>
       </dependency>
       <dependency>
         <groupId>org.pcollections</groupId>
