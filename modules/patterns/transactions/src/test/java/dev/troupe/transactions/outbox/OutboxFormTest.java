@@ -23,6 +23,16 @@ import org.junit.jupiter.api.Test;
 class OutboxFormTest {
 
   @Test
+  void readsVersion3() {
+    List<Object> expected =
+        List.of(
+            new Message("order|17", 3, "{}", Instant.parse("2026-12-24T10:00:00.123Z"), 1),
+            new Advanced("12", 7, List.of(new Sent("order|17", 3, 1)), Optional.of("15")),
+            new Snapshot("12", 9, 8, List.of(), new TreeMap<>(), List.of(), Optional.of("15")));
+    assertThat(StoredForms.read(getClass(), "version-3.txt", expected)).isEqualTo(expected);
+  }
+
+  @Test
   void readsVersion2() {
     Instant at = Instant.parse("2026-12-24T10:00:00.123Z");
     var unmapped =

@@ -25,6 +25,7 @@ public record OutboxEndpoints(ActorSystem<?> system) {
           Endpoint.get(LETTERS, (desk, asked) -> desk.deadLetters(asked)),
           Endpoint.post(LETTERS + "/{key}/revival", (desk, asked) -> desk.revive(asked)),
           Endpoint.post("/outboxes/{name}/redrive", (desk, asked) -> desk.redriveAll(asked)),
+          Endpoint.post("/outboxes/{name}/reset", (desk, asked) -> desk.resetOffset(asked)),
           Endpoint.delete(LETTERS + "/{key}?why=refunded", (desk, asked) -> desk.drop(asked)));
 
   private CompletionStage<Answer> list() {
@@ -94,6 +95,10 @@ public record OutboxEndpoints(ActorSystem<?> system) {
 
   private CompletionStage<Answer> redriveAll(Asked asked) {
     return ActorClient.told(outbox(asked).retryAll(), count -> Answer.of(200, "redriven", count));
+  }
+
+  private CompletionStage<Answer> resetOffset(Asked asked) {
+    return ActorClient.told(outbox(asked).resetOffset(), done -> Answer.of(200, "reset", true));
   }
 
   private CompletionStage<Answer> drop(Asked asked) {

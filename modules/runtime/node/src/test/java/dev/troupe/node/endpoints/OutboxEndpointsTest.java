@@ -128,6 +128,8 @@ class OutboxEndpointsTest {
       assertThat(ask("GET", "/outboxes/till"))
           .isEqualTo(
               "200 {\"lagMillis\":0,\"waiting\":0,\"inFlight\":0,\"sent\":0,\"deadLetters\":0}");
+      assertThat(ask("POST", "/outboxes/till/reset")).isEqualTo("200 {\"reset\":true}");
+      await("/outboxes/till/dead-letters", "\"payload\":\"17\"");
     } finally {
       kit.shutdownTestKit();
     }
