@@ -105,7 +105,7 @@ public final class CheckCommand implements Callable<Integer> {
   @Option(names = "--json", paramLabel = "FILE", description = "write the verdict as JSON")
   Path json;
 
-  /** The models are told by --help from the one list of them. */
+  /** Adds the list of models to the help text. */
   @Spec
   void spec(CommandSpec injected) {
     spec = injected;
@@ -117,7 +117,7 @@ public final class CheckCommand implements Callable<Integer> {
     spec.usageMessage().footer(footer.toArray(String[]::new));
   }
 
-  /** Whatever can be refused is refused before anything is read. */
+  /** Validates all options before it reads the history. */
   @Override
   public Integer call() {
     Models.Model by = Models.named(model == null ? "" : model).orElseThrow(this::noModel);
@@ -244,7 +244,7 @@ public final class CheckCommand implements Callable<Integer> {
     }
   }
 
-  /** Formats by their names on the command line. */
+  /** Parses the name of a format. */
   static final class FormatName implements ITypeConverter<Format> {
     @Override
     public Format convert(String text) {

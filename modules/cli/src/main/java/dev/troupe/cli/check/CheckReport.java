@@ -17,18 +17,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What {@code check} found.
+ * The result of {@code troupe check}.
  *
- * @param place the file as it was named
+ * @param place the file name as the user gave it
  * @param file the history
- * @param model what it was judged by
- * @param result the checker's
- * @param took the checker
+ * @param model the model that it was checked against
+ * @param took the checker's running time
  */
 record CheckReport(
     String place, HistoryFile file, String model, CheckResult result, Duration took) {
 
-  /** What the process ends with. */
   int exitCode() {
     return switch (result.verdict()) {
       case HOLDS -> Outcome.HOLDS;
@@ -37,12 +35,12 @@ record CheckReport(
     };
   }
 
-  /** The line of the text on which a call was invoked. */
+  /** Returns the line of the file on which a call was invoked. */
   int line(Counterexample.Step step) {
     return file.lines().get((int) step.call().invocation().index());
   }
 
-  /** Calls that the model passes over, by their function: none is skipped in silence. */
+  /** Counts the calls that the model ignores, by function, so that they can be reported. */
   SortedMap<String, Integer> passedOver() {
     Set<String> known = Models.named(model).map(Models.Model::functions).orElse(Set.of());
     SortedMap<String, Integer> counts = new TreeMap<>();
@@ -62,12 +60,12 @@ record CheckReport(
   }
 
   /**
-   * For machines, indented, ending in a line feed: {@code {"history", "format", "operations",
+   * Returns indented JSON that ends in a line feed: {@code {"history", "format", "operations",
    * "calls", "leftOut": {"nemesis", "other"}, "lacking", "passedOver": {FUNCTION: calls}, "model",
    * "verdict": "holds|broken|unknown", "detail", "evidence": [...], "counterexample": {"story",
    * "steps": [{"line", "index", "process", "text", "role", "place"}], "arrows": [{"from", "to",
-   * "why"}]}, "millis"}}. Without a counterexample there is no such field, and a step without a
-   * place has none.
+   * "why"}]}, "millis"}}. The fields {@code counterexample} and {@code place} are omitted if there
+   * is none.
    */
   String toJson() {
     ObjectNode node = JSON.createObjectNode();

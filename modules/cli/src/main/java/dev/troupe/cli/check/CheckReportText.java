@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** A judgement for people: what was judged, the verdict, and what it rests on. */
+/** Formats a check's result for a terminal: the history, the verdict and the evidence. */
 final class CheckReportText {
 
   private static final int SHOWN = 10;
@@ -24,9 +24,9 @@ final class CheckReportText {
   }
 
   /**
-   * The lines, each ended by a line feed.
+   * Returns the lines, each with a line feed.
    *
-   * @param colours whether to use ANSI colours: only when the reader is a terminal
+   * @param colours whether to use ANSI colours
    */
   static String of(CheckReport judgement, boolean colours) {
     CheckReportText text = new CheckReportText(colours);
@@ -65,7 +65,7 @@ final class CheckReportText {
     }
   }
 
-  /** What the counterexample's story tells is not told twice. */
+  /** Omits evidence that the counterexample already shows. */
   private void verdict(CheckReport judgement) {
     CheckResult result = judgement.result();
     String story = result.counterexample().map(Counterexample::story).orElse("");

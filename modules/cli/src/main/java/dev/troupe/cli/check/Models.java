@@ -14,25 +14,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What {@code check} can judge a history by. */
+/** The models that {@code troupe check} supports. */
 final class Models {
 
   /**
-   * @param name as it is typed
-   * @param line what it asks of a history, in one line
-   * @param functions what it looks at, where it passes over others; a linearizable object refuses
-   *     them
-   * @param judge made for limits and an initial value; most need neither
+   * @param name the name on the command line
+   * @param line a one-line description
+   * @param functions the functions that it checks, if it ignores others; a linearizability model
+   *     rejects them instead
+   * @param judge creates its checker from the limits and the initial value
    */
   record Model(String name, String line, Set<String> functions, Judge judge) {
 
-    /** Empty when it takes no initial value, but there is one. */
+    /** Returns empty if an initial value is given but the model takes none. */
     Optional<Checker> checker(Limits limits, Optional<JsonNode> initial) {
       return judge.of(limits, initial);
     }
   }
 
-  /** Makes the checker. */
+  /** Creates a checker. */
   private interface Judge {
     Optional<Checker> of(Limits limits, Optional<JsonNode> initial);
   }
@@ -100,7 +100,7 @@ final class Models {
     return ALL.stream().map(Model::name).toList();
   }
 
-  /** One line for each: its name, and what it asks. */
+  /** Returns one line per model, with its name and description. */
   static List<String> lines() {
     int width = names().stream().mapToInt(String::length).max().orElseThrow();
     return ALL.stream()
@@ -108,7 +108,7 @@ final class Models {
         .toList();
   }
 
-  /** Those whose objects may hold something before the first call. */
+  /** Returns the models that accept an initial value. */
   static List<String> withInitialValue() {
     return LinearModels.names().stream()
         .filter(name -> LinearModels.named(name, NullNode.getInstance()).isPresent())

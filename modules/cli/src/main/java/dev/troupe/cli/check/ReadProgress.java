@@ -7,17 +7,17 @@ import java.io.InputStream;
 import java.util.OptionalLong;
 
 /**
- * A large input while it is read: how far, and whether memory will last. What was kept of the
- * beginning tells what all of it will take, so that nobody waits minutes for a failure.
+ * Tracks the progress of reading a large input. It extrapolates the memory used so far, so that an
+ * input that cannot fit is rejected early.
  */
 final class ReadProgress extends FilterInputStream {
 
   private static final long BETWEEN_LOOKS = 4 << 20;
 
-  /** Below this share of all memory the beginning says little. */
+  /** The fraction of the heap that must be in use before the estimate is reliable. */
   private static final double ENOUGH_TO_TELL = 0.15;
 
-  /** To judge takes some more than to hold. */
+  /** The memory needed to check a history, relative to holding it. */
   private static final double WITH_JUDGING = 1.25;
 
   private final String name;
@@ -26,8 +26,8 @@ final class ReadProgress extends FilterInputStream {
   private long nextLook = BETWEEN_LOOKS;
 
   /**
-   * @param name what messages call it
-   * @param size in bytes; empty when nobody knows, as of a pipe
+   * @param name the input's name in messages
+   * @param size in bytes; empty if unknown, as for a pipe
    */
   ReadProgress(InputStream in, String name, OptionalLong size) {
     super(in);
@@ -35,7 +35,7 @@ final class ReadProgress extends FilterInputStream {
     this.size = size;
   }
 
-  /** {@code reading big.edn, 34 %}. For any thread. */
+  /** Returns a text such as {@code reading big.edn, 34 %}. Thread-safe. */
   String progress() {
     return size.isPresent() && size.getAsLong() > 0
         ? "reading %s, %d %%".formatted(name, 100 * taken / size.getAsLong())
@@ -65,7 +65,7 @@ final class ReadProgress extends FilterInputStream {
   }
 
   /**
-   * Refuses what will not fit.
+   * Rejects an input that will not fit in memory.
    *
    * @throws Memory.TooLittleException with the remedy
    */

@@ -2,7 +2,10 @@ package dev.troupe.cli.log;
 
 import java.io.PrintWriter;
 
-/** Counts, and tells now and then how far it is: in lines, since output may go to a file. */
+/**
+ * Counts items and reports the progress periodically, in whole lines because the output may be a
+ * file.
+ */
 final class ProgressCounter {
 
   private static final long BETWEEN_NANOS = 5_000_000_000L;

@@ -15,18 +15,20 @@ import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * The role {@code coordination}: a member of the group of that name, and the node's way to it.
+ * The role {@code coordination}: a member of the group of that name, and the node's client of it.
  *
- * @param group what its members agree on
+ * @param group creates the group's state machine
  */
 public record CoordinationRole(BiFunction<NodeContext, CoordinationSettings, StateGroup<?>> group)
     implements Roles.Role {
 
-  /** As it should be. */
+  /** The role with the real state machine. */
   public static final CoordinationRole STANDARD =
       new CoordinationRole((node, settings) -> Coordination.group(settings));
 
-  /** Whether the group began, or begins, with this node. Any other asks those. */
+  /**
+   * Returns whether this node is one of the group's initial voters. Other nodes are only clients.
+   */
   static boolean isVoter(NodeId id, Config config) {
     return ReplicatedLogSettings.from(config, Coordination.GROUP).founders().isVoter(id);
   }
@@ -37,9 +39,9 @@ public record CoordinationRole(BiFunction<NodeContext, CoordinationSettings, Sta
   }
 
   /**
-   * The same for a node that may be none.
+   * Prepares the role for a node that may be only a client.
    *
-   * @param isMember whether it is a member, or may become one
+   * @param isMember whether the node is a member, or may become one
    */
   Starter prepare(NodeId id, Config config, BiPredicate<NodeId, Config> isMember) {
     var settings = CoordinationSettings.from(config);

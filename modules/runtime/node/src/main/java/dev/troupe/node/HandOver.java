@@ -18,12 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who leaves in good order first gives away what it keeps for others: after its API has stopped,
- * and before the cluster is told. Bounded in time; what is left stays on the disk.
+ * Hands off a node's hints during a graceful shutdown, after its API has stopped and before it
+ * leaves the cluster. Hints that remain after the timeout stay on disk.
  */
 final class HandOver {
 
-  /** Has no value of its own by default. */
+  /** Pekko sets no value for this key. */
   static final String PHASE = "pekko.coordinated-shutdown.phases.before-cluster-shutdown.timeout";
 
   private static final Logger LOG = LoggerFactory.getLogger(HandOver.class);
@@ -40,7 +40,7 @@ final class HandOver {
     this.patience = patience;
   }
 
-  /** How long a shutdown waits at this point: a phase that ends early would cut it off. */
+  /** Returns a timeout for the shutdown phase that is long enough for the handoff. */
   static Duration phase(Config config) {
     Duration own = patience(config).plus(GRACE);
     Duration usual = config.getDuration(config.hasPath(PHASE) ? PHASE : ANY_PHASE);
@@ -51,9 +51,9 @@ final class HandOver {
     return RenamedSettings.apply(config).getDuration("troupe.hints.handover-timeout");
   }
 
-  /** Part of every orderly shutdown from now on. */
+  /** Adds the handoff to the coordinated shutdown. */
   static void install(ActorSystem<?> system, NodeContext node, Config config) {
-    node.discovery().peers(Hints.KEY).find(node.id()); // looked for from now on
+    node.discovery().peers(Hints.KEY).find(node.id()); // start discovery now
     var handOver = new HandOver(system, node, patience(config));
     CoordinatedShutdown.get(system)
         .addTask(
@@ -76,7 +76,7 @@ final class HandOver {
         });
   }
 
-  /** The others do not listen to it any more. */
+  /** Other nodes no longer accept messages from a downed node. */
   private boolean wasDowned() {
     return CoordinatedShutdown.get(system)
         .getShutdownReason()

@@ -17,15 +17,15 @@ import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * The role {@code accounts}: the accounts that are on this node, and a member of the group that
- * decides on transfers.
+ * The role {@code accounts}: the accounts that this node owns, and a member of the group that
+ * records the outcome of transfers.
  *
- * @param decisions by whom they are made
+ * @param decisions creates the client of that group
  */
 public record AccountsRole(BiFunction<NodeContext, Config, Behavior<StateClient.Message>> decisions)
     implements Roles.Role {
 
-  /** As it should be. */
+  /** The role with the replicated decision log. */
   public static final AccountsRole STANDARD =
       new AccountsRole((node, config) -> TwoPhase.decisions(node, config, true));
 

@@ -16,20 +16,18 @@ import java.time.Duration;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**
- * The role {@code mailer}: a member of the group {@code mailing}, and the nightly round while it
- * leads it.
- *
- * @param member makes the member
+ * The role {@code mailer}: a member of the group {@code mailing}, which sends the nightly mail
+ * while it leads.
  */
 public record MailerRole(Member member) implements Roles.Role {
 
-  /** Makes a node's member of the group. */
+  /** Creates a node's member of the group. */
   @FunctionalInterface
   public interface Member {
     Behavior<ReplicatedLog.Command> create(NodeContext node, ReplicatedLogSettings settings);
   }
 
-  /** The member as it should be. */
+  /** The real Raft member. */
   public static final Member STANDARD =
       (node, settings) -> Replicator.create(node, Mailing.GROUP, NextCustomer::new, settings);
 

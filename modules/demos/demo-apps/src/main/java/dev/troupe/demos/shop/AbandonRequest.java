@@ -5,13 +5,13 @@ import dev.troupe.node.api.BadRequest;
 /**
  * The body of {@code POST /sagas/ID/abandon}.
  *
- * @param by who says so; at most 64 characters
- * @param reason what was put right by hand; at most 500 characters
+ * @param by the operator's name; at most 64 characters
+ * @param reason what was repaired by hand; at most 500 characters
  */
 public record AbandonRequest(String by, String reason) {
 
   /**
-   * @throws BadRequest naming the field that cannot be used
+   * @throws BadRequest naming the invalid field
    */
   AbandonRequest checked() {
     ResumeRequest.text("by", by, 64, "say who you are");

@@ -22,10 +22,10 @@ import org.apache.pekko.cluster.sharding.typed.ShardedDaemonProcessSettings;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ShardedDaemonProcess;
 
 /**
- * The role {@code shop}: all of it. Each home is on one of the nodes that have this role, and on
- * another when that one is gone.
+ * The role {@code shop}: the whole shop. Each owner is a logical name that runs on one of the nodes
+ * with this role, and fails over to another.
  *
- * @param parts the roles of a shop, by their names
+ * @param parts the shop's other roles, by name
  */
 public record FailoverShopRole(SortedMap<String, Roles.Role> parts) implements Roles.Role {
 
@@ -45,9 +45,9 @@ public record FailoverShopRole(SortedMap<String, Roles.Role> parts) implements R
   }
 
   /**
-   * What each home of the shop hosts.
+   * Returns what each owner hosts.
    *
-   * @throws SettingsException naming the key of a setting that cannot work
+   * @throws SettingsException if a setting is invalid; it names the key
    */
   public SortedMap<NodeId, List<Starter>> homes(Config config) {
     var orders = OrdersSettings.from(config);
@@ -87,7 +87,7 @@ public record FailoverShopRole(SortedMap<String, Roles.Role> parts) implements R
         });
   }
 
-  /** A home that is on this node now. It ends with whatever it hosts, and is opened again. */
+  /** Runs an owner on this node. It stops if any of its actors stops, and is then restarted. */
   public static Behavior<Void> home(NodeContext node, NodeId name, List<Starter> hosted) {
     return Behaviors.setup(
         context -> {

@@ -9,12 +9,12 @@ import dev.troupe.node.orders.Order;
 /**
  * The body of {@code POST /orders}.
  *
- * @param client who asks: letters, digits, {@code -}, {@code _} and {@code .}, at most 64
- * @param sequence 1, 2, 3, ... for each new order of that client; the same again when it retries
- * @param item what is wanted
- * @param count how many pieces, from 1 to 1000
- * @param card who pays; at most 64 characters
- * @param address where it goes; at most 256 characters
+ * @param client the client's name: at most 64 letters, digits, {@code -}, {@code _} and {@code .}
+ * @param sequence 1, 2, 3, ... for each new order of that client; a retry reuses its number
+ * @param item an item of the catalog
+ * @param count the quantity, from 1 to 1000
+ * @param card the card to charge; at most 64 characters
+ * @param address the shipping address; at most 256 characters
  */
 public record OrderRequest(
     String client, long sequence, String item, long count, String card, String address) {
@@ -22,7 +22,7 @@ public record OrderRequest(
   private static final int MOST_PIECES = 1000;
 
   /**
-   * @throws BadRequest naming the field that cannot be used
+   * @throws BadRequest naming the invalid field
    */
   RequestKey id() {
     ClientName.checkNew(client);
@@ -30,7 +30,7 @@ public record OrderRequest(
   }
 
   /**
-   * @throws BadRequest naming the part that cannot be used
+   * @throws BadRequest naming the invalid part
    */
   static RequestKey id(String client, long sequence) {
     ClientName.check(client);
@@ -41,9 +41,9 @@ public record OrderRequest(
   }
 
   /**
-   * At the price of the day: a repetition after the price has changed is another order.
+   * Uses the current price, so a retry after a price change counts as a different order.
    *
-   * @throws BadRequest naming the field that cannot be used
+   * @throws BadRequest naming the invalid field
    */
   Order order(Catalog catalog) {
     var sold = item == null ? null : catalog.items().get(item);

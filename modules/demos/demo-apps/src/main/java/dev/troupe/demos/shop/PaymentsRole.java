@@ -15,10 +15,9 @@ import javax.sql.DataSource;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**
- * The role {@code payments}: the service that charges cards, and a view of what it has done.
+ * The role {@code payments}: the service that charges cards, and a view of its payments.
  *
- * @param shop whose service it is
- * @param report who keeps the view in a database, if there is to be one
+ * @param report creates the actor that maintains the view, in a database if one is configured
  */
 public record PaymentsRole(
     ShopRoles shop,

@@ -29,14 +29,14 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * The roles of a shop's nodes. A node has them where the settings say that its home is; or all
- * nodes have {@link FailoverShopRole all of it}.
+ * The roles of the shop. Each service runs on the node that the settings name as its owner, unless
+ * the nodes have the {@linkplain FailoverShopRole role shop}.
  *
- * @param sinks how the events of a shop without orchestrator go on
+ * @param sinks decorates the sinks that deliver the events of a choreographed shop
  */
 public record ShopRoles(UnaryOperator<Sink> sinks) {
 
-  /** As it should be. */
+  /** The roles with unmodified sinks. */
   public static final ShopRoles STANDARD = new ShopRoles(UnaryOperator.identity());
 
   /** Returns the shop's roles by name. */
@@ -79,7 +79,7 @@ public record ShopRoles(UnaryOperator<Sink> sinks) {
         OrderSaga.CHOREOGRAPHY, sagas, orders::home, orders.retry().patience(), sinks);
   }
 
-  /** What a node of the shop's cluster hosts that has no orders itself. */
+  /** Prepares the check of the recorded owners, for a node that takes no orders itself. */
   static Starter noOrders(NodeId id, Config config) {
     var shop = ShopSettings.from(config);
     return (node, spawner) -> spawner.spawn(HomesKeeper.create(id, shop), "shop-homes");

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** What a node tells of itself and its cluster, to those who watch over it. */
+/** The endpoints for monitoring: liveness, readiness, cluster members and metrics. */
 final class ClusterEndpoints {
 
   static final List<Endpoint<ClusterEndpoints>> ENDPOINTS =

@@ -23,7 +23,7 @@ import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
 
-/** What this node can tell about the cluster. */
+/** This node's readiness, and its view of the cluster's members. */
 final class ClusterView {
 
   private final ActorSystem<?> system;
@@ -32,7 +32,7 @@ final class ClusterView {
   private final EndpointSettings settings;
   private final SortedMap<String, GroupProbe> groups = new TreeMap<>();
 
-  /** Whether the store of this node has answered a read. */
+  /** Whether this node's store has served a read. */
   private volatile boolean hasServed;
 
   ClusterView(ActorSystem<?> system, NodeContext node, EndpointSettings settings) {
@@ -45,7 +45,7 @@ final class ClusterView {
         .forEach((name, group) -> groups.put(name, new GroupProbe(system, node, name, group)));
   }
 
-  /** What this node still waits for before it can serve; empty when it is ready. */
+  /** Returns what this node still needs before it can serve; empty if it is ready. */
   CompletionStage<List<String>> waitingFor() {
     CompletionStage<List<String>> missing = CompletableFuture.completedFuture(ownCluster());
     for (GroupProbe group : groups.values()) {
@@ -66,8 +66,8 @@ final class ClusterView {
   }
 
   /**
-   * Who keeps what has to be agreed on first, and taken over by those who do. Once a read was
-   * answered, the store is as ready as it will be: who is missing later is told with each request.
+   * The ring must be agreed and its partitions taken over first. After one successful read the
+   * store counts as ready; replicas that fail later are reported by each request.
    */
   private CompletionStage<Optional<String>> store() {
     return read()
@@ -110,7 +110,7 @@ final class ClusterView {
     return missing;
   }
 
-  /** All members that this node knows of, also those that it cannot reach. */
+  /** Returns all known members, including unreachable ones. */
   List<Map<String, Object>> members() {
     var unreachable = cluster.state().getUnreachable();
     var members = new ArrayList<Map<String, Object>>();

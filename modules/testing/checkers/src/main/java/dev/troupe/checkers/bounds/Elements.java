@@ -7,9 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What one read of a set showed.
+ * The result of one read of a set.
  *
- * @param times how often each element was in it
+ * @param times the number of occurrences of each element
  */
 record Elements(Call call, Map<String, Integer> times) {
 

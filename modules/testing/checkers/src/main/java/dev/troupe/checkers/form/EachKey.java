@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Judges each of several objects of one history apart, by the keys in its values. */
+/** Checks each object of a history separately, by the keys in its values. */
 public final class EachKey {
   private EachKey() {}
 
   /**
-   * The worst verdict of all keys, with the detail of the first that has it, and the evidence of
-   * all. A history without keys is judged as a whole.
+   * Returns the worst verdict of all keys, with the detail of the first key that has it and the
+   * evidence of all. A history without keys is checked as a whole.
    */
   public static CheckResult judge(History history, Function<History, CheckResult> checker) {
     Map<String, List<Call>> keys = Keys.split(history.calls());

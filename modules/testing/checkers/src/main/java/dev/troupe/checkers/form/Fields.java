@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Reads the fields of one value, and names the operation when one is missing or of another type.
+ * Reads the fields of one value. The error for a missing or mistyped field names the operation.
  *
  * @param index the operation that the value belongs to
  * @param value a JSON object
- * @param form the workload whose form is expected, for the error: {@code invoicing}
+ * @param form the name of the workload, for errors: {@code invoicing}
  */
 public record Fields(long index, JsonNode value, String form) {
 
@@ -20,7 +20,7 @@ public record Fields(long index, JsonNode value, String form) {
     Objects.requireNonNull(form, "form");
   }
 
-  /** A string. */
+  /** Reads a string. */
   public String text(String name) {
     JsonNode field = value.path(name);
     if (!field.isTextual()) {
@@ -29,7 +29,7 @@ public record Fields(long index, JsonNode value, String form) {
     return field.textValue();
   }
 
-  /** A whole number of 64 bits. */
+  /** Reads a 64-bit integer. */
   public long number(String name) {
     JsonNode field = value.path(name);
     if (!field.isIntegralNumber() || !field.canConvertToLong()) {
@@ -38,7 +38,7 @@ public record Fields(long index, JsonNode value, String form) {
     return field.longValue();
   }
 
-  /** A list of objects. */
+  /** Reads a list of objects. */
   public List<Fields> list(String name) {
     JsonNode field = value.path(name);
     if (!field.isArray()) {
@@ -49,7 +49,7 @@ public record Fields(long index, JsonNode value, String form) {
     return elements;
   }
 
-  /** Any value that is there and not null, as {@link Values#key} writes it. */
+  /** Reads any non-null value, formatted by {@link Values#key}. */
   public String key(String name) {
     JsonNode field = value.path(name);
     if (field.isMissingNode() || field.isNull()) {

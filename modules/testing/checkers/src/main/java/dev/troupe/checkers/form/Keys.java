@@ -13,16 +13,16 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Takes the keys off a history's values: {@code [key value]}, as Jepsen's independent tests write
- * it, or {@code {"key":key,"value":value}}.
+ * Removes the keys from a history's values: {@code [key value]}, as in Jepsen's independent tests,
+ * or {@code {"key":key,"value":value}}.
  *
- * <p>A pair may as well be a plain value, so a history counts as keyed only if every argument has
- * the one form, and every answer too, with the call's own key in it, or is one plain value or null.
- * The {@code [old new]} of a cas is no key and value; {@code [key [old new]]} is. An answer to the
- * second form may leave the key out. What a {@code get} asks for may be the key alone.
+ * <p>A pair can also be a plain value. A history is therefore keyed only if all arguments have the
+ * same one of these forms, and every response has it too, with its call's key, or is a scalar or
+ * null. The {@code [old new]} of a cas has no key; {@code [key [old new]]} has. A response in the
+ * second form may omit the key. The argument of a {@code get} may be just the key.
  */
 public final class Keys {
-  /** The key of all calls where they name none. */
+  /** The key of all calls in a history without keys. */
   public static final String NONE = "";
 
   private static final Pattern WORD = Pattern.compile("\\p{Alpha}.*");
@@ -31,7 +31,7 @@ public final class Keys {
 
   private Keys() {}
 
-  /** The calls as they were recorded, by key in the order of first use. */
+  /** Groups the unmodified calls by key, in order of first use. */
   public static Map<String, List<Call>> split(List<Call> calls) {
     boolean keyed =
         calls.stream().allMatch(Keys::hasObject) || calls.stream().allMatch(Keys::hasPairs);
@@ -46,7 +46,7 @@ public final class Keys {
     return parts;
   }
 
-  /** The call without its key. */
+  /** Returns the call without its key. */
   public static Call takenOff(String key, Call call) {
     if (key.equals(NONE)) {
       return call;
@@ -57,7 +57,7 @@ public final class Keys {
     return new Call(invocation, completion);
   }
 
-  /** A value for people: a string that can be taken for nothing else is without its quotes. */
+  /** Formats a value for messages. A string is unquoted if that is unambiguous. */
   public static String shown(JsonNode value) {
     boolean plain =
         value.isTextual()

@@ -10,31 +10,30 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 
-/** A counterexample in the making: calls in any order and any number of times, each drawn once. */
+/** Builds a counterexample. Calls may be added in any order and repeatedly; each is drawn once. */
 public final class Sketch {
   private record Line(Call from, Call to, String why) {}
 
   private final TreeMap<Long, Step> steps = new TreeMap<>();
   private final List<Line> lines = new ArrayList<>();
 
-  /** Calls that the correct system could not have shown. */
+  /** Adds calls that a correct system could not have produced. */
   public Sketch culprit(Call... calls) {
     return add(Role.CULPRIT, calls);
   }
 
-  /** Calls that show why. */
+  /** Adds calls that explain the violation. */
   public Sketch context(Call... calls) {
     return add(Role.CONTEXT, calls);
   }
 
-  /** The first must have come before the second; both are drawn. */
+  /** Adds both calls, and an arrow saying that the first must precede the second. */
   public Sketch arrow(Call from, Call to, String why) {
     context(from, to);
     lines.add(new Line(from, to, why));
     return this;
   }
 
-  /** The finished one. */
   public Counterexample draw(String story) {
     List<Long> order = new ArrayList<>(steps.keySet());
     List<Arrow> arrows = new ArrayList<>();

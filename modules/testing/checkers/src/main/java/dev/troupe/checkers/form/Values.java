@@ -13,16 +13,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** JSON values as keys, numbers and words. */
+/** Reads and formats the JSON values of a history. */
 public final class Values {
   private static final int SHOWN = 60;
 
   private Values() {}
 
   /**
-   * A value as a key that can be compared: its JSON text, so that the number 1 and the string "1"
-   * stay two, and a number read from a file and one made in memory are one. The fields of an object
-   * have no order (EDN's maps have none), so they are written in alphabetical order.
+   * Returns a comparable key: the value's JSON text, with object fields sorted. The number 1 and
+   * the string "1" differ, while a parsed number equals one created in memory.
    */
   public static String key(JsonNode value) {
     return value.isContainerNode() ? sorted(value).toString() : value.toString();
@@ -42,25 +41,25 @@ public final class Values {
     return value;
   }
 
-  /** Whether the call is known to have happened. */
+  /** Returns whether the call definitely took effect. */
   public static boolean ok(Call call) {
     return call.outcome() == Type.OK;
   }
 
-  /** Whether the call may have happened: it did not fail. */
+  /** Returns whether the call may have taken effect. */
   public static boolean possible(Call call) {
     return call.outcome() != Type.FAIL;
   }
 
-  /** The result of a call that ended well. */
+  /** Returns the completion of a successful call. */
   public static Operation result(Call call) {
     return call.completion().orElseThrow();
   }
 
   /**
-   * A whole number of 64 bits.
+   * Reads a 64-bit integer.
    *
-   * @throws HistoryException naming the operation, for anything else
+   * @throws HistoryException naming the operation, for any other value
    */
   public static long number(Operation op, JsonNode value, String what) {
     if (!value.isIntegralNumber() || !value.canConvertToLong()) {
@@ -70,9 +69,9 @@ public final class Values {
   }
 
   /**
-   * The sum, in 64 bits.
+   * Adds two 64-bit integers.
    *
-   * @throws HistoryException naming the operation, when it does not fit
+   * @throws HistoryException naming the operation, on overflow
    */
   public static long sum(Operation op, long a, long b) {
     try {
@@ -86,9 +85,9 @@ public final class Values {
   }
 
   /**
-   * The elements of a list.
+   * Reads a list.
    *
-   * @throws HistoryException naming the operation, for anything else
+   * @throws HistoryException naming the operation, for any other value
    */
   public static List<JsonNode> list(Operation op, JsonNode value, String what) {
     if (!value.isArray()) {
@@ -99,14 +98,14 @@ public final class Values {
     return elements;
   }
 
-  /** The error for a value of another form. */
+  /** Returns the error for a value of the wrong format. */
   public static HistoryException bad(Operation op, JsonNode value, String what, String wanted) {
     return new HistoryException(
         "operation %d: %s of '%s' must be %s but is %s"
             .formatted(op.index(), what, op.function(), wanted, brief(value.toString())));
   }
 
-  /** Where a call stands in the history: {@code operations 4 and 7}. */
+  /** Returns a call's position, such as {@code operations 4 and 7}. */
   public static String where(Call call) {
     long begin = call.invocation().index();
     return call.completion()
@@ -114,7 +113,7 @@ public final class Values {
         .orElse("operation %d".formatted(begin));
   }
 
-  /** What a call did, short: {@code write [x, 3]}, {@code read → 4}. */
+  /** Summarizes a call, such as {@code write [x, 3]} or {@code read → 4}. */
   public static String text(Call call) {
     JsonNode argument = call.argument();
     String asked = argument.isNull() ? "" : " " + plain(argument);
@@ -122,12 +121,12 @@ public final class Values {
     return brief(call.function() + asked + (told ? " → " + plain(result(call).value()) : ""));
   }
 
-  /** JSON without its quotation marks. */
+  /** Returns the JSON text without quotation marks. */
   public static String plain(JsonNode value) {
     return plain(key(value));
   }
 
-  /** A {@link #key} without its quotation marks. */
+  /** Returns a {@link #key} without quotation marks. */
   public static String plain(String key) {
     return key.replace("\"", "").replace(",", ", ");
   }

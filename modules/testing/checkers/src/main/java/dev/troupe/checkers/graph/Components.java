@@ -3,12 +3,12 @@ package dev.troupe.checkers.graph;
 import java.util.Arrays;
 
 /**
- * The strongly connected components of a graph, seen through a mask of kinds.
+ * The strongly connected components of a graph, restricted to the edge kinds in a mask.
  *
- * <p>Tarjan's algorithm on a stack of its own. Components are numbered in reverse topological
- * order: no edge leads from a lower number to a higher one. Roots are tried from the last node to
- * the first, so where edges mostly follow time, so do the numbers, backwards; {@link Paths} prunes
- * by that.
+ * <p>This is Tarjan's algorithm with an explicit stack. Components are numbered in reverse
+ * topological order: no edge leads from a lower number to a higher one. Roots are tried from the
+ * last node to the first, so if edges mostly follow time, the numbers decrease with time. {@link
+ * Paths} uses that for pruning.
  */
 public final class Components {
   private static final int UNSEEN = -1;
@@ -16,7 +16,7 @@ public final class Components {
   private final int[] component;
   private final int[] properSize;
 
-  /** Finds them, in time linear in nodes and edges. */
+  /** Finds the components in linear time. */
   public static Components of(Digraph graph, int mask) {
     return new Components(new Search(graph, mask));
   }
@@ -30,22 +30,22 @@ public final class Components {
     }
   }
 
-  /** The number of the node's component. */
+  /** Returns the number of the node's component. */
   public int of(int node) {
     return component[node];
   }
 
-  /** Whether two nodes reach each other, or are one. */
+  /** Returns whether two nodes are in the same component. */
   public boolean together(int a, int b) {
     return component[a] == component[b];
   }
 
-  /** How many components. */
+  /** Returns the number of components. */
   public int count() {
     return properSize.length;
   }
 
-  /** How many nodes of a component count: joints do not. */
+  /** Returns the size of a component without its joints. */
   public int properSize(int number) {
     return properSize[number];
   }

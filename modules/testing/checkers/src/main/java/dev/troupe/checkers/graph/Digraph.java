@@ -3,11 +3,11 @@ package dev.troupe.checkers.graph;
 import java.util.Arrays;
 
 /**
- * A directed graph whose edges have kinds. Grows until it is asked for out-edges of a node; then it
- * is frozen.
+ * A directed graph with typed edges. It is frozen when the outgoing edges of a node are first read.
  *
- * <p>A kind is one bit, so that a set of kinds is a mask. Edges that leave a joint carry {@link
- * #VIA}, which every mask contains: the order is of the kind of the edge that entered the joint.
+ * <p>An edge's kind is one bit, so a set of kinds is a mask. Edges that leave a joint have the kind
+ * {@link #VIA}, which every mask contains, so a path through a joint has the kind of the entering
+ * edge.
  */
 public final class Digraph {
   /** The kind of edges that leave a joint. */
@@ -23,22 +23,21 @@ public final class Digraph {
   private int[] out;
 
   /**
-   * Begins a graph.
+   * Creates a graph without edges.
    *
-   * @param proper how many nodes that count, numbered from 0
+   * @param proper the number of nodes other than joints; they are numbered from 0
    */
   public Digraph(int proper) {
     this.proper = proper;
     this.nodes = proper;
   }
 
-  /** Adds a node that only passes on what comes before it. */
+  /** Adds a joint: an auxiliary node that only forwards an ordering. */
   public int joint() {
     requireGrowing();
     return nodes++;
   }
 
-  /** Whether the node only passes on. */
   public boolean isJoint(int node) {
     return node >= proper;
   }
@@ -47,7 +46,7 @@ public final class Digraph {
    * Adds an edge.
    *
    * @param kind one bit; ignored for an edge that leaves a joint
-   * @return its number, counted from 0
+   * @return the edge's number, from 0
    */
   public int edge(int source, int target, int kind) {
     requireGrowing();
@@ -62,48 +61,44 @@ public final class Digraph {
     return edges++;
   }
 
-  /** How many nodes, joints among them. */
+  /** Returns the number of nodes, including joints. */
   public int nodes() {
     return nodes;
   }
 
-  /** How many nodes that count. */
+  /** Returns the number of nodes other than joints. */
   public int proper() {
     return proper;
   }
 
-  /** How many edges. */
   public int edges() {
     return edges;
   }
 
-  /** Where an edge begins. */
   public int from(int edge) {
     return from[edge];
   }
 
-  /** Where an edge ends. */
   public int to(int edge) {
     return to[edge];
   }
 
-  /** Its kind. */
   public int kind(int edge) {
     return kind[edge];
   }
 
-  /** Whether the mask contains the edge's kind. */
+  /** Returns whether the mask contains the edge's kind. */
   public boolean in(int edge, int mask) {
     return (kind[edge] & (mask | VIA)) != 0;
   }
 
-  /** How many edges leave the node. */
+  /** Returns the node's out-degree. */
   public int degree(int node) {
     freeze();
     return first[node + 1] - first[node];
   }
 
-  /** The edge that left the node as its n-th, from 0. */
+  /** Returns the node's n-th outgoing edge, from 0. */
   public int out(int node, int n) {
     return out[first[node] + n];
   }
@@ -114,7 +109,7 @@ public final class Digraph {
     }
   }
 
-  /** Edges by their sources, in the order in which they were added. */
+  /** Indexes the edges by source, keeping their order. */
   private void freeze() {
     if (out != null) {
       return;

@@ -6,8 +6,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Shortest paths through a graph, seen through a mask of kinds. A step out of a joint costs nothing
- * (breadth first with costs of 0 and 1). Its memory is used again from search to search.
+ * Finds shortest paths over the edge kinds in a mask, by 0-1 breadth-first search: edges that leave
+ * a joint cost nothing. Its arrays are reused between searches.
  */
 public final class Paths {
   private final Digraph graph;
@@ -19,9 +19,7 @@ public final class Paths {
   private int now;
 
   /**
-   * Prepares.
-   *
-   * @param components those of the same graph under the same mask
+   * @param components those of the same graph and mask
    */
   public Paths(Digraph graph, int mask, Components components) {
     this.graph = graph;
@@ -33,13 +31,12 @@ public final class Paths {
   }
 
   /**
-   * The edges of a shortest path.
-   *
-   * @return empty when there is none; also when both ends are the same
+   * Returns the edges of a shortest path; empty if there is none, or if source and target are
+   * equal.
    */
   public List<Integer> shortest(int source, int target) {
     if (source == target || components.of(source) < components.of(target)) {
-      return List.of(); // numbers never grow along an edge
+      return List.of(); // component numbers never increase along an edge
     }
     now++;
     ArrayDeque<Integer> queue = new ArrayDeque<>();
@@ -72,9 +69,8 @@ public final class Paths {
   }
 
   /**
-   * A short cycle that begins with this edge and goes on within the mask: the edge, then the rest.
-   *
-   * @return empty when there is none
+   * Returns the edges of a shortest cycle that starts with this edge and continues within the mask;
+   * empty if there is none.
    */
   public List<Integer> cycle(int first) {
     List<Integer> rest = shortest(graph.to(first), graph.from(first));
@@ -87,7 +83,7 @@ public final class Paths {
     return cycle;
   }
 
-  /** How many nodes that count a cycle passes. */
+  /** Returns the length of a cycle without its joints. */
   public static int length(Digraph graph, List<Integer> cycle) {
     int length = 0;
     for (int edge : cycle) {

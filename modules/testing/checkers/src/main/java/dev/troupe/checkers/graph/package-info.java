@@ -1,15 +1,11 @@
 /**
- * Directed graphs with kinds of edges: components and shortest cycles, without recursion.
+ * Strongly connected components and shortest cycles in directed graphs with typed edges. The
+ * algorithms are deterministic and not recursive.
  *
- * <p><b>Problem.</b> Orders that contradict each other are a cycle. A history has a hundred
- * thousand transactions, and "everything before this instant precedes everything after it" would be
- * billions of edges.
- *
- * <p><b>Promise.</b> Nodes that only pass an order on (<em>joints</em>) keep such graphs linear;
- * they count nothing in the length of a path. Each answer is the same on every run.
- *
- * <p><b>What is in it.</b> {@link dev.troupe.checkers.graph.Digraph}, {@link
- * dev.troupe.checkers.graph.Components}, {@link dev.troupe.checkers.graph.Paths}.
+ * <p>Contradictory orderings form a cycle. In a history of 100,000 transactions, "everything before
+ * this instant precedes everything after it" would need billions of edges. Auxiliary nodes, called
+ * <em>joints</em>, keep such a {@link dev.troupe.checkers.graph.Digraph} linear in size. They do
+ * not count towards the length of a path.
  *
  * <p><b>Sources.</b> Tarjan, "Depth-first search and linear graph algorithms" (1972).
  */

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.Reader;
 
 /**
- * Reads Jepsen's {@code history.edn}: maps or records one after the other, or one vector or list of
- * them, over as many lines as they like. {@link Maps} says what is in them.
+ * Reads Jepsen's {@code history.edn}: a sequence of maps or records, optionally in one vector or
+ * list, with any line breaks. {@link Maps} interprets them.
  */
 final class EdnHistory implements Source {
   private static final String EXAMPLE =
@@ -47,7 +47,9 @@ final class EdnHistory implements Source {
     return values.isCut();
   }
 
-  /** What ends the operations: the bracket of the one that opens them, else the text's end. */
+  /**
+   * Consumes an opening bracket, if any. Returns its closing bracket, or else the end of the text.
+   */
   private int opened() throws IOException {
     int end =
         switch (values.peek()) {

@@ -12,22 +12,22 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Reads EDN values as JSON values, one after the other.
+ * Parses a sequence of EDN values into JSON values.
  *
  * <ul>
  *   <li>Keywords, symbols and characters become strings: {@code :read} is "read", {@code :db/id} is
- *       "db/id". Ratios and hexadecimal numbers keep their text: JSON has neither.
- *   <li>Vectors, lists and sets become arrays in the order of the text; so does Jepsen's {@code
- *       independent} tuple {@code [k v]}.
- *   <li>Maps become objects. A key that is no string or keyword becomes its JSON text; two keys
- *       that become one are refused.
- *   <li>Of a tagged value, as {@code #inst "…"} or {@code #jepsen.history.Op{…}}, the value is
- *       kept; a discarded one, {@code #_ x}, is not.
+ *       "db/id". So do ratios and hexadecimal numbers, which JSON lacks.
+ *   <li>Vectors, lists and sets become arrays in text order, as does Jepsen's {@code independent}
+ *       tuple {@code [k v]}.
+ *   <li>Maps become objects. A key other than a string or keyword becomes its JSON text. Keys that
+ *       then collide are rejected.
+ *   <li>Tags, as in {@code #inst "…"} or {@code #jepsen.history.Op{…}}, are dropped, and so is a
+ *       discarded value, {@code #_ x}.
  * </ul>
  *
- * <p>Ours, since what Jepsen prints is more than EDN: parsers that follow the specification refuse
- * ratios, {@code #object[Foo 0x1f "…"]}, {@code ##NaN}, and stack frames such as {@code
- * Foo$$Lambda/0x07ab}, and they recurse as deep as a hostile file asks for.
+ * <p>No library is used, because Jepsen prints more than EDN. Parsers that follow the specification
+ * reject ratios, {@code #object[Foo 0x1f "…"]}, {@code ##NaN} and stack frames such as {@code
+ * Foo$$Lambda/0x07ab}, and do not bound their recursion.
  *
  * <p>Source: the EDN specification (github.com/edn-format/edn).
  */
@@ -45,7 +45,7 @@ final class EdnParser {
     "()[]{}\";,".chars().forEach(c -> DELIMITERS[c] = true);
   }
 
-  /** So many words are kept: a history has few, and says them over and over. */
+  /** The maximum number of interned words. A history has few, and repeats them often. */
   private static final int MOST_WORDS = 10_000;
 
   private final Text text;
@@ -57,7 +57,7 @@ final class EdnParser {
     this.text = text;
   }
 
-  /** Skips what means nothing, and tells the first character of the next value. */
+  /** Skips whitespace and comments, and returns the first character of the next value. */
   int peek() throws IOException {
     while (true) {
       int c = text.peek();
@@ -82,9 +82,9 @@ final class EdnParser {
   }
 
   /**
-   * The next value.
+   * Returns the next value.
    *
-   * @throws HistoryException when there is none, or it is no EDN
+   * @throws HistoryException if there is none, or it is not EDN
    */
   JsonNode next() throws IOException {
     if (++depth > DEEPEST) {
@@ -136,7 +136,7 @@ final class EdnParser {
     return map;
   }
 
-  /** Whether another value comes; takes the end when none does. */
+  /** Returns whether another value follows; if not, consumes the closing character. */
   private boolean hasNext(int end, String what) throws IOException {
     int c = peek();
     if (c == Text.END) {
@@ -148,7 +148,7 @@ final class EdnParser {
     return c != end;
   }
 
-  /** What begins with a number sign. */
+  /** Parses a value that starts with {@code #}. */
   private JsonNode dispatched() throws IOException {
     text.next();
     return switch (text.peek()) {
@@ -194,7 +194,7 @@ final class EdnParser {
       case 'f' -> '\f';
       case 'u' -> unicode("" + take() + take() + take() + take());
       case Text.END -> throw cutOff("a string");
-      default -> (char) c; // a quote, a backslash, or what another printer thought worth escaping
+      default -> (char) c; // a quote, a backslash, or any other escaped character
     };
   }
 
@@ -214,7 +214,7 @@ final class EdnParser {
     }
   }
 
-  /** After a backslash: the next character whatever it is, and what makes it a name. */
+  /** Parses a character literal after its backslash: one character, or a name. */
   private String character() throws IOException {
     text.next();
     String name = take() + token();
@@ -229,7 +229,7 @@ final class EdnParser {
     };
   }
 
-  /** Up to a delimiter. */
+  /** Reads up to the next delimiter. */
   private String token() throws IOException {
     return text.word(DELIMITERS);
   }
@@ -255,7 +255,7 @@ final class EdnParser {
     };
   }
 
-  /** As narrow as Jackson makes them, so that numbers equal those of a JSON history. */
+  /** Uses the narrowest type, as Jackson does, so that numbers equal those of a JSON history. */
   private static JsonNode number(String token) {
     if (token.length() < 19 && isPlain(token)) {
       long number = Long.parseLong(token);
@@ -299,12 +299,12 @@ final class EdnParser {
     return token.length() > 40 ? token.substring(0, 40) + "…" : token;
   }
 
-  /** Whether a value was not read since the text ended inside of it. */
+  /** Returns whether the text ended in the middle of a value. */
   boolean isCut() {
     return cut;
   }
 
-  /** The error for a text that ends too soon. */
+  /** Returns the error for a truncated text. */
   HistoryException cutOff(String what) {
     cut = true;
     return new HistoryException("the text ends inside of " + what);

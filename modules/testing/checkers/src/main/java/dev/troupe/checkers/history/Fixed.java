@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * JSON values that nobody can change any more, in as little room as they need: a history holds
- * millions. {@link JsonNode#deepCopy} makes one that can be changed.
+ * Makes JSON values immutable and compact, because a history holds millions. {@link
+ * JsonNode#deepCopy} returns a mutable copy.
  */
 final class Fixed {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;

@@ -11,13 +11,13 @@ import java.util.OptionalLong;
 import java.util.TreeSet;
 
 /**
- * Gathers a history from a text, operation by operation, under the rules of {@link Pairing}.
+ * Builds a history from parsed operations, under the rules of {@link Pairing}.
  *
- * <p>What others leave out is put in. Indices are counted anew, since lines that are no client's
- * are left out. A line without a time comes a nanosecond after the one before; a time that goes
- * back, as clocks of several threads do, is the one before: the order of the lines decides. A
- * completion without a function ends what its process had asked for; an invocation without one,
- * whose value is a list of steps, is a transaction.
+ * <p>It fills in what other tools omit. Indices are renumbered, because lines that are not from
+ * clients are skipped. An operation without a time comes one nanosecond after the previous one. A
+ * time that decreases, as with the clocks of several threads, is replaced by the previous one: the
+ * order of the lines decides. A completion without a function takes that of its invocation. An
+ * invocation without a function, whose value is a list of steps, is a transaction.
  */
 final class Gathering {
   private static final String TRANSACTION = "txn";
@@ -40,12 +40,9 @@ final class Gathering {
   }
 
   /**
-   * An operation as a text tells it.
+   * An operation as parsed. Optional fields are empty if the text omits them.
    *
-   * @param index empty where it is not told
-   * @param time nanoseconds; empty where it is not told
-   * @param process empty where it is not told
-   * @param function empty where it is not told
+   * @param time in nanoseconds
    */
   record Told(
       OptionalLong index,
@@ -57,10 +54,10 @@ final class Gathering {
       String error) {}
 
   /**
-   * An operation.
+   * Adds an operation.
    *
-   * @throws HistoryException for a process that comes back after Jepsen's {@code :info}: Jepsen
-   *     gives the work of a crashed process to a new one, so this is another kind of history
+   * @throws HistoryException if a process continues after Jepsen's {@code :info}; Jepsen replaces
+   *     such a process, so this would be another kind of history
    */
   void add(Told told, int line) {
     int process = process(told);
@@ -88,18 +85,18 @@ final class Gathering {
     }
   }
 
-  /** A line of the nemesis: faults are no operations of clients. */
+  /** Skips a line of the nemesis, because faults are not operations of clients. */
   void skipNemesis(OptionalLong index) {
     index.ifPresent(this::count);
     nemesis++;
   }
 
-  /** A line that tells no operation. */
+  /** Skips a line that is not an operation. */
   void skipOther() {
     other++;
   }
 
-  /** All of it. */
+  /** Returns the finished history. */
   HistoryFile file() {
     return new HistoryFile(
         new History(operations, rules.calls()), format, lines, nemesis, other, absent);
@@ -114,7 +111,7 @@ final class Gathering {
     lastIndex = index;
   }
 
-  /** A text tells the process of every operation or of none, and then one did them all. */
+  /** Either every operation names its process, or none does and all belong to one process. */
   private int process(Told told) {
     boolean tells = told.process().isPresent();
     if (!operations.isEmpty() && tells != tellsProcess) {
@@ -132,7 +129,7 @@ final class Gathering {
     return lastTime;
   }
 
-  /** There are few functions, and many operations: each name is kept once. */
+  /** Interns the name, because many operations share few functions. */
   private String function(Told told, Operation asked) {
     if (told.function().isPresent()) {
       return functions.computeIfAbsent(told.function().get(), name -> name);
@@ -147,7 +144,7 @@ final class Gathering {
         "it does not say what is asked for: 'f' is missing, as in :f :write, and the value is no transaction");
   }
 
-  /** A list of steps, as {@code [[:append :x 1] [:r :y nil]]}. */
+  /** Recognizes a list of steps, such as {@code [[:append :x 1] [:r :y nil]]}. */
   private static boolean isTransaction(JsonNode value) {
     if (value == null || !value.isArray() || value.isEmpty()) {
       return false;
@@ -160,7 +157,7 @@ final class Gathering {
     return true;
   }
 
-  /** Many completions repeat what was asked: then both have one value. */
+  /** A completion that repeats its invocation's value shares that object. */
   private static JsonNode value(Told told, Operation asked) {
     return asked != null && asked.value().equals(told.value()) ? asked.value() : told.value();
   }

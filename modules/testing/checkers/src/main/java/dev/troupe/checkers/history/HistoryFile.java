@@ -14,25 +14,25 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A history as it was read from a text, which is UTF-8 and of one of three {@link Format}s. Ours
- * has one JSON object a line, in order:
+ * A history read from UTF-8 text in one of three {@link Format}s. Troupe's own has one JSON object
+ * per line, in order:
  *
  * <pre>
  * {"index":0,"time":123,"process":3,"type":"invoke","f":"submit","value":{"invoice":"c1/17"}}
  * {"index":1,"time":456,"process":3,"type":"unknown","f":"submit","error":"no answer within 2 s"}
  * </pre>
  *
- * {@code value} and {@code error} may be missing. Others' may lack index and time, which are put in
- * then, and have further fields; Jepsen's {@code info} is our unknown; its nemesis is no client,
- * and is left out. Colours and odd blanks, as come along from a terminal or a web page, are no
- * matter.
+ * {@code value} and {@code error} are optional. Files of other tools may have further fields, and
+ * may lack index and time, which are then filled in. Jepsen's {@code info} means unknown, and the
+ * operations of its nemesis are skipped. Colour codes and unusual whitespace from a terminal or a
+ * web page are ignored.
  *
  * @param history the clients' operations
- * @param format how the text is written
- * @param lines for each operation, the line on which it begins, from 1
- * @param nemesis how many operations of the nemesis were left out
- * @param other how many lines of a log tell no operation
- * @param absent how many indices the text skips: operations that it lacks
+ * @param format the format of the text
+ * @param lines the first line of each operation, from 1
+ * @param nemesis the number of skipped operations of the nemesis
+ * @param other the number of log lines that are not operations
+ * @param absent the number of indices that the text skips, which are missing operations
  */
 public record HistoryFile(
     History history, Format format, List<Integer> lines, int nemesis, int other, long absent) {

@@ -3,11 +3,11 @@ package dev.troupe.checkers.history;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Locale;
 
-/** The words for what a line says, and for who does it. Jepsen calls unknown {@code info}. */
+/** Jepsen's names for operation types and processes. Its {@code info} means unknown. */
 final class Jepsen {
   private Jepsen() {}
 
-  /** The keyword without its colon. */
+  /** Returns the keyword without its colon. */
   static String label(Operation.Type type) {
     return switch (type) {
       case INVOKE -> "invoke";
@@ -17,7 +17,7 @@ final class Jepsen {
     };
   }
 
-  /** In capitals or not. */
+  /** Parses a type, ignoring case. */
   static Operation.Type type(String label) {
     return switch (label.toLowerCase(Locale.ROOT)) {
       case "invoke" -> Operation.Type.INVOKE;
@@ -31,9 +31,9 @@ final class Jepsen {
   }
 
   /**
-   * Whoever has a name makes faults; clients have numbers.
+   * Clients have numbers, so a named process must be the nemesis.
    *
-   * @throws HistoryException for a client with a name, whose operations would be missing
+   * @throws HistoryException for a named client, whose operations would otherwise be skipped
    */
   static void checkNemesis(String process) {
     if (!process.toLowerCase(Locale.ROOT).contains("nemesis")) {
@@ -46,7 +46,7 @@ final class Jepsen {
         "the process must be a whole number, or nemesis, but is %s".formatted(shown));
   }
 
-  /** An error is any value; ours is text for people. */
+  /** Converts Jepsen's error, which can be any value, to text. */
   static String error(JsonNode value) {
     return value.isMissingNode() || value.isNull()
         ? ""

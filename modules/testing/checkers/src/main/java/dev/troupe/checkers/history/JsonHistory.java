@@ -13,8 +13,8 @@ import java.io.StringWriter;
 import java.util.regex.Pattern;
 
 /**
- * Reads JSON: objects one after the other, as ours has one a line, or one list of them, over as
- * many lines as they like. {@link Maps} says what is in them.
+ * Reads a sequence of JSON objects, optionally in one array, with any line breaks. {@link Maps}
+ * interprets them.
  */
 final class JsonHistory implements Source {
   private static final String EXAMPLE =
@@ -23,16 +23,16 @@ final class JsonHistory implements Source {
       new ObjectMapper()
           .setNodeFactory(Numbers.JSON)
           .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY)
-          // After an error we look whether anything is left.
+          // After an error, the rest of the input shows whether it was truncated.
           .disable(JsonParser.Feature.AUTO_CLOSE_SOURCE)
-          // As Python writes it.
+          // Python writes NaN and Infinity.
           .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS.mappedFeature())
-          // What people leave behind who edit it.
+          // Common in files that were edited by hand.
           .enable(JsonParser.Feature.ALLOW_COMMENTS)
           .enable(JsonParser.Feature.ALLOW_YAML_COMMENTS)
           .enable(JsonReadFeature.ALLOW_TRAILING_COMMA.mappedFeature());
 
-  /** What Jackson tells programmers. */
+  /** Matches Jackson's advice to programmers, which is removed from errors. */
   private static final Pattern ADVICE = Pattern.compile(": (enable `|expected close marker).*");
 
   private final Reader in;
@@ -68,7 +68,7 @@ final class JsonHistory implements Source {
     return token != null && !(isList && token == JsonToken.END_ARRAY);
   }
 
-  /** Between operations: the next one begins here. */
+  /** Advances to the start of the next operation. */
   private JsonToken next() throws IOException {
     try {
       JsonToken token = values.nextToken();
@@ -85,7 +85,7 @@ final class JsonHistory implements Source {
     return line;
   }
 
-  /** An open string ends at the line feed behind it, so it is not the end of all that counts. */
+  /** An unclosed string fails at the next line feed, so trailing whitespace is ignored. */
   @Override
   public boolean isCut() throws IOException {
     if (!bad) {

@@ -3,7 +3,7 @@ package dev.troupe.checkers.history;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-/** One operation as one line of JSON. {@link JsonHistory} reads it. */
+/** Writes one operation as one line of JSON, which {@link JsonHistory} reads. */
 final class JsonLine {
   private JsonLine() {}
 

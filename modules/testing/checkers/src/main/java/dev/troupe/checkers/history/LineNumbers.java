@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.RandomAccess;
 
-/** Ints as a list, without an object for each. Grows until it is handed out. */
+/** An unboxed list of ints. It grows only while the file is being read. */
 final class LineNumbers extends AbstractList<Integer> implements RandomAccess {
   private int[] numbers = new int[64];
   private int size;

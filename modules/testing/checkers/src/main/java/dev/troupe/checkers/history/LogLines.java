@@ -14,18 +14,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads what Jepsen prints while it runs, among whatever else is in the log:
+ * Reads the operations in Jepsen's log output, among other log lines:
  *
  * <pre>
- * INFO  jepsen.util - 3  :ok  :cas  [2 4]
- * INFO [2026-01-31 12:00:00,123] jepsen worker 0 - jepsen.util 0  :invoke  :write  3
- * 2026-01-31 12:00:00,123{GMT}  INFO  [jepsen worker 0] jepsen.util: 0  :info  :write  3  :timeout
- * 0  :invoke  :read  nil
+ * INFO  jepsen.util - 3 :ok :cas [2 4]
+ * INFO [2026-01-31 12:00:00,123] jepsen worker 0 - jepsen.util 0 :invoke :write 3
+ * 2026-01-31 12:00:00,123{GMT} INFO [jepsen worker 0] jepsen.util: 0 :info :write 3 :timeout
+ * 0 :invoke :read nil
  * </pre>
  *
- * After the process and the type come function, value and error as EDN. An operation begins its
- * line, or follows Jepsen's name or what another logger puts in front. A line that looks like one
- * and is none is refused, and never taken for something else. Its date gives the time, counted from
+ * Process and type are followed by function, value and error in EDN. An operation starts its line,
+ * or follows Jepsen's name or another logger's prefix. A line that resembles an operation but
+ * cannot be parsed is rejected, never skipped. Times come from the lines' timestamps, relative to
  * the first operation.
  */
 final class LogLines implements Source {
@@ -52,7 +52,7 @@ final class LogLines implements Source {
     this.text = new Text(in);
   }
 
-  /** An underscore stands for a blank. */
+  /** Compiles a pattern in which an underscore stands for whitespace. */
   static Pattern pattern(String text) {
     return Pattern.compile(text.replace("_", BLANK), Pattern.CASE_INSENSITIVE);
   }
@@ -123,7 +123,7 @@ final class LogLines implements Source {
       if (type == Operation.Type.INVOKE || type == Operation.Type.OK) {
         throw e;
       }
-      // What a failed or unknown call ends with is for people; much of it is no EDN.
+      // The error of a failed or unknown call is free text, and often not EDN.
       error = rest;
     }
     return new Gathering.Told(
@@ -136,7 +136,7 @@ final class LogLines implements Source {
         error);
   }
 
-  /** Where all others tell a value, a last line without one was not written to its end. */
+  /** If all other lines have a value, a last line without one was truncated. */
   private void refuseCutValue(EdnParser values) throws IOException {
     if (values.peek() == Text.END) {
       if (eachHasValue && text.isCut() && text.line() > 1) {
@@ -159,7 +159,7 @@ final class LogLines implements Source {
     }
   }
 
-  /** Nanoseconds since the first dated operation. */
+  /** Returns the nanoseconds since the first operation with a timestamp. */
   private OptionalLong time(String before) {
     Matcher date = DATE.matcher(before);
     if (!date.find()) {

@@ -6,7 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds lines of a log that look like operations and are none: whoever skipped one would misjudge.
+ * Detects log lines that resemble operations but do not parse. Skipping one could change the
+ * verdict.
  */
 final class LookAlikes {
   private static final Pattern REMARK = LogLines.pattern("_*(#|;|//)");
@@ -14,7 +15,7 @@ final class LookAlikes {
       LogLines.pattern("_*([:-]_+)?\\d+_+:(?<type>[a-z]\\S*).*");
   private static final Pattern BEGUN = LogLines.pattern("_*([:-]_+)?\\d*_*(:[a-z]*)?");
 
-  /** A number, a type and a function, whatever stands between them. */
+  /** A number, a type and a function, with any separators. */
   private static final Pattern LIKELY =
       Pattern.compile(
           "\\p{N}[^\\p{L}\\p{N}]+(?<type>invoke|ok|fail|info|unknown)(?![\\w?!-])"
@@ -23,22 +24,25 @@ final class LookAlikes {
 
   private final Set<String> functions = new TreeSet<>();
 
-  /** Remembers a function of this history. */
+  /** Records a function name that occurs in this history. */
   void know(String function) {
     functions.add(function);
   }
 
-  /** Whether somebody took a line out, or quotes it: neither reading it nor skipping it is safe. */
+  /**
+   * Returns whether the line is commented out or quoted, so that neither reading nor skipping it is
+   * safe.
+   */
   static boolean isRemark(String line) {
     return REMARK.matcher(line).lookingAt();
   }
 
   /**
-   * Lets lines pass that have nothing to do with operations.
+   * Accepts only lines that are unrelated to operations.
    *
-   * @param begin where an operation would begin
-   * @param isCut whether the text ends with this line, and the line does not
-   * @throws HistoryException for any other
+   * @param begin the position at which an operation would start
+   * @param isCut whether this is the last line and has no line ending
+   * @throws HistoryException for any other line
    */
   void refuse(String line, int begin, boolean isCut) {
     Matcher misspelt = MISSPELT.matcher(line).region(begin, line.length());
@@ -57,7 +61,7 @@ final class LookAlikes {
     }
   }
 
-  /** A word without a colon says little: {@code INFO} is in most lines, {@code 200 OK} in many. */
+  /** A word without a colon is weak evidence: logs are full of {@code INFO} and {@code 200 OK}. */
   private boolean isOperation(String line, Matcher likely) {
     char before = line.charAt(likely.start("type") - 1);
     return before == ':'

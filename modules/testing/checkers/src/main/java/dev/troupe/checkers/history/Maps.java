@@ -8,21 +8,21 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * Operations that are written as maps, in EDN or in JSON. Fields that have no place in a history,
- * as Jepsen's {@code :node} or {@code :clock-time}, are left out, and so is a time that is no whole
- * number of nanoseconds.
+ * Reads operations that are written as maps, in EDN or JSON. It ignores unknown fields, such as
+ * Jepsen's {@code :node} or {@code :clock-time}, and a time that is not a whole number of
+ * nanoseconds.
  *
- * <p>A {@code key} beside the {@code value}, as in Porcupine's key-value logs, is read as Jepsen's
+ * <p>A {@code key} next to the {@code value}, as in Porcupine's key-value logs, is read as Jepsen's
  * {@code independent} tuple {@code [key value]}.
  */
 final class Maps {
   private Maps() {}
 
   /**
-   * Adds an operation, or skips it when it is the nemesis's.
+   * Adds an operation, or skips it if it belongs to the nemesis.
    *
-   * @param example what one looks like in this format
-   * @throws HistoryException naming the field that is wrong
+   * @param example a valid operation in this format, for errors
+   * @throws HistoryException naming the invalid field
    */
   static void add(JsonNode op, int line, String example, Gathering into) {
     if (!op.isObject()) {
@@ -59,7 +59,7 @@ final class Maps {
     return tuple.add(op.get("key")).add(value == null ? tuple.nullNode() : value);
   }
 
-  /** Missing, null, or what Jepsen writes where none was given yet: -1. */
+  /** Returns empty if the index is missing, null, or Jepsen's placeholder -1. */
   private static OptionalLong index(JsonNode op) {
     JsonNode index = op.path("index");
     if (index.isMissingNode() || index.isNull()) {

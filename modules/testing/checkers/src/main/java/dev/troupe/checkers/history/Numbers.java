@@ -4,9 +4,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NumericNode;
 
 /**
- * Makes JSON values in which a number is what it counts, not how it is written: {@code 3.0} and
- * {@code 3e0} are 3. Tables, Lua and Python write whole numbers so, and a value that was written as
- * one and read as the other is the same.
+ * Normalizes numbers, so that {@code 3.0} and {@code 3e0} equal 3. Spreadsheets, Lua and Python
+ * write integers that way.
  */
 final class Numbers extends JsonNodeFactory {
   private static final long serialVersionUID = 1;

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The rules that every history obeys, applied line by line: indices count up from 0, time never
- * goes back, a process does one thing at a time, a completion answers its process's invocation.
+ * Enforces the rules of a history line by line: indices count up from 0, time never decreases, a
+ * process has at most one pending call, and a completion matches its process's invocation.
  */
 final class Pairing {
   private final TreeMap<Integer, Integer> pendingByProcess = new TreeMap<>();
@@ -36,13 +36,13 @@ final class Pairing {
     lastTime = op.timeNanos();
   }
 
-  /** The invocation that this process waits for. */
+  /** Returns the pending invocation of this process. */
   Optional<Operation> pending(int process) {
     return Optional.ofNullable(pendingByProcess.get(process))
         .map(slot -> calls.get(slot).invocation());
   }
 
-  /** All calls so far, in the order of their invocations. It may only be read. */
+  /** Returns the calls so far, in invocation order. The caller must not modify the list. */
   List<Call> calls() {
     return Collections.unmodifiableList(calls);
   }

@@ -2,19 +2,19 @@ package dev.troupe.checkers.history;
 
 import java.io.IOException;
 
-/** The text of a history in one of the formats, while it is read. */
+/** A reader for one of the history formats. */
 interface Source {
 
   /**
-   * Reads all of it.
+   * Reads all operations.
    *
-   * @throws HistoryException for what is no history, on {@link #line}
+   * @throws HistoryException if the text is malformed at {@link #line}
    */
   void read(Gathering into) throws IOException;
 
-  /** The line on which the last operation began, from 1. */
+  /** Returns the line on which the last operation began, from 1. */
   int line();
 
-  /** Whether reading failed since the text ends in the middle of an operation. */
+  /** Returns whether reading failed because the text ends in the middle of an operation. */
   boolean isCut() throws IOException;
 }

@@ -3,11 +3,14 @@ package dev.troupe.checkers.history;
 import java.io.IOException;
 import java.io.Reader;
 
-/** Characters with their line numbers. A line ends with LF, CRLF or CR. */
+/** A character stream that counts lines. A line ends with LF, CRLF or CR. */
 final class Text {
   static final int END = -1;
 
-  /** No operation is that long; a file that has no lines at all must not fill the memory. */
+  /**
+   * The maximum length of an operation, so that a file without line breaks cannot exhaust the
+   * memory.
+   */
   static final int LONGEST = 16_000_000;
 
   private static final boolean[] LINE_END = new boolean['\r' + 1];
@@ -31,7 +34,7 @@ final class Text {
     this.buffer = new char[1 << 16];
   }
 
-  /** A text that is in memory already. */
+  /** Reads from a string. */
   Text(String text) {
     this.in = Reader.nullReader();
     this.buffer = text.toCharArray();
@@ -39,8 +42,8 @@ final class Text {
   }
 
   /**
-   * Whether a character only keeps others apart: blanks of any width, also those without any, which
-   * come along from web pages and office programs.
+   * Returns whether a character is whitespace. That includes the wide and zero-width spaces of web
+   * pages and office programs.
    */
   static boolean isBlank(int c) {
     return c <= ' '
@@ -51,12 +54,12 @@ final class Text {
                 || Character.getType(c) == Character.FORMAT);
   }
 
-  /** The next character, which stays; {@link #END} after the last. */
+  /** Returns the next character without consuming it, or {@link #END}. */
   int peek() throws IOException {
     return at < size ? buffer[at] : peek(0);
   }
 
-  /** The character after the next, which stays; {@link #END} after the last. */
+  /** Returns the character after the next without consuming it, or {@link #END}. */
   int peekSecond() throws IOException {
     return peek(1);
   }
@@ -68,7 +71,7 @@ final class Text {
     return at + ahead < size ? buffer[at + ahead] : END;
   }
 
-  /** Takes the next character; {@link #END} after the last. */
+  /** Consumes and returns the next character, or {@link #END}. */
   int next() throws IOException {
     int c = peek();
     if (c != END) {
@@ -80,16 +83,16 @@ final class Text {
   }
 
   /**
-   * Takes characters up to a blank, the end, or one of these.
+   * Consumes characters up to whitespace, a delimiter or the end.
    *
-   * @param ends by character, for the first 128
+   * @param ends whether each ASCII character is a delimiter
    */
   String word(boolean[] ends) throws IOException {
     return until(ends, true);
   }
 
   private String until(boolean[] ends, boolean blanksEndIt) throws IOException {
-    StringBuilder before = null; // what the buffer could not hold
+    StringBuilder before = null; // the part from earlier fills of the buffer
     int end = at;
     while (true) {
       while (end < size && !isEnd(buffer[end], ends, blanksEndIt)) {
@@ -129,18 +132,20 @@ final class Text {
     }
   }
 
-  /** An operation begins here: its length and its line count from here. */
+  /** Marks the start of an operation, for its length and line number. */
   void begin() {
     began = line;
     taken = 0;
   }
 
-  /** The line on which the last operation began, from 1. */
+  /** Returns the line on which the last operation began, from 1. */
   int line() {
     return began;
   }
 
-  /** Takes the rest of the line without its end; null at the end of the text. */
+  /**
+   * Consumes the rest of the line and returns it without its ending; null at the end of the text.
+   */
   String nextLine() throws IOException {
     if (peek() == END) {
       return null;
@@ -154,12 +159,12 @@ final class Text {
     return text;
   }
 
-  /** Whether the text ended before the last line did. */
+  /** Returns whether the last line has no line ending. */
   boolean isCut() {
     return cut;
   }
 
-  /** Whether only blanks are left. Takes them. */
+  /** Consumes whitespace, and returns whether the text ends there. */
   boolean isOver() throws IOException {
     while (peek() != END && isBlank(peek())) {
       begin();
@@ -168,7 +173,7 @@ final class Text {
     return peek() == END;
   }
 
-  /** Fills the whole buffer, behind what is left of it. */
+  /** Refills the buffer, keeping its unread characters. */
   private void fill() throws IOException {
     System.arraycopy(buffer, at, buffer, 0, size - at);
     size -= at;

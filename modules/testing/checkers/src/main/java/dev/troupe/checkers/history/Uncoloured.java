@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.io.Reader;
 
 /**
- * A text without the escape sequences that colour it on a terminal (ECMA-48: the escape character,
- * then parameters up to a final letter; or, for titles and links, a string up to a bell).
+ * Removes terminal escape sequences (ECMA-48): the escape character, then parameters up to a final
+ * letter, or for titles and links a string up to a bell.
  */
 final class Uncoloured extends FilterReader {
   private static final char ESCAPE = '\u001b';
@@ -44,7 +44,7 @@ final class Uncoloured extends FilterReader {
     return kept;
   }
 
-  /** Moves what is text to the begin. How much it is. */
+  /** Compacts the characters outside escape sequences, and returns their number. */
   private int keep(char[] chars, int from, int end) {
     int to = from;
     for (int i = from; i < end; i++) {
@@ -65,7 +65,7 @@ final class Uncoloured extends FilterReader {
           switch (c) {
             case '[' -> Within.PARAMETERS;
             case ']' -> Within.STRING;
-            default -> c < '0' ? Within.ESCAPE : Within.TEXT; // as ESC ( B
+            default -> c < '0' ? Within.ESCAPE : Within.TEXT; // such as ESC ( B
           };
       case PARAMETERS -> c >= '@' || c < ' ' ? Within.TEXT : Within.PARAMETERS;
       case STRING -> c == BELL ? Within.TEXT : c == ESCAPE ? Within.ESCAPE : Within.STRING;

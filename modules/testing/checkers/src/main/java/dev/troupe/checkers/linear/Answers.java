@@ -7,11 +7,11 @@ import dev.troupe.checkers.history.HistoryException;
 import dev.troupe.checkers.history.Operation;
 import java.util.Optional;
 
-/** What models need to read a call. */
+/** Helpers with which models read a call. */
 final class Answers {
   private Answers() {}
 
-  /** The answer of a call that is ok; empty when its outcome is unknown. */
+  /** Returns the response of a successful call; empty if its outcome is unknown. */
   static Optional<JsonNode> of(Call call) {
     return call.completion().filter(end -> end.type() == Operation.Type.OK).map(Operation::value);
   }

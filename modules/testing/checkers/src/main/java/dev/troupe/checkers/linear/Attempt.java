@@ -4,13 +4,13 @@ import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.Operation;
 
 /**
- * A call that has, or may have, a place in the order that is sought.
+ * A call that must, or may, be linearized.
  *
- * @param call with its key taken off
- * @param kind number of its action in {@link Transitions}; equal actions have equal numbers
- * @param invoked index of its invocation
- * @param ended index before which it took effect; {@link #NEVER} when its outcome is unknown, so
- *     that it may do so at any later time, or not at all
+ * @param call without its key
+ * @param kind the number of its action in {@link Transitions}; equal actions have equal numbers
+ * @param invoked the index of its invocation
+ * @param ended the index before which it took effect; {@link #NEVER} if its outcome is unknown, so
+ *     that it may take effect at any later time, or not at all
  */
 record Attempt(KeyedCall call, int kind, int invoked, int ended) {
   static final int NEVER = Integer.MAX_VALUE;
@@ -21,7 +21,7 @@ record Attempt(KeyedCall call, int kind, int invoked, int ended) {
     return new Attempt(call, kind, Math.toIntExact(bare.invocation().index()), ended);
   }
 
-  /** Whether it happened; otherwise nobody can tell. */
+  /** Returns whether the call definitely took effect. */
   boolean known() {
     return ended != NEVER;
   }

@@ -3,9 +3,9 @@ package dev.troupe.checkers.linear;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 
-/** What is left of the limits during one search. */
+/** The remaining limits of one search. */
 final class Budget {
-  /** The clock is asked once in so many steps. */
+  /** The number of steps between two readings of the clock. */
   private static final int BETWEEN_LOOKS = 4096;
 
   private final long maxSteps;
@@ -31,7 +31,7 @@ final class Budget {
     steps++;
   }
 
-  /** Whether a search that holds so many bytes must stop. */
+  /** Returns whether a search that uses this many bytes must stop. */
   boolean exceeded(long bytes) {
     if (steps > maxSteps) {
       exceeded = String.format(Locale.ROOT, "the limit of %,d steps", maxSteps);
@@ -46,7 +46,10 @@ final class Budget {
     return !exceeded.isEmpty();
   }
 
-  /** Which limit stopped the search: {@code the limit of 1,000 steps}; empty when none did. */
+  /**
+   * Describes the limit that stopped the search, such as {@code the limit of 1,000 steps}; empty if
+   * none did.
+   */
   String exceeded() {
     return exceeded;
   }
@@ -55,7 +58,7 @@ final class Budget {
     return steps;
   }
 
-  /** What is left after another search, for no more than so many steps. */
+  /** Returns a budget of at most {@code most} steps for a further search. */
   Budget part(long most) {
     return new Budget(most, maxBytes, deadline, clock);
   }

@@ -6,19 +6,19 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * An immutable row of ints, all 0 at first, of which a change makes another in little room, however
- * long it is: a hundred thousand states of a set are no hundred thousand copies of it.
+ * A persistent array of ints, initially all 0. An update takes constant space, so the many states
+ * of a set are not full copies.
  *
- * <p>All rows that come from one share an array. It holds one of them; each other knows a neighbour
- * that it differs from in one place. To look into a row brings the array to it, along the
- * neighbours, which is short for who changes a row that was just made (Baker, "Shallow binding
- * makes functional arrays fast", 1991). Not for several threads.
+ * <p>All versions share one array, which holds one of them. Every other version points to a
+ * neighbour from which it differs in one cell. Reading a version reroots the array to it, which is
+ * cheap for a version that was just created (Baker, "Shallow binding makes functional arrays fast",
+ * 1991). Not thread-safe.
  */
 final class Cells {
-  private int[] array; // null while a neighbour is nearer to it
+  private int[] array; // null unless this version is the root
   private Cells neighbour;
   private int place;
-  private int value; // here, at that place
+  private int value; // this version's value in the cell that differs
   private final int filled;
   private final long hash;
 
@@ -37,19 +37,19 @@ final class Cells {
     return place < array.length ? array[place] : 0;
   }
 
-  /** How many are not 0. */
+  /** Returns the number of nonzero cells. */
   int filled() {
     return filled;
   }
 
-  /** The places that are not 0, in order. */
+  /** Returns the indices of the nonzero cells, in order. */
   IntStream places() {
     bringArray();
     int[] now = Arrays.copyOf(array, array.length);
     return IntStream.range(0, now.length).filter(place -> now[place] != 0);
   }
 
-  /** The same but for one place. */
+  /** Returns a version that differs in one cell. */
   Cells with(int place, int value) {
     int old = get(place);
     if (old == value) {
@@ -76,7 +76,7 @@ final class Cells {
     this.value = value;
   }
 
-  /** Turns the way to the array around, from its end to here. */
+  /** Makes this version the root, by reversing the path to the array. */
   private void bringArray() {
     if (array != null) {
       return;
@@ -101,7 +101,7 @@ final class Cells {
     }
   }
 
-  /** Those of one array differ at most in the places on the way from one to the other. */
+  /** Versions of one array can differ only in the cells on the path between them. */
   @Override
   public boolean equals(Object other) {
     if (this == other) {

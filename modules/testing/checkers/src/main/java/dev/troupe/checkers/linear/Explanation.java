@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
-/** Says in words, and with few calls, why a history has no order. */
+/** Explains, in words and with few calls, why a history is not linearizable. */
 final class Explanation {
   private static final int MOST_STATES = 3;
 
@@ -27,9 +27,9 @@ final class Explanation {
   private final List<Integer> statesLeft;
 
   /**
-   * @param calls the few, without an order
-   * @param finding of a search among them
-   * @param statesLeft where the orders that came furthest end
+   * @param calls the minimized history
+   * @param finding the result of searching it
+   * @param statesLeft the states in which the longest partial orders end
    */
   Explanation(
       Transitions<?> transitions,
@@ -83,7 +83,7 @@ final class Explanation {
     return "No order of these calls explains " + who(culprit);
   }
 
-  /** A call that lies between the origins and the culprit and leaves nothing of what was before. */
+  /** Returns a call between the origins and the culprit that overwrites the whole state. */
   private Optional<Attempt> overwrites(List<Attempt> origins) {
     return calls.stream()
         .filter(a -> a.ended() < culprit.invoked())

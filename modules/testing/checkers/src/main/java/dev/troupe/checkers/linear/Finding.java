@@ -2,25 +2,25 @@ package dev.troupe.checkers.linear;
 
 import java.util.List;
 
-/** How a search for an order ended. */
+/** The result of a search for a linearization. */
 sealed interface Finding {
 
-  /** Every known call has a place. */
+  /** Every call that definitely took effect was linearized. */
   record Explained() implements Finding {}
 
   /**
-   * No order has a place for all.
+   * There is no linearization.
    *
-   * @param culprit the call before whose return every order ends
-   * @param longest the calls of the order that came furthest, as far as that return
+   * @param culprit the call whose return no order gets past
+   * @param longest the longest partial order, up to that return
    */
   record Unexplained(Attempt culprit, List<Attempt> longest) implements Finding {}
 
   /**
-   * A limit was reached first.
+   * The search reached a limit.
    *
-   * @param limit which
-   * @param placed how many known calls had a place in the order that came furthest
+   * @param limit describes that limit
+   * @param placed the number of known calls in the longest partial order
    */
   record GaveUp(String limit, int placed) implements Finding {}
 }

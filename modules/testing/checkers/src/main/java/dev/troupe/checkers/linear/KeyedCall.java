@@ -6,9 +6,9 @@ import dev.troupe.checkers.history.Call;
 /**
  * A call to one of several independent objects.
  *
- * @param key which, for people; {@code ""} when there is only one
- * @param recorded as it stands in the history
- * @param bare the same without the key
+ * @param key the object's name; {@code ""} if there is only one
+ * @param recorded the call as it is in the history
+ * @param bare the call without its key
  */
 record KeyedCall(String key, Call recorded, Call bare) {
   static KeyedCall of(String key, Call recorded) {

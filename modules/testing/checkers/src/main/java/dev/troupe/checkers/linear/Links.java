@@ -8,21 +8,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Calls that touch several objects, parted where no call links them: connected components. */
+/** Splits calls that access several objects into connected components. */
 final class Links {
   private final Map<String, String> parent = new TreeMap<>();
 
   private Links() {}
 
   /**
-   * Calls that must be judged together.
+   * Calls that must be checked together.
    *
-   * @param name for people: the key, and the objects linked
-   * @param key what is taken off them, see {@link Keys}
+   * @param name describes the key and the linked objects
+   * @param key the key to remove from the calls; see {@link Keys}
    */
   record Part(String name, String key, List<Call> calls) {}
 
-  /** All parts of a history, in the order of first use. */
+  /** Returns the components of a history, in order of first use. */
   static List<Part> parts(List<Call> calls, Model<?> model) {
     List<Part> parts = new ArrayList<>();
     Keys.split(calls).forEach((key, some) -> parts.addAll(new Links().parts(key, some, model)));

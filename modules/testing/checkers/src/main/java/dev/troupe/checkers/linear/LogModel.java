@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * An append-only log, empty at first, offsets from 0.
+ * An append-only log, initially empty, with offsets from 0.
  *
  * <ul>
- *   <li>{@code append v}, answered by {@code {"offset":7}}, or by null or the value again where the
- *       offset is not told. A bare number would not say which of the two it is, so it is refused.
- *   <li>{@code read {"offset":7} → v}, null behind the end.
+ *   <li>{@code append v} returns {@code {"offset":7}}; or null or the value, if the offset is not
+ *       reported. A bare number is ambiguous and is rejected.
+ *   <li>{@code read {"offset":7} → v}, or null past the end.
  *   <li>{@code read → [v …]}: the whole log.
  * </ul>
  */
@@ -93,7 +93,8 @@ record LogModel() implements Model<Sequence> {
       return Optional.of(new Append(values.of(call.argument()), offset(call)));
     }
     if (call.function().equals("read")) {
-      if (call.argument().isNull() || call.argument().isArray()) { // an answer that is filled in
+      if (call.argument().isNull()
+          || call.argument().isArray()) { // the invocation already contains the response
         return Answers.of(call).map(list -> readAll(call, list, values));
       }
       int offset = offset(call.argument()).orElseThrow(() -> badRead(call));

@@ -2,7 +2,7 @@ package dev.troupe.checkers.linear;
 
 import java.util.Arrays;
 
-/** From longs to ints without boxes: open addressing, linear probing. Keys are not negative. */
+/** An unboxed map from non-negative longs to ints, with open addressing and linear probing. */
 final class LongIntMap {
   static final int NONE = Integer.MIN_VALUE;
   private static final long FREE = -1;
@@ -15,7 +15,7 @@ final class LongIntMap {
     Arrays.fill(keys, FREE);
   }
 
-  /** The value, or {@link #NONE}. */
+  /** Returns the value, or {@link #NONE}. */
   int get(long key) {
     int slot = slot(keys, key);
     return keys[slot] == key ? values[slot] : NONE;

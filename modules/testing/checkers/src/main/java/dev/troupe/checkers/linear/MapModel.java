@@ -7,13 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A map: {@code put v}, {@code append v}, {@code get → v}, each of a key, which is taken off first.
+ * A map: {@code put v}, {@code append v}, {@code get → v}. Each call has a key, which is removed
+ * first.
  *
- * <p>What was put and appended is one text when it is texts, else a list; so {@code get} may answer
- * {@code "ab"} or {@code ["a" "b"]}. Where nothing is, it answers null, an empty text or list. What
- * the answers to put and append say is ignored.
+ * <p>Strings that were put and appended may be read concatenated or as a list: {@code "ab"} or
+ * {@code ["a" "b"]}. A missing key reads as null, an empty string or an empty list. The responses
+ * to put and append are ignored.
  *
- * @param first what each key holds at first
+ * @param first the initial value of each key
  */
 record MapModel(JsonNode first) implements Model<Sequence> {
 
@@ -66,10 +67,10 @@ record MapModel(JsonNode first) implements Model<Sequence> {
   }
 
   /**
-   * An answer that is all parts in one text. JSON escapes character by character, so that joined
-   * texts are the joined ones' text.
+   * A response that concatenates all parts. JSON escapes each character separately, so the parts
+   * can be compared in their escaped form.
    *
-   * @param joined the answer as JSON, without its quotation marks
+   * @param joined the response as JSON, without its quotation marks
    */
   record GetJoined(String joined, Numbering values) implements Step {
     @Override
@@ -90,7 +91,9 @@ record MapModel(JsonNode first) implements Model<Sequence> {
       return true;
     }
 
-    /** The longest that it begins with, and the longest that it ends with: enough to keep both. */
+    /**
+     * Returns the longest value that is a prefix of the response, and the longest that is a suffix.
+     */
     @Override
     public List<Integer> observes() {
       int first = Numbering.NOTHING;
@@ -112,7 +115,7 @@ record MapModel(JsonNode first) implements Model<Sequence> {
       return size >= 0 && joined.regionMatches(end - size, values.show(part), 1, size);
     }
 
-    /** Without its quotation marks; -1 for what is no text. */
+    /** Returns the length without quotation marks; -1 if the value is not a string. */
     private int length(int part) {
       String text = values.show(part);
       return text.charAt(0) == '"' ? text.length() - 2 : -1;

@@ -1,6 +1,6 @@
 package dev.troupe.checkers.linear;
 
-/** Spreads bits, by the finalizer of SplitMix64 (Steele, Lea and Flood, 2014). */
+/** Hashes with the finalizer of SplitMix64 (Steele, Lea and Flood, 2014). */
 final class Mix {
   private Mix() {}
 

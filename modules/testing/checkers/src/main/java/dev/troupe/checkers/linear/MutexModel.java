@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A lock, free at first: {@code acquire}, {@code release}; arguments and answers say nothing.
+ * A lock, initially free: {@code acquire}, {@code release}. Arguments and responses are ignored.
  *
- * <p>{@code mutex} does not ask who releases, as Jepsen's does not. {@code owned-mutex} does: the
- * process that acquired. There a process must keep its number after an unknown outcome, so it fits
- * no history recorded by Jepsen, which gives it a new one.
+ * <p>With {@code mutex}, as in Jepsen, any process may release it. With {@code owned-mutex}, only
+ * the holder may. That requires a process to keep its number after an unknown outcome, so it does
+ * not fit histories recorded by Jepsen.
  */
 record MutexModel(String name, boolean owned) implements Model<Integer> {
   private static final int FREE = -1;
   private static final int ANYBODY = 0;
 
-  /** The values stand for the states, so that no acquire is cut away whose release is shown. */
+  /** States count as values, so that minimizing keeps the acquire of every remaining release. */
   record Acquire(int holder, int held) implements Action<Integer> {
     @Override
     public Optional<Integer> apply(Integer state) {

@@ -92,7 +92,7 @@ public record Overlaps(Map<String, OfKey> keys) {
   }
 
   private static long pairs(List<Call> calls) {
-    // Even: an invocation; odd: an end. At each invocation, the open calls overlap it.
+    // Even: an invocation; odd: a completion. An invocation overlaps all pending calls.
     long[] events = new long[2 * calls.size()];
     for (int i = 0; i < calls.size(); i++) {
       Call call = calls.get(i);

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A first-in-first-out queue, empty at first: {@code enqueue v}, {@code dequeue → v}, null when it
- * was empty. A failed dequeue, as Jepsen's queues answer when empty, tells nothing. What the answer
- * to an enqueue says is ignored.
+ * A FIFO queue, initially empty: {@code enqueue v}, and {@code dequeue → v}, which returns null if
+ * it is empty. A failed dequeue, which is how Jepsen's queues report being empty, is ignored. So is
+ * the response to an enqueue.
  */
 record QueueModel() implements Model<Sequence> {
 
@@ -34,7 +34,7 @@ record QueueModel() implements Model<Sequence> {
           : Optional.empty();
     }
 
-    /** Taking the front sooner changes no other answer: nobody else can take it meanwhile. */
+    /** Dequeuing earlier changes no other response, because no other call can take this element. */
     @Override
     public boolean eager() {
       return true;
@@ -58,7 +58,7 @@ record QueueModel() implements Model<Sequence> {
     }
   }
 
-  /** A dequeue whose answer nobody knows: it takes the front, whatever that is. */
+  /** A dequeue with an unknown response, which removes any first element. */
   record DequeueAny() implements Step {
     @Override
     public Optional<Sequence> apply(Sequence state) {

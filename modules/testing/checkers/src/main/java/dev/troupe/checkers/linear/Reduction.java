@@ -7,13 +7,13 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Cuts a history that has no order down to a few calls that have none, by leaving calls out (delta
- * debugging, Zeller and Hildebrandt, 2002).
+ * Minimizes a history that is not linearizable by removing calls (delta debugging, Zeller and
+ * Hildebrandt, 2002).
  *
- * <p>What is left must be wrong for the same reason: it is the same call that no order can place,
- * and no value is seen whose every origin was cut away; nothing was there at first. At the end no
- * single call can be left out any more under this rule, nor with one that needs it, unless the
- * steps ran out first.
+ * <p>The remainder must fail for the same reason: it has the same culprit, and every observed value
+ * other than the initial one keeps at least one call that wrote it. In the result, no call can be
+ * removed under this rule, alone or together with one that depends on it, unless the step limit was
+ * reached first.
  */
 final class Reduction {
   private static final int FEW = 16;
@@ -35,12 +35,12 @@ final class Reduction {
     this.culprit = culprit;
     this.limits = limits;
     this.stepsLeft = steps;
-    // What began after the culprit's end cannot help it; so this alone has no order either.
+    // Calls invoked after the culprit returned cannot explain it, so the rest still fails.
     this.kept = attempts.stream().filter(a -> a.invoked() < culprit.ended()).toList();
     kept.forEach(a -> transitions.action(a.kind()).brings().forEach(brought::set));
   }
 
-  /** The calls that are left, in their order, the culprit among them. */
+  /** Returns the remaining calls in order, including the culprit. */
   static List<Attempt> cut(
       List<Attempt> attempts,
       Attempt culprit,
@@ -64,8 +64,8 @@ final class Reduction {
   }
 
   /**
-   * Mostly the last calls show it, with those that brought what they see. Of a million calls, each
-   * other attempt would cost a million steps.
+   * First tries the last calls and the writes that they observe, which usually suffice. With a
+   * million calls, every other attempt costs a million steps.
    */
   private void beginNearTheCulprit() {
     for (int last = FEW; last < kept.size() && stepsLeft > 0; last *= 4) {
@@ -77,7 +77,9 @@ final class Reduction {
     }
   }
 
-  /** The calls from a place on, the culprit, and for each value the last before that brought it. */
+  /**
+   * Returns the calls from this index on, the culprit, and the last earlier write of each value.
+   */
   private List<Attempt> withOrigins(int from) {
     BitSet wanted = new BitSet();
     Deque<Attempt> some = new ArrayDeque<>();
@@ -99,7 +101,7 @@ final class Reduction {
     return List.copyOf(some);
   }
 
-  /** Tries to leave out each chunk once. Whether any was. */
+  /** Tries to remove each chunk once, and returns whether any was removed. */
   private boolean pass(int chunk) {
     int before = kept.size();
     int from = 0;
@@ -115,8 +117,8 @@ final class Reduction {
   }
 
   /**
-   * Tries to leave out each call together with the next one that needs it, such as an acquire with
-   * its release: neither can go alone. Whether any were.
+   * Tries to remove each call together with the next one that depends on it, such as an acquire
+   * with its release. Returns whether any pair was removed.
    */
   private boolean passOfPairs() {
     int before = kept.size();

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A register: {@code write v}, {@code read → v}, and if it is a cas-register {@code cas [old new]}.
+ * A register: {@code write v}, {@code read → v}, and for a cas-register {@code cas [old new]}.
  *
- * <p>What the answer to a write says is ignored. A cas that is ok has swapped, unless it answers
- * {@code false}: then the register was not {@code old}. A failed cas did not happen, as in Jepsen,
- * and tells nothing. What a read is invoked with says nothing if it is what it answers: some write
- * it there afterwards.
+ * <p>The response to a write is ignored. A successful cas has swapped, unless it returns {@code
+ * false}, which means that the value was not {@code old}. A failed cas had no effect and is
+ * ignored, as in Jepsen. A read's argument is ignored if it equals the response, because some tools
+ * fill it in afterwards.
  *
- * @param first the value before any write
+ * @param first the initial value
  */
 record RegisterModel(String name, boolean swaps, JsonNode first) implements Model<Integer> {
 
@@ -36,7 +36,7 @@ record RegisterModel(String name, boolean swaps, JsonNode first) implements Mode
     }
   }
 
-  /** Nobody needs to have brought the first value, so to see it is to see nothing. */
+  /** The initial value needs no writer, so reading it observes no value. */
   record Read(int value, int observed) implements Step {
     @Override
     public Optional<Integer> apply(Integer state) {
@@ -71,7 +71,7 @@ record RegisterModel(String name, boolean swaps, JsonNode first) implements Mode
     }
   }
 
-  /** A comparison that told that the register has another value. */
+  /** A cas that reported a mismatch. */
   record Differs(int old) implements Step {
     @Override
     public Optional<Integer> apply(Integer state) {

@@ -10,22 +10,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Several registers, read and written by transactions: {@code txn [["r" k v] ["w" k v] …]}, at once
- * and in that order, so a read sees the transaction's own writes. The answer is the same list with
- * the values read filled in. {@code read} and {@code write} may stand for {@code r} and {@code w},
- * as in Knossos' multi-register.
+ * Several registers with transactions: {@code txn [["r" k v] ["w" k v] …]}. The steps run
+ * atomically and in order, so a read sees the transaction's own writes. The response is the same
+ * list with the read values filled in. {@code read} and {@code write} may replace {@code r} and
+ * {@code w}, as in Knossos' multi-register.
  *
- * @param first the value of each before any write; or an object with that of each by name
+ * @param first the initial value of every register, or an object with one value per name
  */
 record RegistersModel(JsonNode first) implements Model<Cells> {
 
-  /** A cell is 0 until its register is written, then the value's number and this. */
+  /** A cell is 0 until its register is written, and then the value's number plus this. */
   private static final int WRITTEN = 1;
 
   /**
-   * A step.
+   * One step of a transaction.
    *
-   * @param first what the register holds before any write, for a read
+   * @param first the register's initial value, for a read
    */
   record Micro(boolean writes, int register, int value, int first) {}
 

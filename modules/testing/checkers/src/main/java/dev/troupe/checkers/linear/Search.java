@@ -7,44 +7,45 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Looks for an order of the calls that the model allows and that keeps what was over before what
- * began later: depth first with backtracking (Wing and Gong, 1993), never twice to one
- * configuration (Lowe, 2017).
+ * Searches for an order of the calls that satisfies the model and respects real time. It is a
+ * depth-first search with backtracking (Wing and Gong, 1993) that visits each configuration once
+ * (Lowe, 2017).
  *
- * <p>Three things keep it small. An eager action is taken without looking for alternatives. Of
- * equal pending calls only the one that returns first is tried. A call of unknown outcome is tried
- * last, and only where the next step would not have had the same effect without it.
+ * <p>Three rules prune it. An eager action is taken without trying alternatives. Among equal
+ * pending calls, only the one that returns first is tried. A call of unknown outcome is tried last,
+ * and only if it changes the effect of the next step.
  */
 final class Search {
   private static final int NONE = -1;
 
   private final Transitions<?> transitions;
   private final Budget budget;
-  private final List<Attempt> calls = new ArrayList<>(); // the known ones first
+  private final List<Attempt> calls = new ArrayList<>(); // known calls first
   private final Timeline line;
   private final Spare spare;
   private final Visited visited;
   private final BitSet eager = new BitSet();
   private final BitSet nested;
 
-  private final long[] placed; // the known calls that have their place
+  private final long[] placed; // a bit set of the known calls that are linearized
   private int fullWords;
   private int state = Transitions.INITIAL;
-  private int target; // the state to which the choice just found leads
+  private int target; // the state after the most recently found choice
 
-  // The way here. A choice is an event of the line or, behind these, a group of spare calls.
+  // The current path. A choice is an event of the timeline or, above those, a group of unknown
+  // calls.
   private int depth;
   private final int[] choices;
   private final int[] order;
   private final int[] statesBefore;
   private final BitSet forced = new BitSet();
 
-  // The order that came furthest. It is copied only when it is left, and only from where it differs
-  // from the copy: else each step of a long history would cost all steps before it.
+  // The longest order so far. It is copied only on backtracking, and only from where it differs
+  // from the previous copy; otherwise a long history would take quadratic time.
   private int furthest = Timeline.END;
   private int reached;
   private final int[] longest;
-  private int same; // so many of its calls are those of the way here
+  private int same; // the length of its common prefix with the current path
   private boolean isKept = true;
   private final BitSet statesThere = new BitSet();
 
@@ -88,12 +89,15 @@ final class Search {
     return new Finding.Explained();
   }
 
-  /** The states in which the orders that came furthest ended. */
+  /** Returns the states in which the longest orders ended. */
   List<Integer> statesThere() {
     return statesThere.stream().boxed().toList();
   }
 
-  /** Takes what is eager. Where to begin trying then; none when this configuration is no news. */
+  /**
+   * Takes all eager actions. Returns the first choice to try, or none if this configuration was
+   * already visited.
+   */
   private int arrive() {
     takeWhatIsEager();
     int wall = line.wall();
@@ -127,7 +131,7 @@ final class Search {
     return target == state || !nested.get(call) && !twinReturnsBefore(call);
   }
 
-  /** The next choice from here on that the state allows; known calls first. */
+  /** Returns the next choice that the state allows, known calls first. */
   private int nextChoice(int from) {
     int group = Math.max(0, from - behindEvents());
     if (from < behindEvents()) {
@@ -154,7 +158,7 @@ final class Search {
     return NONE;
   }
 
-  /** Whether some step from the target would be needed there, in the sense of neededSpare. */
+  /** Returns whether any step from the target state passes {@link #neededSpare}. */
   private boolean opensSomething(int before) {
     for (int event = line.first(); line.mayComeNext(event); event = line.after(event)) {
       if (differs(calls.get(line.call(event)).kind())) {
@@ -182,8 +186,8 @@ final class Search {
   }
 
   /**
-   * False when the last step was an unknown call and the next one would lead to the same state
-   * without it: then that shorter way is tried elsewhere.
+   * Returns false if the last step was an unknown call and the next one reaches the same state
+   * without it. That shorter path is explored elsewhere.
    */
   private boolean neededSpare(int kind) {
     return !lastWasSpare() || transitions.after(statesBefore[depth - 1], kind) != target;
@@ -193,7 +197,9 @@ final class Search {
     return depth > 0 && !forced.get(depth - 1) && choices[depth - 1] >= behindEvents();
   }
 
-  /** Whether an equal call may come next too and returns sooner: then that one goes first. */
+  /**
+   * Returns whether an equal call may also come next and returns earlier, so that it goes first.
+   */
   private boolean twinReturnsBefore(int call) {
     int kind = calls.get(call).kind();
     for (int event = line.first(); line.mayComeNext(event); event = line.after(event)) {
@@ -223,7 +229,7 @@ final class Search {
     }
   }
 
-  /** Back to before the last choice and what was forced after it; where to go on trying. */
+  /** Undoes the last choice and the eager steps after it. Returns the next choice to try. */
   private int undo() {
     boolean wasForced;
     keepLongest();
@@ -289,7 +295,7 @@ final class Search {
     return Arrays.stream(longest, 0, reached).mapToObj(calls::get);
   }
 
-  /** The calls during which an equal one begins and ends. */
+  /** Returns the calls that enclose an equal call. */
   private static BitSet nested(List<Attempt> known, int kinds) {
     int[] soonest = new int[kinds];
     Arrays.fill(soonest, Attempt.NEVER);

@@ -3,11 +3,11 @@ package dev.troupe.checkers.linear;
 import java.util.Arrays;
 
 /**
- * An immutable sequence of ints that grows at its end and shrinks at its front in constant time, so
- * that ten thousand states of a log are no ten thousand copies of it.
+ * An immutable sequence of ints with constant-time append and removal of the first element, so that
+ * the many states of a log are not full copies.
  *
- * <p>Sequences share their elements: an append writes behind the end of the shared array when
- * nobody has yet, and copies when somebody has. Not for several threads.
+ * <p>Sequences share an array. The first append to a sequence writes in place, and later ones copy.
+ * Not thread-safe.
  */
 final class Sequence {
   private static final int FACTOR = 31;
@@ -80,7 +80,7 @@ final class Sequence {
     return hash;
   }
 
-  /** The inverse of an odd number modulo 2^32, by Newton's iteration. */
+  /** Returns the inverse of an odd number modulo 2^32, by Newton's iteration. */
   private static int inverse(int odd) {
     int x = odd;
     for (int i = 0; i < 5; i++) {

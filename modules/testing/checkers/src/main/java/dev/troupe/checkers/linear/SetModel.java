@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A set, empty at first: {@code add v}, {@code remove v}, {@code contains v → true | false}, {@code
- * read → [v …]} in any order. What the answers to add and remove say is ignored.
+ * A set, initially empty: {@code add v}, {@code remove v}, {@code contains v → true | false}, and
+ * {@code read → [v …]} in any order. The responses to add and remove are ignored.
  */
 record SetModel() implements Model<Cells> {
 

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Longer states in few words. */
+/** Abbreviates long states. */
 final class Shown {
   private static final int MOST = 8;
 
@@ -14,7 +14,10 @@ final class Shown {
     return list(Arrays.stream(state.elements()), state.size(), values);
   }
 
-  /** {@code [1 2 3]}; of a long one the last elements, where things happen. */
+  /**
+   * Formats {@code [1 2 3]}. Of a long list it shows the last elements, which changed most
+   * recently.
+   */
   static String list(IntStream elements, int size, Numbering values) {
     String last =
         elements

@@ -9,23 +9,23 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * The calls of unknown outcome: each may be given a place at any time after its invocation, none
- * has to. Equal ones are interchangeable, so the one invoked first goes first; thereby a thousand
- * lost writes of one value are one choice and not a thousand.
+ * The calls of unknown outcome. Each may be linearized at any time after its invocation, or never.
+ * Equal calls form a group and are used in invocation order, so a thousand lost writes of one value
+ * are a single choice.
  */
 final class Spare {
   private final int[] kinds;
   private final int notBlind;
-  private final int[][] calls; // of each group, by the order of invocation
+  private final int[][] calls; // by group, in invocation order
   private final int[][] invoked;
   private final int[] taken;
   private final int[] firstBit;
   private final long[] used;
 
   /**
-   * @param all the unknown calls by the order of invocation
-   * @param offset what the first of them is called in orders
-   * @param blind of an action's kind
+   * @param all the unknown calls, in invocation order
+   * @param offset the index of the first of them among all calls
+   * @param blind whether an action is {@linkplain Action#blind blind}, by its number
    */
   Spare(List<Attempt> all, int offset, IntPredicate blind) {
     Map<Integer, List<Integer>> groups = new TreeMap<>();
@@ -49,12 +49,12 @@ final class Spare {
     }
   }
 
-  /** How many kinds of unknown calls there are. */
+  /** Returns the number of groups. */
   int groups() {
     return kinds.length;
   }
 
-  /** Groups from this one on are blind, those before are not. */
+  /** Returns the number of groups that are not blind. They precede the blind ones. */
   int notBlind() {
     return notBlind;
   }
@@ -69,25 +69,25 @@ final class Spare {
     return IntStream.concat(first, last).toArray();
   }
 
-  /** Whether one of these is left that was invoked before this index of the history. */
+  /** Returns whether the group has an unused call that was invoked before this index. */
   boolean available(int group, int before) {
     return taken[group] < calls[group].length && invoked[group][taken[group]] < before;
   }
 
-  /** Uses one and says which. */
+  /** Uses the group's next call, and returns its index. */
   int take(int group) {
     int bit = firstBit[group] + taken[group];
     used[bit / Long.SIZE] |= 1L << bit;
     return calls[group][taken[group]++];
   }
 
-  /** Takes the last use back. */
+  /** Undoes the group's last {@link #take}. */
   void giveBack(int group) {
     int bit = firstBit[group] + --taken[group];
     used[bit / Long.SIZE] &= ~(1L << bit);
   }
 
-  /** The set of those in use; it may only be read. */
+  /** Returns the bit set of the used calls, which the caller must not modify. */
   long[] used() {
     return used;
   }

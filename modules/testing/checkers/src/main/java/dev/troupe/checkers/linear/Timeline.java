@@ -4,10 +4,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The invocations and returns of known calls in their order, as a linked list from which a call is
- * lifted and into which it is put back in constant time (Wing and Gong, 1993; Knuth's dancing
- * links). Calls in front of the first return may come next; that return is the wall that none may
- * pass before the call that it belongs to has its place.
+ * The invocations and returns of known calls, as a linked list from which a call is removed and
+ * restored in constant time (Wing and Gong, 1993; Knuth's dancing links). Only calls invoked before
+ * the first remaining return may be linearized next.
  *
  * <p>Events are numbered from 1; 0 is the end.
  */
@@ -22,7 +21,9 @@ final class Timeline {
   private final int[] next;
   private final int[] previous;
 
-  /** The calls by the order of invocation, each known. */
+  /**
+   * @param calls known calls, in invocation order
+   */
   Timeline(List<Attempt> calls) {
     int events = 2 * calls.size();
     long[] order = new long[events];
@@ -50,12 +51,12 @@ final class Timeline {
     previous[END] = events;
   }
 
-  /** How many events there are, those of lifted calls included. */
+  /** Returns the number of events, including removed ones. */
   int events() {
     return 2 * eventOfInvoke.length;
   }
 
-  /** The first event left, or {@link #END}. */
+  /** Returns the first remaining event, or {@link #END}. */
   int first() {
     return next[END];
   }
@@ -64,7 +65,7 @@ final class Timeline {
     return next[event];
   }
 
-  /** Whether this event is a call that may come next, when all before it may. */
+  /** Returns whether this event is a call that may come next, given that all earlier ones may. */
   boolean mayComeNext(int event) {
     return event != END && !returns[event];
   }
@@ -73,7 +74,7 @@ final class Timeline {
     return callOf[event];
   }
 
-  /** The first return left, which is what no call may pass; {@link #END} when none is left. */
+  /** Returns the first remaining return, or {@link #END}. */
   int wall() {
     int event = first();
     while (mayComeNext(event)) {
@@ -82,23 +83,22 @@ final class Timeline {
     return event;
   }
 
-  /** How many calls were invoked before this event. */
+  /** Returns the number of calls invoked before this event. */
   int invokedBefore(int event) {
     return invokedBefore[event];
   }
 
-  /** Whether one call returns before another. */
   boolean returnsBefore(int call, int other) {
     return eventOfReturn[call] < eventOfReturn[other];
   }
 
-  /** Gives a call its place: its events leave the list. */
+  /** Removes the events of a call that has been linearized. */
   void lift(int call) {
     unlink(eventOfInvoke[call]);
     unlink(eventOfReturn[call]);
   }
 
-  /** Takes back the last lift that was not taken back. */
+  /** Undoes the most recent {@link #lift}. */
   void putBack(int call) {
     relink(eventOfReturn[call]);
     relink(eventOfInvoke[call]);

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A model's states and actions as numbers, and what leads where, asked of the model once. The cost
- * of large states is thereby paid once for each pair of state and action.
+ * Numbers a model's states and actions and caches its transitions, so that each pair of state and
+ * action is evaluated once.
  */
 final class Transitions<S> {
-  /** The initial state. */
+
   static final int INITIAL = 0;
 
   /** The state does not allow the action. */
@@ -31,7 +31,9 @@ final class Transitions<S> {
     number(model.initial(values));
   }
 
-  /** The number of what a call does; empty when it neither changes nor tells anything. */
+  /**
+   * Returns the number of a call's action; empty if the call neither changes nor reveals anything.
+   */
   Optional<Integer> kind(Call call) {
     return model.read(call, values).map(this::kind);
   }
@@ -53,7 +55,7 @@ final class Transitions<S> {
     return actions.size();
   }
 
-  /** The state after, or {@link #REFUSED}. */
+  /** Returns the next state, or {@link #REFUSED}. */
   int after(int state, int kind) {
     long edge = (long) state << 32 | kind;
     int known = next.get(edge);
@@ -82,7 +84,7 @@ final class Transitions<S> {
     return values.show(value);
   }
 
-  /** What this takes, roughly; states count as a hundred bytes each. */
+  /** Estimates the memory used, assuming 100 bytes per state. */
   long bytes() {
     return next.bytes() + 100L * states.size();
   }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The verdicts on all keys, made one. */
+/** Combines the verdicts on all keys. */
 final class Verdicts {
   private final String checker;
   private final Overlaps overlaps;

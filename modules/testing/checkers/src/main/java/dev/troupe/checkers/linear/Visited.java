@@ -5,17 +5,16 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The configurations that a search has been to: which known calls have their place, which unknown
- * ones were used, and the state (Lowe, "Testing for linearizability", 2017, §4).
+ * The configurations that a search has visited. Each consists of the linearized known calls, the
+ * used unknown calls, and the state (Lowe, "Testing for linearizability", 2017, §4).
  *
- * <p>A configuration needs no second look, either, when one with the same known calls and the same
- * state but fewer unknown ones was there: whatever follows could have followed there, with more
- * unknown calls to spare.
+ * <p>A configuration is also skipped if one with the same known calls and state, but a subset of
+ * its unknown calls, was visited: that one allows all the same continuations.
  *
- * <p>Words of the known set that are full are not stored, only how many they are; so an entry is as
- * long as the calls are concurrent, not as the history is. Entries lie one behind the other in
- * large chunks: the next entry of the bucket and the hash, full words and state, two lengths, then
- * words. An entry's address is its chunk and, in the lower 16 bits, its place there.
+ * <p>The leading full words of the known set are stored only as a count, so an entry's size depends
+ * on the concurrency, not on the length of the history. Entries are packed into large chunks: the
+ * bucket's next entry and the hash, the full words and the state, two lengths, then the words. An
+ * entry's address is its chunk and, in the lower 16 bits, its offset.
  */
 final class Visited {
   private static final int HEADER = 3;
@@ -25,14 +24,14 @@ final class Visited {
 
   private final Budget budget;
   private final List<long[]> chunks = new ArrayList<>();
-  private final List<Integer> ends = new ArrayList<>(); // of the chunks that are full
+  private final List<Integer> ends = new ArrayList<>(); // the used length of each full chunk
   private long[] chunk = new long[CHUNK];
   private int end;
   private long bytes;
   private int[] buckets = emptyBuckets(64);
   private int size;
 
-  /** Every entry looked at counts as a step. */
+  /** Every entry that is compared counts as a step of the budget. */
   Visited(Budget budget) {
     this.budget = budget;
     chunks.add(chunk);
@@ -41,9 +40,9 @@ final class Visited {
   /**
    * Adds a configuration.
    *
-   * @param base how many words of {@code known} are full, at least
-   * @param limit words of {@code known} from here on are empty
-   * @return false when it was known, or is no better than one that was
+   * @param base a lower bound on the number of full words in {@code known}
+   * @param limit the index from which the words of {@code known} are empty
+   * @return false if it was visited, or is subsumed by one that was
    */
   boolean add(int state, long[] known, int base, int limit, long[] used) {
     int first = base;
@@ -79,7 +78,7 @@ final class Visited {
     return true;
   }
 
-  /** What this takes. */
+  /** Returns the memory used. */
   long bytes() {
     return bytes + 4L * buckets.length;
   }

@@ -14,18 +14,19 @@ import java.util.Map;
 /**
  * Two versions of a key, each of which must not be newer than the other.
  *
- * @param key which register
- * @param orders the way from the one to the other and back
+ * @param orders the cycle from one to the other and back
  */
 record Contradiction(String key, List<Order> orders) {
   private static final int ALL = -1;
   private static final int COMPARED = 8;
 
   /**
-   * A version that must not be newer than another one.
+   * The constraint that one version is not newer than another.
    *
-   * @param past the call that saw or made the older; null when numbers or the beginning say so
-   * @param next the call of the same session that saw or made the newer; null as above
+   * @param past the call that read or wrote the older one; null if the constraint comes from
+   *     version numbers or the initial state
+   * @param next the call of the same session that read or wrote the newer one; null in the same
+   *     cases
    */
   record Order(String older, String newer, Access past, Access next) {
     String told() {
@@ -36,7 +37,7 @@ record Contradiction(String key, List<Order> orders) {
     }
   }
 
-  /** One for each knot of versions. */
+  /** Returns one contradiction per strongly connected component. */
   static List<Contradiction> in(VersionGraph versions, String key) {
     Digraph graph = versions.graph();
     Components components = Components.of(graph, ALL);
@@ -54,7 +55,7 @@ record Contradiction(String key, List<Order> orders) {
     return found;
   }
 
-  /** The shortest way from one version to another and back, among the first few of a knot. */
+  /** Returns the shortest of a component's first few cycles. */
   private static List<Integer> shortest(Digraph graph, Paths paths, List<Integer> knot) {
     List<Integer> few = knot.subList(0, Math.min(knot.size(), COMPARED));
     List<Integer> best = List.of();
@@ -72,7 +73,7 @@ record Contradiction(String key, List<Order> orders) {
     return best;
   }
 
-  /** Joints left out: from version to version. */
+  /** Converts a path to constraints between versions, omitting the joints. */
   private static List<Order> orders(VersionGraph versions, List<Integer> round) {
     Digraph graph = versions.graph();
     List<Order> orders = new ArrayList<>();

@@ -11,16 +11,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The orders that are necessary among the versions of one key: an edge says "not newer than".
+ * The required order of one key's versions. An edge means "not newer than".
  *
- * <p>Version 0 is nothing; the others are the writes in the order of invocation. For each guarantee
- * and session a chain of joints stands for the newest version that binds its later calls; so the
- * graph is as long as the history, whatever the length of a session.
+ * <p>Version 0 is the initial state; the others are the writes in invocation order. For each
+ * guarantee and session, a chain of joints represents the newest version that constrains the
+ * session's later calls. That keeps the graph linear in the size of the history.
  */
 final class VersionGraph {
   private static final int ORDER = 1;
 
-  /** A line of the history: the session's call begins or ends there. */
+  /** The invocation or completion of a session's call. */
   private record Moment(long index, boolean begins, Access access) {}
 
   private final List<Access> writes;
@@ -60,27 +60,29 @@ final class VersionGraph {
     return graph;
   }
 
-  /** One line for each call whose version number contradicts another's. */
+  /** Returns one line for each call whose version number contradicts another's. */
   List<String> contradictions() {
     return contradictions;
   }
 
-  /** Those calls. */
+  /** Returns those calls. */
   List<Access> disagreeing() {
     return disagreeing;
   }
 
-  /** How many calls had to respect an earlier one. */
+  /** Returns the number of calls that an earlier call constrained. */
   int obligations() {
     return obligations;
   }
 
-  /** The call that made the edge necessary; none for "nothing comes first" and for numbers. */
+  /**
+   * Returns the call that caused an edge; null for edges from the initial state or from version
+   * numbers.
+   */
   Access reason(int edge) {
     return reasons.get(edge);
   }
 
-  /** The value of a version. */
   String value(int version) {
     return version == 0 ? "nothing" : Values.plain(writes.get(version - 1).value());
   }
@@ -105,7 +107,10 @@ final class VersionGraph {
     }
   }
 
-  /** The store's own numbers: one value for a number, one number for a value, and their order. */
+  /**
+   * Adds the order of the store's version numbers, and checks that numbers and values match one to
+   * one.
+   */
   private void numbered(List<Access> all) {
     TreeMap<Long, Access> byNumber = new TreeMap<>();
     Map<String, Access> byValue = new LinkedHashMap<>();

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Finds the cycles of each kind: one for each knot of transactions, short. */
+/** Finds one short cycle of each kind in each strongly connected component. */
 final class Cycles {
-  /** How many cycles of a knot are compared for the shortest. */
+  /** The number of cycles per component from which the shortest is chosen. */
   private static final int COMPARED = 64;
 
   private final Dependencies dependencies;
@@ -60,7 +60,7 @@ final class Cycles {
     return report(Anomaly.G_SINGLE, best(RW | UPDATE, knots, back, cycle -> true));
   }
 
-  /** Cycles that begin with an edge of one kind and stay within a mask. */
+  /** Reports cycles that start with an edge of one kind and use only the kinds in a mask. */
   private boolean report(Anomaly anomaly, int first, int mask) {
     Components components = Components.of(graph, mask);
     Paths paths = new Paths(graph, mask, components);
@@ -80,7 +80,7 @@ final class Cycles {
     findings.add(Finding.cycle(anomaly, dependencies.explain(cycle)));
   }
 
-  /** For each knot the shortest of the wanted cycles that begin with an edge of this kind. */
+  /** Returns, per component, the shortest matching cycle that starts with an edge of this kind. */
   private Iterable<List<Integer>> best(
       int first, Components knots, Paths paths, Predicate<List<Integer>> wanted) {
     TreeMap<Integer, List<Integer>> best = new TreeMap<>();

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Which committed transaction comes before which, and why: Adya's direct serialization graph. */
+/** The dependencies between committed transactions: Adya's direct serialization graph. */
 final class Dependencies {
   static final int WW = 1;
   static final int WR = 1 << 1;
@@ -23,8 +23,8 @@ final class Dependencies {
   static final int REALTIME = 1 << 4;
 
   /**
-   * An rw of who appended to that key too. Snapshot isolation allows no other order of the two
-   * appends than this one: else an update is lost.
+   * An rw edge from a transaction that also appended to the key. Snapshot isolation allows only
+   * this order of the two appends; the other would lose an update.
    */
   static final int UPDATE = 1 << 5;
 
@@ -34,7 +34,7 @@ final class Dependencies {
   private final BitSet committed;
   private final Digraph graph;
   private final List<String> keys = new ArrayList<>();
-  // of each edge: the key, and the element that its later end appended or, for wr, read
+  // per edge: the key, and the element that its target appended or, for wr, read
   private int[] keyOf = new int[64];
   private String[] elementOf = new String[64];
 
@@ -48,14 +48,15 @@ final class Dependencies {
     return graph;
   }
 
-  /** The edges that one key shows. */
+  /** Adds the edges that follow from one key. */
   void add(Versions versions, Writers writers) {
     keys.add(versions.key());
     if (!versions.trusted()) {
       return;
     }
     int size = versions.order().size();
-    Txn[] installed = new Txn[size]; // by place; null where no committed transaction appended
+    Txn[] installed =
+        new Txn[size]; // by position; null if no committed transaction appended the element
     for (int place = 0; place < size; place++) {
       installed[place] =
           versions
@@ -64,8 +65,8 @@ final class Dependencies {
               .filter(txn -> committed.get(txn.number()))
               .orElse(null);
     }
-    int[] before = new int[size + 1]; // the last installed place below
-    int[] after = new int[size + 1]; // the first installed place from here
+    int[] before = new int[size + 1]; // the previous installed position
+    int[] after = new int[size + 1]; // the next installed position, including this one
     before[0] = NOWHERE;
     for (int place = 0; place < size; place++) {
       before[place + 1] = installed[place] == null ? before[place] : place;
@@ -100,7 +101,7 @@ final class Dependencies {
     }
   }
 
-  /** Each transaction after the one that its process had committed before. */
+  /** Orders each transaction after the previous one that its process committed. */
   void addProcessOrder() {
     Map<Integer, Txn> last = new TreeMap<>();
     for (Txn txn : txns) {
@@ -115,7 +116,10 @@ final class Dependencies {
     }
   }
 
-  /** Each transaction after all that had committed before it began: a time line of joints. */
+  /**
+   * Orders each transaction after all that committed before it began, through a chain of auxiliary
+   * vertices.
+   */
   void addRealTime() {
     TreeMap<Long, Txn> ends = new TreeMap<>();
     for (Txn txn : txns) {
@@ -139,7 +143,7 @@ final class Dependencies {
     }
   }
 
-  /** A path through the graph from transaction to transaction, with reasons. */
+  /** Converts a path in the graph to edges between transactions, with their reasons. */
   List<Edge> explain(List<Integer> path) {
     List<Edge> edges = new ArrayList<>();
     int start = 0;
@@ -191,9 +195,9 @@ final class Dependencies {
   }
 
   /**
-   * The committed appends to a key that no read shows. They come after all that the reads show, in
-   * no order that is known. Two chains of joints, one from the left and one from the right, reach
-   * all writers but one, since nobody comes before himself.
+   * The committed appends to a key that no read shows. They follow all that were read, in an
+   * unknown order. Two chains of auxiliary vertices, one from each end, let a transaction reach
+   * every such writer except itself.
    */
   private final class Unread {
     private final Map<Integer, Integer> places = new LinkedHashMap<>();
@@ -215,7 +219,7 @@ final class Dependencies {
               });
     }
 
-    /** The transaction comes before all of them, but for itself. */
+    /** Orders the transaction before all of these writers except itself. */
     void after(Txn txn, int kind) {
       if (elements.isEmpty()) {
         return;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The anomalies that one or two transactions show, without looking for cycles. */
+/** Finds the anomalies that one or two transactions show, without searching for cycles. */
 final class DirectAnomalies {
   private final Versions versions;
   private final Writers writers;
@@ -21,7 +21,7 @@ final class DirectAnomalies {
 
   static void of(Versions versions, Writers writers, List<Finding> findings) {
     DirectAnomalies key = new DirectAnomalies(versions, writers, findings);
-    // The longest of the reads that agree shows what any of them shows.
+    // Among reads that are prefixes of each other, the longest shows everything.
     versions.prefixes().stream()
         .max((a, b) -> Integer.compare(a.elements().size(), b.elements().size()))
         .ifPresent(key::content);
@@ -31,7 +31,10 @@ final class DirectAnomalies {
     key.lostUpdates();
   }
 
-  /** Thin air, aborted reads and what was built on them, and a reader's own later appends. */
+  /**
+   * Checks for thin-air reads, aborted reads, dirty updates, and reads of the reader's own later
+   * appends.
+   */
   private void content(Observation read) {
     String key = Values.plain(read.key());
     Txn aborted = null;

@@ -5,12 +5,11 @@ import dev.troupe.checkers.form.Sketch;
 import java.util.List;
 
 /**
- * An anomaly that was found.
+ * An occurrence of an anomaly.
  *
- * @param anomaly its kind
- * @param story what happened, naming the transactions
- * @param txns those that show it; the first is the one to blame
- * @param edges why each must come before another; none where it is no cycle
+ * @param story describes it, naming the transactions
+ * @param txns the transactions involved, the culprit first
+ * @param edges the edges of its cycle; empty if it has none
  */
 record Finding(Anomaly anomaly, String story, List<Txn> txns, List<Edge> edges) {
 

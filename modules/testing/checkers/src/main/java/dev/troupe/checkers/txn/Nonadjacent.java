@@ -13,12 +13,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Looks for a cycle in which no two rw edges follow each other: what snapshot isolation forbids,
- * and all that it forbids (Cerone and Gotsman, 2016, theorem 9: its graphs are those whose cycles
- * have two adjacent rw).
+ * Searches for a cycle without two adjacent rw edges. Snapshot isolation forbids exactly those
+ * cycles (Cerone and Gotsman, 2016, theorem 9).
  *
- * <p>Each node is there twice: as reached by an rw edge, from which no other rw may go on, and as
- * reached otherwise.
+ * <p>The search graph has each node twice: once as reached by an rw edge, which no further rw edge
+ * may leave, and once as reached by any other edge.
  */
 final class Nonadjacent {
   private static final int ORDER = 1;
@@ -62,7 +61,7 @@ final class Nonadjacent {
     originals.add(edge);
   }
 
-  /** Its edges in the original graph. */
+  /** Returns the cycle's edges in the original graph. */
   Optional<List<Integer>> find() {
     Components knots = Components.of(doubled, ORDER | ANTI);
     Paths paths = new Paths(doubled, ORDER | ANTI, knots);

@@ -9,22 +9,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A read of a committed transaction. It shows a version of the list, also where that is its own.
+ * A read by a committed transaction. It shows a version of the list, possibly the reader's own.
  *
- * @param reader who read
- * @param key which list
- * @param all what was read
- * @param elements what others had appended: all but the reader's own appends at its end
+ * @param all the list that was read
+ * @param elements that list without the reader's own appends at its end
  */
 record Observation(Txn reader, String key, List<String> all, List<String> elements) {
 
-  /** What a transaction knows of a key while it runs. */
+  /** A transaction's view of one key while it runs. */
   private static final class Known {
     private final List<String> own = new ArrayList<>();
     private List<String> base;
   }
 
-  /** All observations of a transaction; where it contradicts itself, that is a finding. */
+  /** Returns a transaction's observations, and adds a finding for each internal contradiction. */
   static List<Observation> of(Txn txn, List<Finding> findings) {
     List<Observation> seen = new ArrayList<>();
     Map<String, Known> keys = new LinkedHashMap<>();
@@ -63,7 +61,7 @@ record Observation(Txn reader, String key, List<String> all, List<String> elemen
         txn);
   }
 
-  /** A list for people; the end of a long one. */
+  /** Formats a list, or the end of a long one. */
   static String plain(List<String> elements) {
     int skip = Math.max(0, elements.size() - 8);
     String shown = String.join(", ", elements.subList(skip, elements.size()));

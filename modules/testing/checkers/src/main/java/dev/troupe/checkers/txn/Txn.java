@@ -9,11 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A transaction as it was recorded.
+ * A recorded transaction.
  *
- * @param number its place among the transactions, from 0
- * @param call the call
- * @param steps its micro-operations; with results when it is known to have committed
+ * @param number its index among the transactions, from 0
+ * @param steps its micro-operations, with results if it is known to have committed
  */
 record Txn(int number, Call call, List<Step> steps) {
 
@@ -72,12 +71,12 @@ record Txn(int number, Call call, List<Step> steps) {
     return !Values.possible(call);
   }
 
-  /** Known by the operation that invoked it. */
+  /** Names the transaction after the operation that invoked it. */
   String name() {
     return "T" + call.invocation().index();
   }
 
-  /** With where it stands in the history. */
+  /** Returns the name with the transaction's position in the history. */
   String told() {
     return "%s (%s)".formatted(name(), Values.where(call));
   }

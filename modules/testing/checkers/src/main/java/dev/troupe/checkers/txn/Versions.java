@@ -9,10 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The versions of one key, in the order that the longest read shows, be it of a reader's own.
+ * The version order of one key, taken from its longest read, which may include the reader's own
+ * appends.
  *
- * <p>A place is an index into that read; the appends that no read shows have the places after it,
- * in no order among themselves.
+ * <p>A place is an index into that read. Appends that no read shows come after it, in an unknown
+ * order.
  */
 final class Versions {
   private final String key;
@@ -22,7 +23,9 @@ final class Versions {
   private final List<Observation> strays = new ArrayList<>();
   private final boolean trusted;
 
-  /** Takes all observations of a key, at least one. */
+  /**
+   * @param seen all observations of the key; at least one
+   */
   Versions(String key, List<Observation> seen, Writers writers, List<Finding> findings) {
     this.key = key;
     this.writers = writers;
@@ -79,17 +82,19 @@ final class Versions {
     return key;
   }
 
-  /** Whether all reads agree on the order; else nothing may be inferred from it. */
+  /**
+   * Returns whether all reads agree on the order. If not, no dependency may be inferred from it.
+   */
   boolean trusted() {
     return trusted;
   }
 
-  /** Reads that are a beginning of the order: how much of others they saw is how long that is. */
+  /** Returns the reads that are prefixes of the order. */
   List<Observation> prefixes() {
     return prefixes;
   }
 
-  /** Reads that contradict the order. */
+  /** Returns the reads that contradict the order. */
   List<Observation> strays() {
     return strays;
   }
@@ -98,7 +103,7 @@ final class Versions {
     return order;
   }
 
-  /** Who appended the element at a place of the order; empty when nobody did. */
+  /** Returns the writer of the element at this place; empty if it was never appended. */
   Optional<Writer> writer(int place) {
     return writers.of(key, order.get(place));
   }

@@ -8,14 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Who appended what: each element of a key has one writer. */
+/** Maps each element of each key to the one transaction that appended it. */
 final class Writers {
 
   /**
    * An append.
    *
-   * @param txn who
-   * @param last whether it is that transaction's last append to the key
+   * @param last whether it is the transaction's last append to the key
    */
   record Writer(Txn txn, boolean last) {}
 
@@ -53,7 +52,7 @@ final class Writers {
     return Optional.ofNullable(ofKey(key).get(element));
   }
 
-  /** By element, in the order of invocation. */
+  /** Returns the writers by element, in invocation order. */
   Map<String, Writer> ofKey(String key) {
     return byKey.getOrDefault(key, new LinkedHashMap<>());
   }
@@ -62,7 +61,7 @@ final class Writers {
     return byKey.keySet();
   }
 
-  /** What was appended, for people. */
+  /** Describes an append for messages. */
   static String told(String key, String element) {
     return "%s to %s".formatted(Values.plain(element), Values.plain(key));
   }

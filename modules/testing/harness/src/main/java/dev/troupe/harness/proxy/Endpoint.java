@@ -6,10 +6,10 @@ import java.net.InetSocketAddress;
 /**
  * A node as the proxy sees it.
  *
- * @param node the stable id of the node
- * @param source the address that the node's own connections come from; no two nodes share one
- * @param listen the address that others call to reach the node: the proxy listens on it
- * @param target the socket that the node really bound
+ * @param node the node's stable id
+ * @param source the source address of the node's outgoing connections; unique per node
+ * @param listen the node's advertised address, on which the proxy listens
+ * @param target the socket that the node has bound
  */
 public record Endpoint(
     String node, InetAddress source, InetSocketAddress listen, InetSocketAddress target) {}

@@ -15,11 +15,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
 /**
- * A TCP proxy between nodes, with one {@link LinkRule} per directed link; every link starts with
- * {@link LinkRule.Pass}. May be used from any thread.
+ * A TCP proxy between nodes, with one {@link LinkRule} per directed link, initially {@link
+ * LinkRule.Pass}. Thread-safe.
  *
- * <p>A connection from an address that belongs to no node is reset, and counted in {@link
- * #strangers}: let through, it would escape every rule unnoticed.
+ * <p>A connection from an address that belongs to no node is reset and counted in {@link
+ * #strangers}, because it would otherwise bypass every rule.
  */
 public final class FaultProxy implements AutoCloseable {
 
@@ -43,10 +43,10 @@ public final class FaultProxy implements AutoCloseable {
   }
 
   /**
-   * Listens for every endpoint and starts to carry.
+   * Listens on every endpoint and starts forwarding.
    *
-   * @param jitter draws the jitter of {@link LinkRule.Slow}; used by the proxy's thread only
-   * @throws WorldException when an address cannot be listened on, naming it
+   * @param jitter for {@link LinkRule.Slow}; used only by the proxy's thread
+   * @throws WorldException naming an address that cannot be bound
    */
   public static FaultProxy open(List<Endpoint> endpoints, RandomGenerator jitter) {
     FaultProxy proxy = new FaultProxy(List.copyOf(endpoints), jitter);
@@ -56,7 +56,7 @@ public final class FaultProxy implements AutoCloseable {
       }
     } catch (WorldException e) {
       proxy.loop.stop();
-      proxy.loop.run(); // On this thread, and only to free what was bound so far.
+      proxy.loop.run(); // Run it on this thread, only to release what is already bound.
       throw e;
     }
     proxy.thread.start();
@@ -64,27 +64,30 @@ public final class FaultProxy implements AutoCloseable {
   }
 
   /**
-   * From now on what {@code from} sends to {@code to} is treated by this rule; in force on return.
+   * Applies a rule to what {@code from} sends to {@code to}. The rule is in force on return.
    *
-   * @throws WorldException when a node is unknown
-   * @throws IllegalStateException when the proxy is closed
+   * @throws WorldException if a node is unknown
+   * @throws IllegalStateException if the proxy is closed
    */
   public void link(String from, String to, LinkRule rule) {
     Link link = find(from, to);
     loop.call(() -> link.change(rule));
   }
 
-  /** What the link has seen so far. Also after {@link #close}. */
+  /** Returns the link's counters. Also works after {@link #close}. */
   public LinkFigures figures(String from, String to) {
     return find(from, to).figures();
   }
 
-  /** How many connections came from an address that no node owns, and were reset. */
+  /**
+   * Returns the number of connections that were reset because their source address belongs to no
+   * node.
+   */
   public long strangers() {
     return strangers.get();
   }
 
-  /** Resets every connection and frees the ports and the thread. Idempotent. */
+  /** Resets every connection, and releases the ports and the thread. Idempotent. */
   @Override
   public void close() {
     loop.stop();
@@ -147,7 +150,7 @@ public final class FaultProxy implements AutoCloseable {
       }
       new Relay(link, loop, to.target(), near);
     } catch (IOException e) {
-      // The caller was gone before it was served.
+      // The caller disconnected before it was served.
       if (near != null) {
         Relay.resetOf(near);
       }

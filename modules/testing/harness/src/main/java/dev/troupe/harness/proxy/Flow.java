@@ -7,14 +7,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * One direction of a relay: a bounded queue of bytes, each piece with the time at which it may go
- * on. Order is kept by never letting a piece be due before the one ahead of it.
+ * One direction of a relay: a bounded queue of chunks, each with the time at which it may be
+ * forwarded. No chunk is due before its predecessor, which preserves the order.
  */
 final class Flow {
 
-  /**
-   * Bytes that may be under way at once on a slow link, as a long cable holds more than a short.
-   */
+  /** The maximum bytes in flight on a slow link, which has a large bandwidth-delay product. */
   static final int UNDER_WAY = 1 << 20;
 
   private record Piece(ByteBuffer bytes, long due) {}
@@ -32,7 +30,7 @@ final class Flow {
     this.loop = loop;
   }
 
-  /** Whether the source should be read; not doing so is what pushes back on the sender. */
+  /** Returns whether to read from the source. Not reading applies backpressure to the sender. */
   boolean wantsRead(long now) {
     if (ended) {
       return false;
@@ -40,19 +38,19 @@ final class Flow {
     return switch (link.treatment()) {
       case SWALLOW -> true;
       case HOLD, REFUSE -> false;
-      // Undelayed bytes gather only when the receiver does not read: then the sender must feel it.
+      // Bytes without a delay queue up only if the receiver does not read.
       case CARRY -> queue.isEmpty() || (queue.peekFirst().due > now && queued < UNDER_WAY);
     };
   }
 
-  /** Whether bytes are due that the sink would not take yet. */
+  /** Returns whether there are due bytes that the sink has not accepted yet. */
   boolean wantsWrite(long now) {
     return link.treatment() == Link.Treatment.CARRY
         && !queue.isEmpty()
         && queue.peekFirst().due <= now;
   }
 
-  /** When something here is due later, or {@code Long.MAX_VALUE} when nothing waits for time. */
+  /** Returns the next due time, or {@code Long.MAX_VALUE} if nothing is delayed. */
   long dueAt(long now) {
     if (link.treatment() != Link.Treatment.CARRY) {
       return Long.MAX_VALUE;
@@ -66,12 +64,12 @@ final class Flow {
     return due > now ? due : Long.MAX_VALUE;
   }
 
-  /** Whether the end of the stream has been passed on. */
+  /** Returns whether the end of the stream has been forwarded. */
   boolean finished() {
     return finished;
   }
 
-  /** Reads once; what is not delayed goes on at once. */
+  /** Reads once, and immediately forwards bytes that are not delayed. */
   void read(SocketChannel source, SocketChannel sink, long now) throws IOException {
     ByteBuffer scratch = loop.scratch.clear();
     int count = source.read(scratch);
@@ -96,7 +94,7 @@ final class Flow {
     }
   }
 
-  /** Writes what is due, and passes on the end of the stream after the last byte. */
+  /** Writes the due bytes, and forwards the end of the stream after the last one. */
   void write(SocketChannel sink, long now) throws IOException {
     while (wantsWrite(now)) {
       Piece piece = queue.peekFirst();
@@ -108,14 +106,14 @@ final class Flow {
       }
       queue.removeFirst();
     }
-    // The end is due last: when it is, every byte before it was due and has been written above.
+    // The end is due last, so all bytes were due before it and have been written above.
     if (ended && !finished && lastDue <= now && link.treatment() == Link.Treatment.CARRY) {
       finished = true;
       sink.shutdownOutput();
     }
   }
 
-  /** The rule changed: what waited out a delay of the old one is due at once. */
+  /** Makes all delayed bytes due now, because the rule has changed. */
   void hasten() {
     lastDue = 0;
     Deque<Piece> waiting = new ArrayDeque<>(queue);

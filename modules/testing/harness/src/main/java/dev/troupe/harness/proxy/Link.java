@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
-/** One directed link: its rule, its open relays, its figures. Used on the loop's thread. */
+/** One directed link with its rule, open relays and counters. Used only on the loop's thread. */
 final class Link {
 
-  /** What a rule means for a connection that is open, or asks to be. */
+  /** The effect of a rule on a new or open connection. */
   enum Treatment {
     CARRY,
     HOLD,
@@ -38,7 +38,7 @@ final class Link {
     };
   }
 
-  /** How long the bytes that were just read must wait, in nanoseconds. */
+  /** Returns the delay in nanoseconds for the bytes that were just read. */
   long delay(RandomGenerator random) {
     if (rule instanceof LinkRule.Slow slow) {
       return slow.latency().toNanos() + random.nextLong(slow.jitter().toNanos() + 1);

@@ -15,12 +15,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.random.RandomGenerator;
 
 /**
- * The proxy's one thread: waits for sockets, commands and due times, and serves them in turn.
- * Everything but {@link #call} and {@link #stop} is used on that thread alone.
+ * The proxy's single thread, which handles sockets, commands and timers. Only {@link #call} and
+ * {@link #stop} may be called from other threads.
  */
 final class Loop implements Runnable {
 
-  /** What is attached to a selection key. */
+  /** The attachment of a selection key. */
   interface Handler {
     void ready(SelectionKey key);
   }
@@ -28,10 +28,10 @@ final class Loop implements Runnable {
   final Selector selector;
   final RandomGenerator random;
 
-  /** Shared by all flows: a read is either written on at once or copied to its flow's queue. */
+  /** Shared by all flows: what is read is either written immediately or copied to a queue. */
   final ByteBuffer scratch = ByteBuffer.allocateDirect(64 * 1024);
 
-  /** Relays that wait for a time and not only for a socket. */
+  /** The relays that have delayed bytes. */
   final Set<Relay> sleepers = new LinkedHashSet<>();
 
   private record Command(Runnable task, CompletableFuture<Void> done) {}
@@ -51,7 +51,9 @@ final class Loop implements Runnable {
     }
   }
 
-  /** Nanoseconds since the loop was made: never negative, so due times compare as numbers. */
+  /**
+   * Returns the nanoseconds since the loop was created. Never negative, so times compare directly.
+   */
   long now() {
     return System.nanoTime() - origin;
   }
@@ -100,7 +102,7 @@ final class Loop implements Runnable {
     try {
       selector.close();
     } catch (IOException e) {
-      // Closing frees the descriptors whatever it reports.
+      // Closing releases the descriptors even if it throws.
     }
   }
 

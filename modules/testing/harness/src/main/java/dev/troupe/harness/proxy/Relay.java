@@ -19,7 +19,10 @@ final class Relay implements Loop.Handler {
   private final Flow forth;
   private final Flow back;
 
-  /** Null until the rule first lets bytes pass: a cut link must not even reach the other node. */
+  /**
+   * Null until the rule first forwards bytes, so that a partitioned link never reaches the other
+   * node.
+   */
   private SocketChannel far;
 
   private SelectionKey farKey;
@@ -58,7 +61,7 @@ final class Relay implements Loop.Handler {
     advance();
   }
 
-  /** The link's rule is another one, or this relay is new to it. */
+  /** Applies the link's rule, when it changes or the relay is new. */
   void ruleChanged() {
     switch (link.treatment()) {
       case REFUSE -> reset();
@@ -81,9 +84,9 @@ final class Relay implements Loop.Handler {
     }
   }
 
-  /** Does what can be done now: connects, writes what is due, says what it waits for. */
+  /** Connects if needed, writes the due bytes, and updates the interest set. */
   void advance() {
-    // One reading of the clock: what is not due for the write must be due for the alarm.
+    // Read the clock once, so that bytes that are not written now get a timer.
     long now = loop.now();
     guarded(
         () -> {
@@ -115,12 +118,12 @@ final class Relay implements Loop.Handler {
     }
   }
 
-  /** When to {@link #advance} though no socket asks for it. */
+  /** Returns when {@link #advance} must run even without socket activity. */
   long dueAt() {
     return dueAt;
   }
 
-  /** Ends both connections with a TCP reset, as a rule asks. */
+  /** Closes both connections with a TCP reset. */
   void reset() {
     link.reset.incrementAndGet();
     abort();
@@ -142,7 +145,7 @@ final class Relay implements Loop.Handler {
     void run() throws IOException;
   }
 
-  /** A failure of either connection is passed on to the other as a reset. */
+  /** A failure of either connection resets the other. */
   private void guarded(Step step) {
     if (closed) {
       return;
@@ -182,7 +185,7 @@ final class Relay implements Loop.Handler {
         connection.setOption(StandardSocketOptions.SO_LINGER, 0);
       }
     } catch (IOException e) {
-      // Already closed by its peer: nothing is left to reset.
+      // The peer has already closed it.
     }
     closeQuietly(channel);
   }
@@ -191,7 +194,7 @@ final class Relay implements Loop.Handler {
     try {
       channel.close();
     } catch (IOException e) {
-      // A socket that fails to close is closed.
+      // The socket is closed even if this throws.
     }
   }
 }

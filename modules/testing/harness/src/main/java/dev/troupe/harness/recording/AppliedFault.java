@@ -6,17 +6,16 @@ import java.util.Objects;
  * A fault as it was applied to one node or one directed link.
  *
  * @param startNanos on the history's clock
- * @param endNanos when it was healed, on the history's clock; {@link Long#MAX_VALUE} when it was
- *     not
- * @param kind what was done
- * @param from the node; of a link, the sender
- * @param to of a link, the receiver; else {@code ""}
- * @param text for people: {@code pause leader for 5s when batch-half-sent}
+ * @param endNanos when it was healed, on the history's clock; {@link Long#MAX_VALUE} if it never
+ *     was
+ * @param from the node, or the link's sender
+ * @param to the link's receiver; {@code ""} for a node
+ * @param text a description: {@code pause leader for 5s when batch-half-sent}
  */
 public record AppliedFault(
     long startNanos, long endNanos, Kind kind, String from, String to, String text) {
 
-  /** What was done, with the word that charts use for it. */
+  /** The kind of fault, with its label in charts. */
   public enum Kind {
     PAUSE("paused"),
     CRASH("crashed"),
@@ -49,7 +48,7 @@ public record AppliedFault(
       return word;
     }
 
-    /** Whether a link was hit, not a node. */
+    /** Returns whether it affects a link rather than a node. */
     public boolean link() {
       return switch (this) {
         case PAUSE, CRASH, POWER_CUT, LEAVE, DISK, JUMP, DRIFT -> false;

@@ -6,16 +6,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How a report draws the events of a trace. Each has what {@link #GENERAL} has; a job adds its own.
+ * How a report draws trace events. Each workload extends {@link #GENERAL}.
  *
- * @param signs for single moments, on the lane of their node
- * @param untold events that are too many to be told one by one
- * @param written the detail of {@code write-accepted} and {@code write-refused} that says what was
- *     to be written
+ * @param signs the symbols for events, drawn on their node's lane
+ * @param untold events that are too frequent to list
+ * @param written the field of {@code write-accepted} and {@code write-refused} that describes the
+ *     write
  */
 public record Marks(List<Sign> signs, List<String> untold, String written) {
 
-  /** Told apart by shape, not by colour. */
+  /** Symbols differ in shape, so they do not rely on colour. */
   public enum Symbol {
     DIAMOND,
     SQUARE,
@@ -24,7 +24,7 @@ public record Marks(List<Sign> signs, List<String> untold, String written) {
     LINE
   }
 
-  /** How a symbol is filled. */
+  /** The fill of a symbol. */
   public enum Colour {
     SOLID("sign solid"),
     HOLLOW("sign hollow"),
@@ -38,10 +38,11 @@ public record Marks(List<Sign> signs, List<String> untold, String written) {
   }
 
   /**
-   * The sign of a moment.
+   * The symbol for some events.
    *
-   * @param words for the legend
-   * @param events that have it; {@code EVENT:LEVEL} has it only when it is {@code to} that level
+   * @param words its text in the legend
+   * @param events their names; {@code EVENT:LEVEL} matches only if the field {@code to} is that
+   *     level
    */
   public record Sign(String words, Symbol symbol, Colour colour, List<String> events) {
 
@@ -51,7 +52,7 @@ public record Marks(List<Sign> signs, List<String> untold, String written) {
     }
   }
 
-  /** Of who leads, who lives, and what nodes think of each other. */
+  /** The symbols for leadership, node lifecycle and failure detection. */
   public static final Marks GENERAL =
       new Marks(List.of(), List.of("write-accepted", "write-refused", "protocol-step"), "what")
           .sign("candidate", Symbol.DIAMOND, Colour.HOLLOW, "candidate")
@@ -61,23 +62,23 @@ public record Marks(List<Sign> signs, List<String> untold, String written) {
           .sign("suspects a peer", Symbol.SQUARE, Colour.HOLLOW, "level-changed:SUSPECT")
           .sign("marks a peer as failed", Symbol.SQUARE, Colour.SOLID, "level-changed:FAILED");
 
-  /** These and one more. */
+  /** Returns a copy with one more symbol. */
   public Marks sign(String words, Symbol symbol, Colour colour, String... events) {
     var sign = new Sign(words, symbol, colour, List.of(events));
     return new Marks(with(signs, List.of(sign)), untold, written);
   }
 
-  /** These, and a thin line below the lane for what comes too often to be told. */
+  /** Returns a copy that draws a frequent event as a thin line below the lane. */
   public Marks line(String words, String event) {
     return sign(words, Symbol.LINE, Colour.SOLID, event).untold(event);
   }
 
-  /** Tells these neither. */
+  /** Returns a copy that does not list these events. */
   public Marks untold(String... events) {
     return new Marks(signs, with(untold, List.of(events)), written);
   }
 
-  /** Writes name what they write by this detail. */
+  /** Returns a copy in which this field describes a write. */
   public Marks written(String detail) {
     return new Marks(signs, untold, detail);
   }

@@ -13,21 +13,21 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What one side of a scenario did, as it was recorded.
+ * The recorded run of the pattern or the twin.
  *
- * @param title for people: {@code Naive twin: the ledger does not check tokens}
- * @param nodes the lanes, in their order
- * @param group whose leaders are drawn; events that name another one tell of other leaders
+ * @param title such as {@code Naive twin: the ledger does not check tokens}
+ * @param nodes in the order of their lanes
+ * @param group the group whose leaders are drawn
  * @param marks how events are drawn
- * @param duration of the charts, from zero
- * @param zeroNanos the charts' zero on the clock of history and faults, for example when the
- *     workload began
- * @param zeroMicros the same moment on the clock of the trace
- * @param events the trace, in any order; what came before zero counts, but is not drawn
- * @param history of the clients
- * @param faults as applied
- * @param traffic what the nodes said to each other, on the clock of the trace
- * @param files what else was recorded, name to path, for people
+ * @param duration the length of the charts
+ * @param zeroNanos the start of the charts on the clock of history and faults, usually the start of
+ *     the workload
+ * @param zeroMicros the same instant on the trace's clock
+ * @param events the trace, in any order; earlier events count but are not drawn
+ * @param history the clients' calls
+ * @param faults the applied faults
+ * @param traffic the messages between nodes, on the trace's clock
+ * @param files the paths of other recorded files, by name
  */
 public record Recording(
     String title,
@@ -54,7 +54,7 @@ public record Recording(
     }
   }
 
-  /** A recording of a run whose messages nobody watched. */
+  /** Creates a recording without messages. */
   public Recording(
       String title,
       List<String> nodes,
@@ -80,7 +80,7 @@ public record Recording(
         files);
   }
 
-  /** The same, drawn otherwise. */
+  /** Returns a copy with other marks. */
   public Recording drawn(Marks other) {
     return new Recording(
         title,
@@ -97,7 +97,7 @@ public record Recording(
         files);
   }
 
-  /** All that happened after zero, in order; what came at that very moment brought it about. */
+  /** Returns the events after zero, in order. Events exactly at zero belong to the setup. */
   public List<TraceEvent> later() {
     return events.stream()
         .filter(event -> event.atMicros() > zeroMicros)
@@ -105,35 +105,35 @@ public record Recording(
         .toList();
   }
 
-  /** How often this happened after zero. */
+  /** Counts the events of this name after zero. */
   public long later(String what) {
     return events.stream()
         .filter(event -> event.what().equals(what) && event.atMicros() > zeroMicros)
         .count();
   }
 
-  /** How many calls of this function ended so. */
+  /** Counts the calls of this function that had this outcome. */
   public long calls(String function, Operation.Type outcome) {
     return history.calls(function).stream().filter(call -> call.outcome() == outcome).count();
   }
 
-  /** Whether a group's event is of another group than the one whose leaders are drawn. */
+  /** Returns whether an event belongs to a group other than the one whose leaders are drawn. */
   public boolean isOfAnotherGroup(TraceEvent event) {
     String named = event.text("group");
     return group.isPresent() && !named.isEmpty() && !named.equals(group.get());
   }
 
-  /** Seconds since zero of a moment of the history's clock. */
+  /** Converts a time on the history's clock to seconds since zero. */
   public double seconds(long nanos) {
     return nanos == Long.MAX_VALUE ? seconds() : (nanos - zeroNanos) / 1e9;
   }
 
-  /** Seconds since zero of a trace event. */
+  /** Returns the event's time in seconds since zero. */
   public double seconds(TraceEvent event) {
     return secondsAtMicros(event.atMicros());
   }
 
-  /** Seconds since zero of a moment of the trace's clock. */
+  /** Converts a time on the trace's clock to seconds since zero. */
   public double secondsAtMicros(long micros) {
     return (micros - zeroMicros) / 1e6;
   }

@@ -8,12 +8,12 @@ import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.remote.artery.RemoteInstrument;
 
 /**
- * Stamps each message with its sender and a number on the way out, and reads the stamp on the way
- * in. Pekko makes one for each encoder and each decoder.
+ * Stamps each outgoing message with its sender and a number, and reads that stamp from incoming
+ * ones. Pekko creates one instance per encoder and decoder.
  */
 public final class WireTap extends RemoteInstrument {
 
-  /** Pekko keeps 1 to 7 for itself, and there is room for 31. */
+  /** Pekko reserves 1 to 7, and allows up to 31. */
   private static final byte IDENTIFIER = 17;
 
   private final WireTapSetup setup;
@@ -73,7 +73,7 @@ public final class WireTap extends RemoteInstrument {
             "message-received", "from", new String(from, StandardCharsets.UTF_8), "number", number);
   }
 
-  /** Noted as it is written: here it may already be on its way. */
+  /** Recorded earlier, on serialization, because by now it may already have been received. */
   @Override
   public void remoteMessageSent(
       ActorRef recipient, Object message, ActorRef sender, int size, long time) {}

@@ -5,7 +5,7 @@ import dev.troupe.core.trace.Trace;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.setup.Setup;
 
-/** Where the {@link WireTap}s of an actor system note messages. They share the numbers. */
+/** The trace and the message counter that the {@link WireTap}s of one actor system share. */
 public final class WireTapSetup extends Setup {
 
   private final NodeId node;
@@ -13,10 +13,9 @@ public final class WireTapSetup extends Setup {
   private final AtomicLong numbers;
 
   /**
-   * @param node this one
-   * @param trace thread-safe
-   * @param firstNumber larger than any number of an earlier life of the node: a clock's reading in
-   *     microseconds will do, since nobody sends a million messages a second for long
+   * @param trace must be thread-safe
+   * @param firstNumber larger than any number of the node's earlier incarnations; the time in
+   *     microseconds suffices, because no node sustains a million messages per second
    */
   public WireTapSetup(NodeId node, Trace trace, long firstNumber) {
     this.node = node;

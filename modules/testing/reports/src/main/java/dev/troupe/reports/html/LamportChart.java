@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Lamport's diagram: a line for each node, time to the right, a slanted arrow for each message.
- * Lost ones end in a cross before they arrive; late ones, which a fault has held, stand out.
+ * A Lamport diagram: one line per node, time to the right, and one arrow per message. Lost messages
+ * end in a cross, and those that a fault delayed are highlighted.
  */
 final class LamportChart {
   private static final double TOP = 26;
@@ -20,12 +20,12 @@ final class LamportChart {
   private static final double BETWEEN = 76;
   private static final double BOTTOM = 8;
 
-  /** Length of the part that is drawn of an arrow whose other end is outside the chart. */
+  /** The drawn length of an arrow whose other end is outside the chart. */
   private static final double STUB_X = 34;
 
   private static final double STUB_Y = 30;
 
-  /** A node's line, and the rows of its links' faults right below. */
+  /** A node's line, and the rows of its link faults below it. */
   private record Strip(double top, double bottom) {
     double middle() {
       return top + STRIP / 2;
@@ -88,7 +88,7 @@ final class LamportChart {
     return chart.with(new ArrowNames(axis, labels(), this::style).draw(arrows));
   }
 
-  /** No name stands on a node's line. */
+  /** Reserves the nodes' lines, so that no label covers them. */
   private Labels labels() {
     Labels labels = new Labels(new Box(axis.left(), TOP, axis.right(), height));
     strips
@@ -97,7 +97,7 @@ final class LamportChart {
     return labels;
   }
 
-  /** What the node led, and what was done to it. */
+  /** Draws the node's terms as leader, and its faults. */
   private Svg life(String node, Strip strip) {
     Svg life = Svg.group("life");
     double drawnTo = Double.NEGATIVE_INFINITY;
@@ -121,7 +121,7 @@ final class LamportChart {
     return life.with(faults.get(node).linkBands(strip.top() + STRIP));
   }
 
-  /** A sign that would hide the one before it, being the same, is left out: a chart stays small. */
+  /** Omits a symbol that would cover an identical one, which bounds the size of the chart. */
   private Svg marks(String node, Strip strip) {
     Svg marks = Svg.group("marks");
     Map<String, Double> last = new LinkedHashMap<>();

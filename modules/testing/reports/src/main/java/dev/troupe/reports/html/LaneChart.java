@@ -4,7 +4,7 @@ import dev.troupe.harness.recording.Recording;
 import java.util.LinkedHashSet;
 import java.util.List;
 
-/** One lane for each node over one stretch of time. */
+/** A chart with one lane per node, over an interval of time. */
 final class LaneChart {
   static final double WIDTH = 1000;
   static final double LEFT = 98;
@@ -15,15 +15,13 @@ final class LaneChart {
 
   private LaneChart() {}
 
-  /** An axis over this stretch that fits these charts. */
+  /** Returns an axis for this interval with the width of these charts. */
   static Axis axis(double from, double to) {
     return new Axis(from, to, LEFT, RIGHT);
   }
 
   /**
-   * Draws.
-   *
-   * @param peak writes in the fullest bin, so that several charts share one scale
+   * @param peak the number of writes in the fullest bin, so that several charts share one scale
    */
   static Svg draw(Recording recording, Timeline timeline, Axis axis, int peak) {
     List<String> names = names(recording, timeline);
@@ -49,7 +47,7 @@ final class LaneChart {
     return chart;
   }
 
-  /** The nodes; then what several of them have together. */
+  /** Returns the nodes, followed by the replicated resources. */
   private static List<String> names(Recording recording, Timeline timeline) {
     var names = new LinkedHashSet<>(recording.nodes());
     names.addAll(timeline.resources());
@@ -63,7 +61,7 @@ final class LaneChart {
         : new NodeLane(node, recording, timeline, axis);
   }
 
-  /** Vertical lines at round moments, with their labels above. */
+  /** Draws vertical grid lines with their labels. */
   static Svg grid(Axis axis, double top, double bottom) {
     Svg grid = Svg.group("grid");
     for (double tick : axis.ticks()) {
@@ -80,11 +78,11 @@ final class LaneChart {
     return name.length() <= 10 ? name : name.substring(0, 9) + "…";
   }
 
-  /** A node's stripe of the chart. */
+  /** One lane of the chart. */
   interface Lane {
     double height();
 
-    /** Draws with its upper edge at {@code y}. */
+    /** Draws the lane with its upper edge at {@code y}. */
     Svg draw(double y);
   }
 }

@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Latency of the clients' calls over the time of their invocation, on a logarithmic scale. */
+/** Plots the latency of the clients' calls by invocation time, on a logarithmic scale. */
 final class LatencyChart {
-  /** Nanoseconds. No answer comes back so soon, over a network or a simulated one. */
+  /** In nanoseconds. No response arrives faster over a real or simulated network. */
   private static final long NOTED_WITHIN = 20_000;
 
   private static final double TOP = 90;
@@ -26,7 +26,7 @@ final class LatencyChart {
   private static final double REFUSED = 72;
   private static final double NAMES = 51;
 
-  /** Powers of ten of seconds between which every latency lies. */
+  /** The powers of ten, in seconds, that enclose all latencies. */
   record Range(int low, int high) {
     static Range of(List<Recording> recordings) {
       double low = 1e-2;
@@ -71,7 +71,6 @@ final class LatencyChart {
     return chart;
   }
 
-  /** What the chart shows, in words. */
   static String caption(Recording recording) {
     List<Double> sorted = dots(recording).stream().map(Dot::latency).sorted().toList();
     long refused = count(recording, Type.FAIL);
@@ -92,14 +91,14 @@ final class LatencyChart {
         .count();
   }
 
-  /** What was written down as it happened: nobody asked, and nobody answered. */
+  /** Returns whether the call only records an event, and is not a request. */
   private static boolean isNote(Call call) {
     return call.completion()
         .filter(end -> end.timeNanos() - call.invocation().timeNanos() < NOTED_WITHIN)
         .isPresent();
   }
 
-  /** Bands behind the dots; their names above, where there is room. */
+  /** Draws the faults as bands behind the dots, with labels where they fit. */
   private static Svg faults(Recording recording, Axis axis) {
     Svg bands = Svg.group("faults");
     Labels labels = new Labels(new Labels.Box(axis.left(), 24, axis.right(), NAMES));
@@ -123,7 +122,7 @@ final class LatencyChart {
     return bands;
   }
 
-  /** One stroke may hit several links. */
+  /** Groups the faults, because one action may affect several links. */
   private static Collection<List<AppliedFault>> alike(Recording recording) {
     Map<List<Object>, List<AppliedFault>> alike = new LinkedHashMap<>();
     for (AppliedFault fault : recording.faults()) {
@@ -144,7 +143,7 @@ final class LatencyChart {
         : "%s %s".formatted(fault.from(), fault.kind().word());
   }
 
-  /** A line through the stretches' values, broken where nobody was answered. */
+  /** Draws a line through the quantile of each interval, with gaps where there was no response. */
   private static Svg quantile(
       String style, double share, Recording recording, Axis axis, Range range) {
     double stretch = stretch(axis);
@@ -170,17 +169,17 @@ final class LatencyChart {
     return Svg.path(style, line.isEmpty() ? "M0 0" : line.toString());
   }
 
-  /** A second; in a long run as many as give sixty steps. */
+  /** Returns the length of an interval: one second, or more to keep to 60 intervals. */
   private static double stretch(Axis axis) {
     return Math.max(1, Math.ceil((axis.to() - axis.from()) / 60));
   }
 
-  /** By nearest rank. */
+  /** Uses the nearest-rank method. */
   private static double quantile(List<Double> sorted, double share) {
     return sorted.get(Math.max(0, (int) Math.ceil(sorted.size() * share) - 1));
   }
 
-  /** One path for all: thousands of dots, few bytes. What falls on the same pixel is drawn once. */
+  /** Draws all dots as one path, at most one per pixel, to keep the file small. */
   private static Svg path(String style, List<Dot> dots, Axis axis, Range range) {
     Set<String> points = new LinkedHashSet<>();
     for (Dot dot : dots) {

@@ -5,10 +5,7 @@ import dev.troupe.checkers.form.Fields;
 /**
  * An entry of the ledger.
  *
- * @param number its place, from 1
- * @param invoice what is booked
- * @param customer who pays
- * @param cents how much
+ * @param number its position, from 1
  * @param generation the fencing token that it was written with
  * @param writer the node that wrote it
  */

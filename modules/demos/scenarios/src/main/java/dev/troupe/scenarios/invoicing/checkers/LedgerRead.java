@@ -5,11 +5,10 @@ import dev.troupe.checkers.history.Call;
 import java.util.List;
 
 /**
- * What one successful read of the ledger showed.
+ * The result of one successful read of the ledger.
  *
- * @param call the read
- * @param due invoices stored but not yet booked
- * @param booked the ledger's entries in its order
+ * @param due invoices that are stored but not yet booked
+ * @param booked the ledger's entries, in order
  */
 record LedgerRead(Call call, List<String> due, List<Booked> booked) {
 

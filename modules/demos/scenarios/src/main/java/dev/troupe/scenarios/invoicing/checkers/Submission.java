@@ -6,10 +6,7 @@ import dev.troupe.checkers.history.Call;
 /**
  * A client's attempt to have an invoice booked.
  *
- * @param call the attempt and its outcome
- * @param invoice client and sequence, {@code c1/17}; a retry repeats it
- * @param customer who pays
- * @param cents how much
+ * @param invoice client and sequence, such as {@code c1/17}; a retry reuses it
  */
 record Submission(Call call, String invoice, String customer, long cents) {
 

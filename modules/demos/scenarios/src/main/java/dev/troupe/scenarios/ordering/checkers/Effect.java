@@ -5,10 +5,9 @@ import dev.troupe.checkers.history.HistoryException;
 import java.util.Locale;
 
 /**
- * Something that stock, payments or shipping did.
+ * An effect that stock, payments or shipping applied for an order.
  *
- * @param order for which it was done
- * @param item what was moved; empty for money
+ * @param item empty for money
  * @param amount pieces, or cents
  */
 record Effect(Kind kind, String order, String item, long amount) {

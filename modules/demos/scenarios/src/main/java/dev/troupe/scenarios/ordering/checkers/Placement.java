@@ -7,10 +7,8 @@ import dev.troupe.checkers.history.Call;
 /**
  * A client's attempt to place an order.
  *
- * @param call the attempt and its outcome
- * @param order client and sequence, {@code c1/17}; a retry repeats it
- * @param item what is wanted
- * @param count how many pieces
+ * @param order client and sequence, such as {@code c1/17}; a retry reuses it
+ * @param count the quantity
  */
 record Placement(Call call, String order, String item, long count) {
 
