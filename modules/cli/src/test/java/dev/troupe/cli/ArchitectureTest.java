@@ -173,7 +173,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void everyModuleHasItsArrows() {
+  void everyModuleDeclaresItsDependencies() {
     assertThat(TROUPE.stream().map(ArchitectureTest::moduleOf).distinct())
         .containsExactlyInAnyOrderElementsOf(ARROWS.keySet());
   }
@@ -195,7 +195,7 @@ class ArchitectureTest {
 
   /** By default, the stash drops messages beyond 4,096 during a write, including timer messages. */
   @Test
-  void eventSourcedActorsSayHowMuchMayWait() {
+  void eventSourcedActorsSetTheirStashCapacity() {
     classes()
         .that()
         .areAssignableTo("org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior")
@@ -214,7 +214,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void patternCodeHasNoClockOfItsOwn() {
+  void patternCodeUsesNoAmbientTime() {
     forbidden(
         "ambient time",
         calls("java.lang.System", "nanoTime", "currentTimeMillis"),
@@ -237,7 +237,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void patternCodeHasNoThreadsOfItsOwn() {
+  void patternCodeStartsNoThreads() {
     forbidden(
         "own threads",
         calls("java.lang.Thread", "<init>|start|sleep|ofVirtual|ofPlatform|startVirtualThread"),
@@ -248,7 +248,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void patternCodeIteratesInAnOrder() {
+  void patternCodeUsesNoUnorderedCollections() {
     forbidden(
         "collections whose order differs from run to run",
         calls("java.util.HashMap", "<init>"),
@@ -261,7 +261,7 @@ class ArchitectureTest {
 
   /** Checks that the rules above detect violations: this class breaks each of them. */
   @Test
-  void theRulesCanFail() {
+  void rulesCanFail() {
     var offender = new ClassFileImporter().importClasses(Offender.class);
     for (var call :
         List.of(

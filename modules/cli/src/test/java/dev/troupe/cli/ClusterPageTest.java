@@ -102,7 +102,7 @@ class ClusterPageTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"--invoices", "--registers", "--coordination", "--store"})
-  void theNextOneLeadsWhenTheLeaderIsPausedByAClick(String kind) throws Exception {
+  void pausingTheLeaderByClickElectsASuccessor(String kind) throws Exception {
     browser.open(kind.equals("--invoices") ? page("up") : page("up", kind));
     browser.until(PAUSE_LEADER);
     String leader = browser.value("window.leader");
@@ -117,7 +117,7 @@ class ClusterPageTest {
   }
 
   @Test
-  void aNodeIsPausedAndResumedByAClickWhereNobodyLeads() throws Exception {
+  void nodeOfALeaderlessClusterIsPausedAndResumedByClick() throws Exception {
     browser.open(page("up", "--shop", "--nodes", "1"));
     browser.until("document.querySelector('#answers :is(table, .parts, .sagas)') !== null");
     browser.click("Pause stock");
@@ -130,7 +130,7 @@ class ClusterPageTest {
 
   /** With one node the twin does not fail, so the run is inconclusive: exit code 3. */
   @Test
-  void aRunIsSeenWhileItPlays() throws Exception {
+  void runningScenarioIsShownLive() throws Exception {
     Files.writeString(
         folder.resolve("seen.conf"),
         """

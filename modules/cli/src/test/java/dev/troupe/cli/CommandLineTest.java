@@ -58,7 +58,7 @@ class CommandLineTest {
   // Scenarios
 
   @Test
-  void unknownScenarioIsOneSentenceWithTheLikeliestAndAllThereAre() {
+  void unknownScenarioSuggestsTheClosestAndListsAll() {
     assertThat(troupe("run", "zombie-ledger")).isEqualTo(2);
     assertThat(err.toString().lines())
         .containsExactly(
@@ -69,7 +69,7 @@ class CommandLineTest {
   }
 
   @Test
-  void badScriptIsRefusedWithFileAndLineOfEachProblem() throws IOException {
+  void badScriptIsRejectedWithFileAndLineOfEachProblem() throws IOException {
     Path file =
         scenario(
             "bad", GOOD.replace("settle  ", "setle  ").replace("pause = leader", "pause = boss"));
@@ -91,7 +91,7 @@ class CommandLineTest {
   // Places that cannot be written
 
   @Test
-  void jsonInAFolderThatDoesNotExistIsRefusedBeforeAnythingStarts() {
+  void jsonInAFolderThatDoesNotExistIsRejectedBeforeAnythingStarts() {
     Path file = home.resolve("nowhere/outcome.json");
     assertThat(troupe("run", "zombie-leader", "--json", file.toString())).isEqualTo(2);
     assertThat(err.toString())
@@ -100,13 +100,13 @@ class CommandLineTest {
   }
 
   @Test
-  void jsonThatIsAFolderIsRefused() {
+  void jsonThatIsAFolderIsRejected() {
     assertThat(troupe("run", "zombie-leader", "--json", home.toString())).isEqualTo(2);
     assertThat(err.toString()).contains("--json " + home + ": is a folder");
   }
 
   @Test
-  void folderThatCannotBeMadeIsRefusedBeforeAnythingStarts() throws IOException {
+  void folderThatCannotBeMadeIsRejectedBeforeAnythingStarts() throws IOException {
     Path file = Files.writeString(home.resolve("a-file"), "");
     String below = file.resolve("below").toString();
     assertThat(troupe("run", "zombie-leader", "--out", below)).isEqualTo(2);
@@ -140,7 +140,7 @@ class CommandLineTest {
   }
 
   @Test
-  void numbersOutsideOfTheirRangeAreRefusedWithIt() {
+  void numbersOutsideOfTheirRangeAreRejectedWithIt() {
     assertThat(troupe("up", "--nodes", "0")).isEqualTo(2);
     assertThat(err.toString()).startsWith("troupe: --nodes: 1 to 50, not 0");
     assertThat(troupe("up", "--nodes", "51")).isEqualTo(2);
@@ -149,7 +149,7 @@ class CommandLineTest {
   }
 
   @Test
-  void aClusterDoesOneThing() {
+  void upRejectsSeveralApplications() {
     assertThat(troupe("up", "--store", "--registers")).isEqualTo(2);
     assertThat(err.toString())
         .startsWith("troupe: --shop, --store, --registers and --coordination: give one of them");
@@ -164,7 +164,7 @@ class CommandLineTest {
   }
 
   @Test
-  void seedsThatCannotBePlayedAreRefused() {
+  void invalidSeedRangesAreRejected() {
     assertThat(troupe("run", "zombie-leader", "--seeds", "1..9")).isEqualTo(2);
     assertThat(err.toString()).startsWith("troupe: --seeds needs --world sim");
     err.getBuffer().setLength(0);
@@ -190,19 +190,19 @@ class CommandLineTest {
   }
 
   @Test
-  void mutantsWithoutTheProjectsSourcesAreRefused() {
+  void mutantsWithoutTheProjectsSourcesAreRejected() {
     assertThat(troupe("mutants")).isEqualTo(2);
     assertThat(err.toString()).contains("cannot be listed", "mutants need the project's sources");
   }
 
   @Test
-  void anArchiveWithoutTheProjectsSourcesIsRefused() {
+  void archiveWithoutTheProjectsSourcesIsRejected() {
     assertThat(troupe("package")).isEqualTo(2);
     assertThat(err.toString()).contains("from the project's sources", home.toString());
   }
 
   @Test
-  void anArgumentThatIsNotUtf8IsRefusedAndNotTakenForAnother() {
+  void nonUtf8ArgumentIsRejected() {
     assertThat(troupe("check", "gr\uFFFD\uFFFDe.edn")).isEqualTo(2);
     assertThat(err.toString()).startsWith("troupe: the argument 'gr").contains("is not UTF-8");
   }
@@ -216,7 +216,7 @@ class CommandLineTest {
   // Internal errors
 
   @Test
-  void defectKeepsItsStackTraceAndIsNoVerdict() {
+  void internalErrorPrintsItsStackTraceAndExitsWith70() {
     for (Throwable defect :
         List.of(new IllegalStateException("a defect"), new StackOverflowError("a defect"))) {
       var troupe = captured(Troupe.commandLine().addSubcommand(new Defective(defect)));
@@ -229,7 +229,7 @@ class CommandLineTest {
   }
 
   @Test
-  void aMachineWithTooLittleMemoryIsNoDefect() {
+  void outOfMemoryIsNotAnInternalError() {
     var full = new OutOfMemoryError("Java heap space");
     for (Throwable told : List.of(full, new IllegalStateException("a thread has failed", full))) {
       var troupe = captured(Troupe.commandLine().addSubcommand(new Defective(told)));
@@ -256,7 +256,7 @@ class CommandLineTest {
   // Output
 
   @Test
-  void listTellsEachScenarioAndWhatItsTwinMustBreak() {
+  void listShowsEachScenarioAndTheCheckItsTwinMustFail() {
     assertThat(troupe("list")).isZero();
     assertThat(out.toString())
         .isEqualTo(
@@ -280,7 +280,7 @@ class CommandLineTest {
   }
 
   @Test
-  void patternsMarksThoseThatAreThere() {
+  void patternsMarksTheImplementedOnes() {
     assertThat(troupe("patterns")).isZero();
     assertThat(out.toString())
         .contains("✓ Fencing Token", "dev.troupe.coordination.fencing.Ledger")
@@ -292,7 +292,7 @@ class CommandLineTest {
   }
 
   @Test
-  void helpTellsCommandsAndExitCodes() {
+  void helpListsCommandsAndExitCodes() {
     assertThat(troupe("--help")).isZero();
     assertThat(out.toString())
         .contains("run", "up", "node", "list", "patterns")
@@ -307,7 +307,7 @@ class CommandLineTest {
   }
 
   @Test
-  void versionTellsTroupesAndJavas() {
+  void versionPrintsTroupeAndJava() {
     assertThat(troupe("--version")).isZero();
     assertThat(out.toString())
         .startsWith("troupe 0.1.0")
@@ -315,7 +315,7 @@ class CommandLineTest {
   }
 
   @Test
-  void outputThatIsNoTerminalHasNoColours() {
+  void redirectedOutputHasNoColours() {
     troupe("--help");
     troupe("list");
     troupe("rnu");

@@ -90,7 +90,7 @@ class InstalledTest {
 
   /** The compiler cannot detect a missing plugin that is named only in settings. */
   @Test
-  void everyLibraryIsInIt() throws IOException {
+  void archiveContainsEveryLibrary() throws IOException {
     String bom = Files.readString(ProjectCopy.HOME.resolve("modules/bom/pom.xml"));
     var libraries = Pattern.compile("<artifactId>(troupe-(?!bom<).*)<").matcher(bom).results();
     assertThat(libraries)
@@ -108,7 +108,7 @@ class InstalledTest {
   }
 
   @Test
-  void zombieLeaderIsPlayedInTheSimulation() throws Exception {
+  void zombieLeaderRunsInTheSimulation() throws Exception {
     var played = run("run", "zombie-leader", "--world", "sim");
     assertThat(played.code()).as(played.err()).isZero();
     assertThat(played.out())
@@ -118,7 +118,7 @@ class InstalledTest {
 
   /** Without the twin, which another test runs. That halves the time. */
   @Test
-  void zombieLeaderIsPlayedOnJvms() throws Exception {
+  void zombieLeaderRunsOnJvms() throws Exception {
     String script = Files.readString(unpacked.resolve("conf/scenarios/zombie-leader.conf"));
     Files.writeString(work.resolve("alone.conf"), script.replaceAll("(?m)^twin .*", ""));
     var played = run("run", "alone.conf", "--start-limit", "4m", "--out", "played");
@@ -146,7 +146,7 @@ class InstalledTest {
   }
 
   @Test
-  void aClusterOfOneStartsAndEndsOnRequest() throws Exception {
+  void singleNodeClusterStartsAndStopsOnRequest() throws Exception {
     start("up", "--nodes", "1", "--start-limit", "4m");
     Pattern url = Pattern.compile("node-1 +(http://\\S+)");
     await(() -> said().contains("Ctrl-C ends all of it."));
@@ -157,7 +157,7 @@ class InstalledTest {
   }
 
   @Test
-  void aNodeRunsInTheForegroundUntilItIsAskedToEnd() throws Exception {
+  void nodeRunsInTheForegroundUntilStopped() throws Exception {
     var random = new SplittableRandom(System.nanoTime());
     String host = "127.%d.%d.9".formatted(1 + random.nextInt(254), random.nextInt(255));
     Files.writeString(
@@ -177,7 +177,7 @@ class InstalledTest {
 
   /** With enough nodes that a worker needs minutes for its seeds. */
   @Test
-  void aSweepEndsOnRequestWithItsWorkers() throws Exception {
+  void stoppingASweepStopsItsWorkers() throws Exception {
     start("run", "zombie-leader", "--world", "sim", "--seeds", "1..99", "--nodes", "500");
     await(() -> started.descendants().anyMatch(child -> isJava(child)));
     endsWithAllItStarted(ON_REQUEST);

@@ -76,7 +76,7 @@ class LauncherTest {
   // Locating the project
 
   @Test
-  void anEmptyEnvironmentIsEnough() throws Exception {
+  void emptyEnvironmentIsEnough() throws Exception {
     machine.environment.remove("PATH");
     assertThat(troupe("list").out()).startsWith("names in UTF-8\n").endsWith("<list>\n");
   }
@@ -92,7 +92,7 @@ class LauncherTest {
   }
 
   @Test
-  void aLinkAndAShellThatSearchesFoldersFindTheirProject() throws Exception {
+  void launcherFindsItsProjectThroughLinksAndShellSearchPaths() throws Exception {
     Path decoy = folder.resolve("decoy");
     Files.createDirectories(decoy.resolve("scripts"));
     machine.environment.put("CDPATH", decoy.toString());
@@ -125,7 +125,7 @@ class LauncherTest {
   // Memory
 
   @Test
-  void memoryFollowsTheMachineOrOneVariable() throws Exception {
+  void heapSizeComesFromTheMachineOrTroupeMemory() throws Exception {
     assertThat(troupe("list").out()).contains("<-XX:MaxRAMPercentage=50>").doesNotContain("-Xmx");
     machine.environment.put("TROUPE_MEMORY", "4g");
     assertThat(troupe("list").out()).contains("<-Xmx4g>").doesNotContain("RAM");
@@ -145,7 +145,7 @@ class LauncherTest {
   // A failure to start exits with 2, because 1 would mean that a pattern failed
 
   @Test
-  void aJvmThatCannotStartIsNoVerdict() throws Exception {
+  void jvmThatCannotStartExitsWith2() throws Exception {
     machine.environment.put("TRIAL", "Unrecognized VM option 'UseMagic'");
     assertThat(troupe("run", "zombie-leader"))
         .isEqualTo(
@@ -153,7 +153,7 @@ class LauncherTest {
   }
 
   @Test
-  void aMissingOrOldJdkIsNoVerdict() throws Exception {
+  void missingOrOldJdkExitsWith2() throws Exception {
     Files.writeString(checkout.resolve("jdk/release"), "JAVA_VERSION=\"17.0.15\"\n");
     var old = troupe("list");
     assertThat(old.code()).isEqualTo(2);
@@ -163,7 +163,7 @@ class LauncherTest {
   }
 
   @Test
-  void aBuildThatCannotBeDoneIsNoVerdict() throws Exception {
+  void failedBuildExitsWith2() throws Exception {
     outdated();
     var without = troupe("list");
     assertThat(without.code()).isEqualTo(2);
@@ -189,7 +189,7 @@ class LauncherTest {
   }
 
   @Test
-  void aBuildEndsWithTheCommand() throws Exception {
+  void stoppingTheCommandStopsItsBuild() throws Exception {
     outdated();
     maven("hangs");
     Process command = machine.start(checkout, List.of("scripts/troupe", "list"));

@@ -249,14 +249,14 @@ class ManualTest {
 
   /** The first example must run when it is copied as it is. */
   @Test
-  void theReadmeShowsAWholeApplication() {
+  void readmeShowsAWholeApplication() {
     assertThat(read(HOME.resolve("README.md")))
         .contains("```hocon\n" + APPLICATION + "```")
         .contains("```java\n" + read(Path.of("src/test/java/com/example/NightlyJob.java")) + "```");
   }
 
   @Test
-  void everyCommandIsUnderstood() {
+  void everyDocumentedCommandParses() {
     var wrong = new ArrayList<String>();
     var scenarios = Scripts.names(HOME.resolve("conf/scenarios"));
     PAGES.forEach(

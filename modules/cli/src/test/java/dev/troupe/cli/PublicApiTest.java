@@ -25,7 +25,7 @@ class PublicApiTest {
   private static final Path NEW_LIST = Path.of("target/public-api.txt");
 
   @Test
-  void nothingThatIsOfferedGoesOrChanges() throws IOException {
+  void releasedApiIsNeverRemovedOrChanged() throws IOException {
     var listed = new TreeSet<>(Files.readAllLines(LIST));
     SortedSet<String> offered = PublicApi.lines();
 
@@ -56,7 +56,7 @@ class PublicApiTest {
   }
 
   @Test
-  void whatIsOfferedNamesNothingInternal() throws IOException {
+  void publicApiExposesNoInternalType() throws IOException {
     var names = Pattern.compile("\\bdev\\.troupe(\\.[\\w$]+)+");
     for (Class<?> type : Signatures.types()) {
       var internal =
@@ -73,7 +73,7 @@ class PublicApiTest {
   }
 
   @Test
-  void theBomNamesEveryLibrary() throws IOException {
+  void bomNamesEveryLibrary() throws IOException {
     String bom = Files.readString(Path.of("../bom/pom.xml"));
     for (String module : Signatures.libraries()) {
       assertThat(bom).contains("<artifactId>troupe-" + module + "</artifactId>");

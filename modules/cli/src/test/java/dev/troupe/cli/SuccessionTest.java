@@ -47,7 +47,7 @@ class SuccessionTest {
   @EnumSource(
       value = DemoCluster.class,
       names = {"INVOICES", "REGISTERS", "COORDINATION"})
-  void anotherLeadsWithinASecond(DemoCluster play, @TempDir Path folder) throws Exception {
+  void successorLeadsWithinASecond(DemoCluster play, @TempDir Path folder) throws Exception {
     int nodes = script(play, List.of(), folder).nodes();
     var script = script(play, eachInTurn(nodes), folder);
     var run = Player.pattern(script, SimulatedStage.fast(), 1).result().recording();

@@ -58,7 +58,7 @@ class CheckCommandTest {
   // Verdicts
 
   @Test
-  void validIsZero() throws IOException {
+  void validHistoryExitsWith0() throws IOException {
     assertThat(check(file(SUBMITTED + BOOKED), "--model", "every-invoice-once")).isZero();
     assertThat(out.toString().lines().toList())
         .hasSize(3)
@@ -75,13 +75,13 @@ class CheckCommandTest {
   }
 
   @Test
-  void invalidIsOneWithItsEvidence() throws IOException {
+  void invalidHistoryExitsWith1AndShowsEvidence() throws IOException {
     assertThat(check(file(SUBMITTED + LOST), "--model", "every-invoice-once")).isEqualTo(1);
     assertThat(out.toString()).contains("✗ invalid", "a/1 acknowledged but not booked");
   }
 
   @Test
-  void unknownIsThreeAndSaysWhatIsMissing() throws IOException {
+  void unknownVerdictExitsWith3AndSaysWhatIsMissing() throws IOException {
     assertThat(check(file(SUBMITTED), "--model", "every-invoice-once")).isEqualTo(3);
     assertThat(out.toString()).contains("? unknown", "never read");
   }
@@ -98,7 +98,7 @@ class CheckCommandTest {
   }
 
   @Test
-  void whatWasLeftOutIsTold() throws IOException {
+  void ignoredLinesAreReported() throws IOException {
     check(file("hello\n:nemesis :info :start nil\n" + SUBMITTED), "--model", "every-invoice-once");
     assertThat(out.toString())
         .contains("ignored:  1 operations of the nemesis, 1 lines without an operation");
@@ -122,7 +122,7 @@ class CheckCommandTest {
   }
 
   @Test
-  void aNamedFormatIsObeyed() throws IOException {
+  void explicitFormatOverridesDetection() throws IOException {
     String file = file(SUBMITTED + BOOKED);
     assertThat(check(file, "--model", "every-invoice-once", "--format", "log")).isZero();
     assertThat(check(file, "--model", "every-invoice-once", "--format", "json")).isEqualTo(2);
@@ -132,7 +132,7 @@ class CheckCommandTest {
   // Bad input
 
   @Test
-  void anUnknownModelIsRefusedWithTheListOfAll() throws IOException {
+  void unknownModelIsRejectedWithTheListOfAll() throws IOException {
     assertThat(check(file(SUBMITTED), "--model", "every-invoice")).isEqualTo(2);
     assertThat(err.toString().lines().toList())
         .startsWith(
@@ -143,13 +143,13 @@ class CheckCommandTest {
   }
 
   @Test
-  void theModelMustBeNamed() throws IOException {
+  void modelMustBeNamed() throws IOException {
     assertThat(check(file(SUBMITTED))).isEqualTo(2);
     assertThat(err.toString()).startsWith("troupe: choose a model with --model;");
   }
 
   @Test
-  void optionsThatMeanNothingAreRefused() throws IOException {
+  void meaninglessOptionsAreRejected() throws IOException {
     String file = file(SUBMITTED);
     assertThat(check(file, "--model", "every-invoice-once", "--format", "xml")).isEqualTo(2);
     assertThat(err.toString()).contains("json, edn or log, not 'xml'");
@@ -164,7 +164,7 @@ class CheckCommandTest {
 
   /** Sixty what? It was milliseconds once. */
   @Test
-  void numbersWithoutTheirUnitAreRefused() throws IOException {
+  void numbersWithoutTheirUnitAreRejected() throws IOException {
     String file = file(SUBMITTED);
     assertThat(check(file, "--model", "register", "--time-limit", "60")).isEqualTo(2);
     assertThat(err.toString()).contains("60 of what? Give the unit too: 60s, 60ms or 60m");
@@ -175,7 +175,7 @@ class CheckCommandTest {
   }
 
   @Test
-  void anInitialValueIsJsonOrEdnAndOnlyForWhatHoldsOne() throws IOException {
+  void initialValueIsJsonOrEdnAndOnlyForModelsThatTakeOne() throws IOException {
     String file = file("0 :invoke :read nil\n0 :ok :read \"a\"\n");
     assertThat(check(file, "--model", "register")).isEqualTo(1);
     for (String value : List.of("a", "\"a\"", ":a", "'a'")) {
@@ -194,7 +194,7 @@ class CheckCommandTest {
 
   /** What a message advises to raise can be raised. */
   @Test
-  void aSearchThatReachedItsLimitNamesAFlagThatThereIs() throws IOException {
+  void exhaustedSearchNamesTheFlagToRaise() throws IOException {
     var lines = new StringBuilder();
     for (int process = 0; process < 40; process++) {
       lines.append("%d :invoke :write %d\n".formatted(process, process));
@@ -211,7 +211,7 @@ class CheckCommandTest {
   }
 
   @Test
-  void aHistoryThatWillNotFitIsRefusedEarlyWithTheRemedy() throws IOException {
+  void historyThatWillNotFitIsRejectedEarlyWithTheRemedy() throws IOException {
     byte[] bytes = new byte[1000];
     try (var in =
         new ReadProgress(new ByteArrayInputStream(bytes), "big.edn", OptionalLong.of(1000))) {
@@ -227,7 +227,7 @@ class CheckCommandTest {
 
   /** Else a misspelt read would make a lossy set valid. */
   @Test
-  void callsThatTheModelPassesOverAreTold() throws IOException {
+  void callsIgnoredByTheModelAreReported() throws IOException {
     String lines = "0 :invoke :add 1\n0 :ok :add 1\n0 :invoke :%s nil\n0 :ok :%<s #{}\n";
     assertThat(check(file(lines.formatted("read")), "--model", "set-bounds")).isEqualTo(1);
     assertThat(out.toString()).doesNotContain("ignored:");
@@ -237,7 +237,7 @@ class CheckCommandTest {
   }
 
   @Test
-  void operationsThatTheFileLacksAreTold() throws IOException {
+  void missingOperationsAreReported() throws IOException {
     check(
         file(
             "{:index 0 :process 0 :type :invoke :f :read}{:index 5 :process 0 :type :ok :f :read}"),
@@ -247,7 +247,7 @@ class CheckCommandTest {
   }
 
   @Test
-  void filesThatCannotBeReadAreNamed() {
+  void filesThatCannotBeReadAreReported() {
     String missing = folder.resolve("missing").toString();
     assertThat(check(missing, "--model", "every-invoice-once")).isEqualTo(2);
     assertThat(err.toString()).startsWith("troupe: " + missing + ": there is no such file.");
@@ -257,7 +257,7 @@ class CheckCommandTest {
   }
 
   @Test
-  void aBrokenHistoryIsRefusedWithItsLineAndNoVerdict() throws IOException {
+  void malformedHistoryIsRejectedWithItsLine() throws IOException {
     String file = file(SUBMITTED + "0 :ok :submit nil\n" + READ);
     assertThat(check(file, "--model", "every-invoice-once")).isEqualTo(2);
     assertThat(err.toString())
@@ -266,7 +266,7 @@ class CheckCommandTest {
   }
 
   @Test
-  void aHistoryOfAnotherKindIsRefusedAndHelpIsNamed() throws IOException {
+  void historyOfAnotherKindIsRejectedAndHelpIsReported() throws IOException {
     String file = file("0 :invoke :submit 3\n");
     assertThat(check(file, "--model", "every-invoice-once")).isEqualTo(2);
     assertThat(err.toString())
@@ -275,7 +275,7 @@ class CheckCommandTest {
   }
 
   @Test
-  void filesThatCannotBeWrittenAreRefusedBeforeAnythingIsRead() {
+  void filesThatCannotBeWrittenAreRejectedBeforeAnythingIsRead() {
     String nowhere = folder.resolve("nowhere/verdict").toString();
     for (String option : List.of("--json", "--html")) {
       err.getBuffer().setLength(0);
@@ -288,7 +288,7 @@ class CheckCommandTest {
   // Files and text
 
   @Test
-  void jsonHasTheVerdictAndItsPlaceIsTold() throws IOException {
+  void jsonHasTheVerdictAndItsPathIsPrinted() throws IOException {
     Path json = folder.resolve("verdict.json");
     check(file(SUBMITTED + LOST), "--model", "every-invoice-once", "--json", json.toString());
     JsonNode verdict = new ObjectMapper().readTree(json.toFile());
@@ -300,7 +300,7 @@ class CheckCommandTest {
   }
 
   @Test
-  void htmlIsWrittenWhateverTheVerdictAndItsPlaceIsTold() throws IOException {
+  void htmlIsWrittenForAnyVerdictAndItsPathIsPrinted() throws IOException {
     Path html = folder.resolve("verdict.html");
     for (String text : List.of(SUBMITTED + LOST, SUBMITTED + BOOKED, SUBMITTED)) {
       out.getBuffer().setLength(0);
@@ -313,7 +313,7 @@ class CheckCommandTest {
 
   /** Lines that are no operation shift the lines against the indices. */
   @Test
-  void aCounterexampleNamesTheLinesOfTheFile() {
+  void counterexampleNamesTheLinesOfTheFile() {
     HistoryFile file = read("x\n0 :invoke :write 1\nx\n7 :invoke :read nil\n");
     var calls = file.history().calls();
     Counterexample shown =
@@ -345,14 +345,14 @@ class CheckCommandTest {
   }
 
   @Test
-  void helpTellsEveryModelWithOneLineThatFitsATerminal() {
+  void helpListsEveryModelOnOneLine() {
     assertThat(check("--help")).isZero();
     assertThat(out.toString().lines()).containsAll(Models.lines());
     assertThat(out.toString()).contains("Exit codes: 0 valid, 1 invalid, 2 bad input, 3 unknown");
   }
 
   @Test
-  void whatTakesLongIsToldOnATerminalAndGoneAtTheEnd() {
+  void statusLineAppearsOnATerminalAndIsCleared() {
     try (var waiting = StatusLine.on(new PrintWriter(out), true, () -> "judging 3 calls")) {
       assertThat(out.toString()).isEmpty();
       waiting.show(Duration.ofMillis(2_400));

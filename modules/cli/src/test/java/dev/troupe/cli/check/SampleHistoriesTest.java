@@ -165,7 +165,7 @@ class SampleHistoriesTest {
   /** One history, three ways to write it: the judge is told the same. */
   @ParameterizedTest
   @CsvSource({"register-valid, 0", "register-broken, 1"})
-  void theVerdictDoesNotDependOnTheFormat(String sample, int code) {
+  void verdictDoesNotDependOnTheFormat(String sample, int code) {
     for (String format : List.of("jsonl", "edn", "log")) {
       var out = new StringWriter();
       Path file = SAMPLES.resolve(sample + "." + format);

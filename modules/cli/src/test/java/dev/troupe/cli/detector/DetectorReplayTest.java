@@ -53,7 +53,7 @@ class DetectorReplayTest {
   }
 
   @Test
-  void badInputIsRefusedNamingWhatToDo() throws IOException {
+  void badInputIsRejectedNamingWhatToDo() throws IOException {
     Path file = folder.resolve("beats");
     String page = folder.resolve("page.html").toString();
     Files.writeString(file, "1\n2\nthree\n");

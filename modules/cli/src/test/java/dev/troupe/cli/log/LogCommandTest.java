@@ -81,7 +81,7 @@ class LogCommandTest {
   }
 
   @Test
-  void dumpShowsWhatPeopleCanRead() {
+  void dumpPrintsReadableRecords() {
     assertThat(log("dump", journal)).isZero();
     assertThat(out.toString().lines())
         .hasSize(3)
@@ -97,7 +97,7 @@ class LogCommandTest {
   }
 
   @Test
-  void anExportCanBeImported() throws IOException {
+  void exportCanBeImported() throws IOException {
     assertThat(log("export", folder)).isZero();
     assertThat(err.toString()).contains("The log is in " + journal, "3 events were exported");
     Path file = Files.writeString(folder.resolve("again"), out.toString());
@@ -112,7 +112,7 @@ class LogCommandTest {
   }
 
   @Test
-  void aTornTailIsReportedAndNoFailure() throws IOException {
+  void tornTailIsReportedWithoutFailing() throws IOException {
     Files.delete(journal.resolve(indexName()));
     byte[] whole = Files.readAllBytes(segment);
     Files.write(segment, Arrays.copyOf(whole, whole.length - 40)); // The mark, and 4 bytes more.
@@ -128,7 +128,7 @@ class LogCommandTest {
   }
 
   @Test
-  void aLogThatIsShorterThanItsIndexKnowsIsNotTakenForTorn() throws IOException {
+  void logShorterThanItsIndexIsNotTreatedAsTorn() throws IOException {
     byte[] whole = Files.readAllBytes(segment);
     Files.write(segment, Arrays.copyOf(whole, whole.length - 40));
     assertThat(log("verify", journal)).isEqualTo(1);
@@ -145,7 +145,7 @@ class LogCommandTest {
   }
 
   @Test
-  void aDamagedMiddleIsNotCut() throws IOException {
+  void corruptionInTheMiddleIsNotTruncated() throws IOException {
     flip(100);
     var before = files();
     assertThat(log("verify", journal)).isEqualTo(1);
@@ -161,7 +161,7 @@ class LogCommandTest {
   }
 
   @Test
-  void damageAtTheEndIsCutWithACopyAndTheIndexDoesNotMissIt() throws IOException {
+  void corruptTailIsTruncatedWithABackupAndTheIndexStaysValid() throws IOException {
     flip(-37); // The last byte before the mark that closing left.
     String damaged = files().get("00000000000000000000.log");
     assertThat(log("repair", journal)).isEqualTo(1);
@@ -173,7 +173,7 @@ class LogCommandTest {
   }
 
   @Test
-  void aDamagedHeaderIsWrittenAnew() throws IOException {
+  void corruptHeaderIsRewritten() throws IOException {
     String whole = files().get("00000000000000000000.log");
     flip(3);
     assertThat(log("verify", journal)).isEqualTo(1);
@@ -182,7 +182,7 @@ class LogCommandTest {
   }
 
   @Test
-  void aFolderInUseIsLeftAlone() throws IOException {
+  void folderInUseIsLeftAlone() throws IOException {
     try (StorageLock node = FileStorage.open(journal).lock()) {
       for (String command : new String[] {"verify", "dump", "repair", "export"}) {
         assertThat(log(command, journal)).isEqualTo(2);
@@ -192,7 +192,7 @@ class LogCommandTest {
   }
 
   @Test
-  void anyOtherLogCanBeLookedAt() throws IOException {
+  void logOfAnotherApplicationCanBeInspected() throws IOException {
     Path path = folder.resolve("other");
     try (var log =
         SegmentedLog.open(FileStorage.open(path), LogSettings.defaults(), System::nanoTime)) {
@@ -210,7 +210,7 @@ class LogCommandTest {
 
   /** It begins as a journal's, and says that it has a thousand million events. */
   @Test
-  void aLogThatLooksLikeAJournalIsNotBelieved() throws IOException {
+  void logThatOnlyResemblesAJournalIsNotTreatedAsOne() throws IOException {
     Path path = folder.resolve("binary");
     try (var log =
         SegmentedLog.open(FileStorage.open(path), LogSettings.defaults(), System::nanoTime)) {
@@ -222,7 +222,7 @@ class LogCommandTest {
   }
 
   @Test
-  void aFolderWithoutALogIsRefused() throws IOException {
+  void folderWithoutALogIsRejected() throws IOException {
     for (String command : new String[] {"verify", "dump", "repair", "export"}) {
       assertThat(log(command, folder.resolve("nowhere"))).isEqualTo(2);
       assertThat(err.toString()).contains("nowhere: there is no such folder");

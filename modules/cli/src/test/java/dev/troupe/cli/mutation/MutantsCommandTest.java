@@ -30,7 +30,7 @@ class MutantsCommandTest {
   }
 
   @Test
-  void unknownPatternNamesTheLikeliestAndAllThereAre() {
+  void unknownPatternSuggestsTheClosestAndListsAll() {
     assertThat(mutants(ProjectCopy.HOME, "fencing-tokens", "--list")).isEqualTo(2);
     assertThat(err.toString())
         .startsWith(
@@ -62,7 +62,7 @@ class MutantsCommandTest {
   }
 
   @Test
-  void oneThatIsNotCaughtIsExitCodeOneAndTheTableIsWritten() throws IOException {
+  void survivingMutantExitsWith1AndTheTableIsWritten() throws IOException {
     Path home = ProjectCopy.with(folder, List.of("caught", "harmless"));
     Path json = folder.resolve("table.json");
     assertThat(mutants(home, "--json", json.toString())).isEqualTo(1);

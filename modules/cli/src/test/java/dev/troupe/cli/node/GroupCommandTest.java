@@ -60,7 +60,7 @@ class GroupCommandTest {
   }
 
   @Test
-  void theNodeWithTheNewestLogIsAsked() {
+  void nodeWithTheNewestLogIsAsked() {
     assertThat(run("--yes")).isZero();
     assertThat(newer.asked().getLast())
         .isEqualTo("POST /groups/jobs/founding {\"gone\":[\"node-3\",\"node-4\",\"node-5\"]}");

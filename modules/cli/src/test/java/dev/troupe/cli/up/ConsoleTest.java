@@ -51,7 +51,7 @@ class ConsoleTest {
   }
 
   @Test
-  void emptyLineIsNothingHelpIsHelpAndQuitQuits() {
+  void emptyLineHelpAndQuitAreHandled() {
     console.obey("");
     assertThat(out.toString()).isEmpty();
     console.obey("help");
@@ -61,7 +61,7 @@ class ConsoleTest {
   }
 
   @Test
-  void linesAreObeyedOnTheWorldsLoop() {
+  void commandsRunOnTheWorldsLoop() {
     var world = FakeWorld.realTime("node-1");
     var console = new Console(world, new PrintWriter(out), () -> quits++);
     console.readFrom(

@@ -14,7 +14,7 @@ class EventPrinterTest {
   private final StringWriter out = new StringWriter();
 
   @Test
-  void onlyTheFirstRefusalOfAZombieIsNewsAndRoutineIsNone() {
+  void onlyTheFirstStaleWriteIsPrintedAndRoutineEventsAreNot() {
     var world = FakeWorld.virtualTime("node-1");
     world.onTrace(new EventPrinter(new PrintWriter(out)));
     world.emit("node-1", "leader-elected", "generation", 3L);

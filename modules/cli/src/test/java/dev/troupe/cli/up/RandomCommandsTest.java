@@ -13,7 +13,7 @@ class RandomCommandsTest {
   private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
 
   @Test
-  void eachCommandFitsToItsNodeAndMoreThanHalfRunInTheEnd() {
+  void commandsMatchTheNodeStateAndLeaveAMajorityRunning() {
     for (long seed = 0; seed < 100; seed++) {
       var commands = new RandomCommands(NODES, seed);
       var last = new TreeMap<String, String>();

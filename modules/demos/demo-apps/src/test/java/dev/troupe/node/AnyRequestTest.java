@@ -35,7 +35,7 @@ class AnyRequestTest {
   @TempDir Path folder;
 
   @Test
-  void whateverIsSentIsCarriedOutOrRefusedAndTheNodeLives() throws Exception {
+  void anyRequestIsServedOrRejectedAndTheNodeSurvives() throws Exception {
     long seed = Long.getLong("troupe.seed", 1);
     var random = new SplittableRandom(seed);
     try (var cluster = new LocalCluster(folder, SETTINGS)) {

@@ -26,7 +26,7 @@ class NodeClusterTest {
   @TempDir Path folder;
 
   @Test
-  void anInvoiceIsBookedOnceAlsoOverAChangeOfTheLeader() throws Exception {
+  void invoiceIsBookedOnceAcrossALeaderChange() throws Exception {
     try (var cluster = new LocalCluster(folder, SETTINGS)) {
       cluster.start("node-1", 1, BOTH);
       cluster.start("node-2", 2, BOTH);
@@ -146,7 +146,7 @@ class NodeClusterTest {
   }
 
   @Test
-  void anAddressInUseIsNamed() throws Exception {
+  void addressInUseIsReported() throws Exception {
     try (var cluster = new LocalCluster(folder, "")) {
       cluster.start("node-1", 1, "watcher");
       assertThatThrownBy(() -> cluster.start("other", 1, "watcher"))

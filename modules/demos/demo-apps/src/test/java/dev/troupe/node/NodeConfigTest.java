@@ -72,14 +72,14 @@ class NodeConfigTest {
         "troupe.node.roles = [shop], pekko.persistence.journal.plugin = x, troupe.orders.choreographed = true | troupe.orders.choreographed",
         "troupe.node.roles = [stock], troupe.saga.owners.stock = node-2 | troupe.saga.owners.stock"
       })
-  void aSettingThatCannotWorkRefusesToStartAndNamesItsKey(String setting, String key) {
+  void invalidSettingPreventsTheStartAndNamesItsKey(String setting, String key) {
     assertThatThrownBy(() -> start(setting))
         .isInstanceOf(SettingsException.class)
         .hasMessageContaining(key);
   }
 
   @Test
-  void aDataFolderThatCannotBeWrittenIsNamed() throws IOException {
+  void dataFolderThatCannotBeWrittenIsReported() throws IOException {
     Path file = Files.createFile(folder.resolve("file"));
     assertThatThrownBy(() -> start("troupe.node.data = \"" + file.resolve("data") + "\""))
         .isInstanceOf(SettingsException.class)
@@ -88,7 +88,7 @@ class NodeConfigTest {
   }
 
   @Test
-  void aJournalThatAcknowledgesBeforeTheDiskHasItIsRefused() {
+  void journalWithoutFsyncIsRejected() {
     var data = "troupe.node.data = \"" + folder.resolve("data") + "\"\n";
     assertThatThrownBy(() -> start(data + "troupe.journal.fsync = interval"))
         .isInstanceOf(SettingsException.class)
@@ -96,7 +96,7 @@ class NodeConfigTest {
   }
 
   @Test
-  void aFileThatIsMissingOrBrokenIsNamedWithItsLine() throws IOException {
+  void fileThatIsMissingOrBrokenIsNamedWithItsLine() throws IOException {
     assertThatThrownBy(() -> NodeConfig.load(folder.resolve("none.conf")))
         .isInstanceOf(SettingsException.class)
         .hasMessageContaining("none.conf");
@@ -122,7 +122,7 @@ class NodeConfigTest {
 
   /** Otherwise a node would start empty, on a folder with a slightly different name. */
   @Test
-  void aFileInAnotherEncodingIsRefusedByItsNameAlsoWhenItIsIncluded() throws IOException {
+  void nonUtf8FileIsRejectedByNameEvenIfIncluded() throws IOException {
     String text = "troupe.node.data = Träger-Daten\n";
     Path utf8 = Files.writeString(folder.resolve("utf8.conf"), "\ufeff" + text);
     assertThat(NodeConfig.load(utf8).getString("troupe.node.data")).isEqualTo("Träger-Daten");
@@ -145,7 +145,7 @@ class NodeConfigTest {
   }
 
   @Test
-  void theShippedExamplesLoad() {
+  void shippedExamplesLoad() {
     Path conf = Path.of("../../../conf");
     assertThat(NodeConfig.load(conf.resolve("node.conf")).getString("troupe.node.id"))
         .isEqualTo("node-1");

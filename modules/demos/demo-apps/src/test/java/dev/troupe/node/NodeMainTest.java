@@ -66,7 +66,7 @@ class NodeMainTest {
   }
 
   @Test
-  void withoutItsFileItSaysWhatToGive() throws Exception {
+  void missingArgumentIsExplained() throws Exception {
     assertRefused(NodeProcess.start(folder, List.of()), "one argument", "configuration file");
     String missing = folder.resolve("missing.conf").toString();
     assertRefused(NodeProcess.start(folder, List.of(), missing), missing, "name an existing");
@@ -82,7 +82,7 @@ class NodeMainTest {
   }
 
   @Test
-  void aDataFolderThatCannotBeWrittenIsNamed() throws Exception {
+  void dataFolderThatCannotBeWrittenIsReported() throws Exception {
     Path file = Files.createFile(folder.resolve("file"));
     String data = file.resolve("data").toString();
     assertRefused(
@@ -92,7 +92,7 @@ class NodeMainTest {
   }
 
   @Test
-  void aPortInUseIsNamed() throws Exception {
+  void portInUseIsReported() throws Exception {
     try (var http = new ServerSocket(8080, 1, InetAddress.getByName(host))) {
       assertThat(http.isBound()).isTrue();
       assertRefused(start("n.conf", ""), "troupe.node.http", host + ":8080", "choose another");
@@ -104,7 +104,7 @@ class NodeMainTest {
   }
 
   @Test
-  void aSettingOfTheJournalThatCannotWorkIsNamed() throws Exception {
+  void invalidJournalSettingIsReported() throws Exception {
     assertRefused(
         start("n.conf", "troupe.journal.fsync = sometimes"), "troupe.journal.fsync", "always");
   }
@@ -126,7 +126,7 @@ class NodeMainTest {
   }
 
   @Test
-  void aNodeThatWasAskedToEndLeavesAndStartsAgainAtOnceOnItsData() throws Exception {
+  void stoppedNodeLeavesAndRestartsOnItsData() throws Exception {
     try (var node = start("n.conf", "")) {
       node.await(url + "/ready", "\"ready\":true");
       assertThat(node.post(url + "/invoices", INVOICE).statusCode()).isEqualTo(202);
@@ -217,7 +217,7 @@ class NodeMainTest {
   }
 
   @Test
-  void aRingThatIsNotThatOfTheStoredKeysIsNamed() throws Exception {
+  void ringThatDiffersFromTheStoredOneIsReported() throws Exception {
     String one =
         "troupe.node.roles = [store], troupe.store { nodes = [node-1], replication-factor = 1 }\n";
     try (var node = start("n.conf", one)) {
@@ -260,7 +260,7 @@ class NodeMainTest {
   }
 
   @Test
-  void aNodeWhoseLauncherIsGoneIsGoneToo() throws Exception {
+  void nodeExitsWithItsLauncher() throws Exception {
     var flags = List.of("-Dtroupe.exit-on-stdin-end=true");
     try (var node = NodeProcess.start(folder, flags, settings("n.conf", "").toString())) {
       node.await(url + "/health", "up");
@@ -271,7 +271,7 @@ class NodeMainTest {
   }
 
   @Test
-  void damagedDataAreNamedAndLeftAsTheyAre() throws Exception {
+  void corruptDataIsReportedAndLeftUnchanged() throws Exception {
     try (var node = start("n.conf", "")) {
       node.await(url + "/leader", "\"generation\":1");
       assertThat(node.post(url + "/invoices", INVOICE).statusCode()).isEqualTo(202);

@@ -35,7 +35,7 @@ class ShopClusterTest {
   @TempDir Path folder;
 
   @Test
-  void ordersEndAsTheyShouldAndOperatorsSettleWhatIsParked() throws Exception {
+  void ordersFinishAndOperatorsResolveParkedOnes() throws Exception {
     try (var cluster = new LocalCluster(folder, SETTINGS)) {
       cluster.start("node-1", 1, "orders, shipping");
       whoseHomeIsAwayIsToldSo(cluster);
@@ -168,7 +168,7 @@ class ShopClusterTest {
   }
 
   @Test
-  void aRoleWithoutItsHomeDoesNotStart() {
+  void roleOnANodeThatIsNotItsOwnerDoesNotStart() {
     var config =
         ConfigFactory.parseString(
                 "troupe { orders.owners = [other], saga.owners { stock = other } }")

@@ -10,7 +10,7 @@ class FailingTwinTest {
 
   /** With two leaders, the log's own check ends a member: that is the twin's story. */
   @Test
-  void anActorOfANaiveTwinMayFailAndTheRunGoesOn() {
+  void actorOfANaiveTwinMayFailAndTheRunGoesOn() {
     var written = Scripts.named("two-bosses", Path.of("../../../conf/scenarios"));
     var twin = Player.twin(Words.swarmed(written, 2), SimulatedStage.fast(), 2);
     assertThat(twin.result().recording().events())

@@ -22,7 +22,7 @@ class GossipClusterTest {
   @TempDir Path folder;
 
   @Test
-  void whoIsKilledIsFailedAndComesBackAndWhoLiesIsNotBelieved() {
+  void killedMemberFailsAndRejoinsAndForgedGossipIsIgnored() {
     var crash =
         new Fault(
             new Fault.At(Duration.ofSeconds(1)),

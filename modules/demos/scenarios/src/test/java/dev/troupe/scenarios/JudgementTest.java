@@ -27,7 +27,7 @@ class JudgementTest {
       "pause leader for 5s at 3s: there is no leader at that moment";
 
   @Test
-  void playedAndSettledRunIsJudgedByItsChecks() {
+  void completedRunGetsTheVerdictOfItsChecks() {
     assertThat(Judgement.pattern(SCRIPT, result(recording(right()), List.of(), true)).verdict())
         .isEqualTo(RunVerdict.HOLDS);
     assertThat(Judgement.pattern(SCRIPT, result(recording(lost()), List.of(), true)).verdict())
@@ -37,7 +37,7 @@ class JudgementTest {
   }
 
   @Test
-  void runWhoseFaultsWereNotAllPlayedCannotHoldButCanBreak() {
+  void runWithSkippedFaultsCannotHoldButCanBreak() {
     var spared = result(recording(right()), List.of(MISSED), true);
     assertThat(Judgement.pattern(SCRIPT, spared).verdict()).isEqualTo(RunVerdict.INCONCLUSIVE);
     assertThat(twin(spared).verdict()).isEqualTo(RunVerdict.INCONCLUSIVE);
@@ -47,7 +47,7 @@ class JudgementTest {
   }
 
   @Test
-  void readerIsToldWhichFaultWasNotPlayed() {
+  void skippedFaultIsReported() {
     var judged = Judgement.pattern(SCRIPT, result(recording(right()), List.of(MISSED), true));
     var outcome = new Outcome("a-script", "cluster", 1, judged, Optional.empty(), "");
     assertThat(outcome.exitCode()).isEqualTo(Outcome.INCONCLUSIVE);

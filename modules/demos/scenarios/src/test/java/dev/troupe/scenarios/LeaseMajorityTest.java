@@ -40,7 +40,7 @@ class LeaseMajorityTest {
   private final List<TraceEvent> events = new ArrayList<>();
 
   @Test
-  void whoCannotHaveTheLeaseEndsAndTheOthersGoOn() {
+  void sideWithoutTheLeaseStopsAndTheOtherContinues() {
     var spec = Clusters.spec(folder, Coordinating.locking(), 3);
     spec = spec.withExtra(ConfigFactory.parseString(RESOLVER).withFallback(spec.extra()));
     try (var world = ClusterWorld.open(spec, System.out::println, new SplittableRandom(1))) {

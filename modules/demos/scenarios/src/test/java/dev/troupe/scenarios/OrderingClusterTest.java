@@ -32,7 +32,7 @@ class OrderingClusterTest {
   }
 
   @Test
-  void everyOrderEndsAlsoWhenItsHomeIsKilledAmongCharges() {
+  void everyOrderFinishesIfItsOwnerIsKilledDuringCharges() {
     var script =
         Scripts.named("order-saga", ScriptsTest.FOLDER)
             .withNodes(1)

@@ -17,7 +17,7 @@ class RegisteringClusterTest {
   @TempDir Path folder;
 
   @Test
-  void whatTheLeaderAcknowledgedOutlivesItAndTheOthersGoOn() {
+  void acknowledgedWritesSurviveTheLeader() {
     var script = Scripts.named("leader-crash", ScriptsTest.FOLDER).withNodes(3);
     var judged =
         ClusterRun.holds(

@@ -15,7 +15,7 @@ public class ScriptsTest {
   @TempDir Path empty;
 
   @Test
-  void everyScriptThatIsDeliveredCanBePlayed() {
+  void everyShippedScriptIsValid() {
     assertThat(Scripts.names(FOLDER))
         .contains("zombie-leader")
         .allSatisfy(name -> assertThat(Scripts.named(name, FOLDER).name()).isEqualTo(name));
@@ -28,7 +28,7 @@ public class ScriptsTest {
   }
 
   @Test
-  void unknownScenarioNamesThoseThereAreAndTheLikeliest() {
+  void unknownScenarioListsAllAndSuggestsTheClosest() {
     assertThatThrownBy(() -> Scripts.named("zombi-leader", FOLDER))
         .isInstanceOf(UnknownScenarioException.class)
         .hasMessageContaining("'zombi-leader'")
@@ -39,7 +39,7 @@ public class ScriptsTest {
   }
 
   @Test
-  void missingFolderIsNamed() {
+  void missingFolderIsReported() {
     assertThatThrownBy(() -> Scripts.names(empty.resolve("nowhere")))
         .isInstanceOf(UncheckedIOException.class)
         .hasMessageContaining("nowhere");

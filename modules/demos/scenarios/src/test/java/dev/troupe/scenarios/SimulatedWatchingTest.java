@@ -14,7 +14,7 @@ class SimulatedWatchingTest {
   @TempDir Path folder;
 
   @Test
-  void reportShowsWhoCalledWhomFailed() throws Exception {
+  void reportShowsFailureVerdicts() throws Exception {
     var script = Scripts.named("gc-pause", ScriptsTest.FOLDER);
     var outcome = Player.play(script, SimulatedStage.fast(), 1, folder, "again", line -> {});
     assertThat(Files.readString(Path.of(outcome.report())))

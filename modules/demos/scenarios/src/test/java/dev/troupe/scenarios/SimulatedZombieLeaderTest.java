@@ -25,7 +25,7 @@ class SimulatedZombieLeaderTest {
   private final Stage stage = new SimulatedStage();
 
   @Test
-  void zombieIsRefusedByTheFenceAndBooksTwiceWithoutIt() throws Exception {
+  void zombieIsRejectedByTheFenceAndBooksTwiceWithoutIt() throws Exception {
     var progress = new ArrayList<String>();
     Outcome outcome = Player.play(script, stage, 1, folder, "again", progress::add);
     assertThat(outcome.exitCode()).isEqualTo(Outcome.HOLDS);
@@ -69,7 +69,7 @@ class SimulatedZombieLeaderTest {
   }
 
   @Test
-  void seedsDrawDifferentKindsOfFault() {
+  void seedsChooseDifferentKindsOfFault() {
     var kinds =
         LongStream.rangeClosed(1, 40)
             .mapToObj(seed -> Words.swarmed(script, seed).faults())

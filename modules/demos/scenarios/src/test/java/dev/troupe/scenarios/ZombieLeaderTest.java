@@ -25,7 +25,7 @@ class ZombieLeaderTest {
   @TempDir Path folder;
 
   @Test
-  void zombieIsRefusedByTheFenceAndBooksTwiceWithoutIt() throws Exception {
+  void zombieIsRejectedByTheFenceAndBooksTwiceWithoutIt() throws Exception {
     var script = Scripts.named("zombie-leader", ScriptsTest.FOLDER);
     var progress = new ArrayList<String>();
     Outcome outcome =

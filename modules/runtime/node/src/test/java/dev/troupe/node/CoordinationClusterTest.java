@@ -55,7 +55,7 @@ class CoordinationClusterTest {
   private final Map<String, OptionalLong> bosses = new ConcurrentSkipListMap<>();
 
   @Test
-  void usersAndPekkoItselfAreCoordinated() throws Exception {
+  void coordinationServesHttpClientsAndPekkoLeases() throws Exception {
     try (var cluster = new LocalCluster(folder, SETTINGS)) {
       var nodes = new ArrayList<Node>();
       for (int number = 1; number <= 3; number++) {

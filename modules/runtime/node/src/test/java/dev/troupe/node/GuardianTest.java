@@ -50,7 +50,7 @@ class GuardianTest {
   }
 
   @Test
-  void aProtocolThatFailsEndsTheNodeAndIsLoggedByNobodyElse() {
+  void failedProtocolStopsTheNodeAndIsLoggedOnce() {
     LoggingTestKit.error("disk full")
         .withOccurrences(0)
         .expect(
@@ -64,13 +64,13 @@ class GuardianTest {
   }
 
   @Test
-  void aProtocolThatStopsEndsTheNode() {
+  void stoppedProtocolStopsTheNode() {
     awaitEnd(guardian((node, spawner) -> spawner.spawn(Behaviors.stopped(), "election")));
     assertThat(ended).containsExactly("election");
   }
 
   @Test
-  void aRoleThatCannotStartEndsTheNode() {
+  void roleThatCannotStartStopsTheNode() {
     awaitEnd(
         guardian(
             (node, spawner) -> {

@@ -58,7 +58,7 @@ class HalfACharacterTest {
   }
 
   @Test
-  void aReasonIsCutBetweenCharacters() {
+  void reasonIsTruncatedAtACodePoint() {
     String reason = "x".repeat(Saga.LONGEST_REASON - 2) + "🎃🎃";
     assertThat(new Saga.Abandon(ID, "ada", reason, null).reason())
         .isEqualTo("x".repeat(Saga.LONGEST_REASON - 2) + "…");

@@ -33,7 +33,7 @@ class NodeDataTest {
 
   /** It would start empty, because the data is stored under the other node's id. */
   @Test
-  void aNodeDoesNotStartOnAnothersData() {
+  void nodeRejectsTheDataOfAnotherNode() {
     start("node-1");
     assertThatThrownBy(() -> start("node-2"))
         .isInstanceOf(SettingsException.class)
@@ -51,7 +51,7 @@ class NodeDataTest {
 
   /** What was written since the last index is indexed by the check, before the journal opens. */
   @Test
-  void anEventIsFoundByItsTagAfterACrash() throws IOException {
+  void eventIsFoundByItsTagAfterACrash() throws IOException {
     Path crashed = Files.createDirectories(folder.resolve("journal"));
     try (var before = journal(folder.resolve("before"))) {
       before.write(new JournalRecord.Write("one", 1, List.of(tagged("fruit"))));

@@ -26,7 +26,7 @@ class RegistersClusterTest {
   @TempDir Path folder;
 
   @Test
-  void aGroupIsReadWrittenHandedOverAndJoined() throws Exception {
+  void groupServesReadsWritesLeaderTransferAndNewMembers() throws Exception {
     try (var cluster = new LocalCluster(folder, SETTINGS)) {
       for (int number = 1; number <= 3; number++) {
         cluster.start("node-" + number, number, "registers, decrees");

@@ -14,7 +14,7 @@ class TraceFileTest {
   @TempDir Path folder;
 
   @Test
-  void anEventIsInTheFileAsOneLineOfJsonWhenEmitReturns() throws Exception {
+  void eventIsInTheFileAsOneLineOfJsonWhenEmitReturns() throws Exception {
     Path file = folder.resolve("deep/trace.jsonl");
     try (var trace = TraceFile.open(new NodeId("n1"), file)) {
       trace.emit("said", "text", "a \"quote\"\nand more", "count", 3, "big", 1L << 40, "yes", true);
@@ -31,7 +31,7 @@ class TraceFileTest {
   }
 
   @Test
-  void aRestartedNodeGoesOnWhereItWas() throws Exception {
+  void restartedNodeAppendsToItsTrace() throws Exception {
     Path file = folder.resolve("trace.jsonl");
     for (int run = 0; run < 2; run++) {
       try (var trace = TraceFile.open(new NodeId("n1"), file)) {

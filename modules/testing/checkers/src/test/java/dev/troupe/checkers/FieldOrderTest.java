@@ -67,7 +67,7 @@ class FieldOrderTest {
 
   @ParameterizedTest
   @MethodSource("cases")
-  void aMapThatIsTurnedRoundIsTheSameValueAndAnotherOneIsNot(Case one) {
+  void fieldOrderDoesNotAffectEquality(Case one) {
     CheckResult same = one.checker().check(one.story().of(BACK).history());
     assertThat(same.verdict()).as(same.toString()).isEqualTo(Verdict.HOLDS);
     CheckResult other = one.checker().check(one.story().of(OTHER).history());

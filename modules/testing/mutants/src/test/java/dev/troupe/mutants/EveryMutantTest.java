@@ -14,7 +14,7 @@ class EveryMutantTest {
   private static final List<Mutant> ALL = MutantCatalog.of(ProjectCopy.HOME).all();
 
   @Test
-  void patchThatNoLongerAppliesIsNamed() {
+  void patchThatNoLongerAppliesIsReported() {
     assertThat(ALL)
         .allSatisfy(
             mutant ->
@@ -24,12 +24,12 @@ class EveryMutantTest {
   }
 
   @Test
-  void killerThatIsGoneIsNamed() {
+  void killerThatIsGoneIsReported() {
     assertThat(ALL).allSatisfy(EveryMutantTest::hasItsKiller);
   }
 
   @Test
-  void patternWithFewerThanThreeMutantsIsNamed() {
+  void patternWithFewerThanThreeMutantsIsReported() {
     assertThat(ALL).hasSizeGreaterThanOrEqualTo(30);
     for (String pattern :
         List.of(
@@ -47,7 +47,7 @@ class EveryMutantTest {
   }
 
   @Test
-  void nameIsGivenOnce() {
+  void mutantNamesAreUnique() {
     assertThat(ALL.stream().map(Mutant::name)).doesNotHaveDuplicates();
   }
 

@@ -77,7 +77,7 @@ class HuntTest {
   }
 
   @Test
-  void killerThatFailsAnywayHasCaughtNothing() {
+  void killerThatFailsWithoutTheMutantDoesNotCount() {
     assertThat(verdict("red-killer"))
         .isInstanceOf(Verdict.KillerNotGreen.class)
         .extracting(Verdict::detail)
@@ -86,7 +86,7 @@ class HuntTest {
   }
 
   @Test
-  void killerThatDoesNotLinkHasShownNothing() {
+  void killerThatDoesNotLinkIsNotRun() {
     assertThat(verdict("unlinked-killer"))
         .isInstanceOf(Verdict.NotRun.class)
         .extracting(Verdict::detail)
@@ -95,7 +95,7 @@ class HuntTest {
   }
 
   @Test
-  void killerThatIsNotThereHasShownNothing() {
+  void missingKillerIsNotRun() {
     assertThat(verdict("no-such-test"))
         .isEqualTo(
             new Verdict.NotRun("GenerationTest#thereIsNoSuchTest in time: there is no such test"));

@@ -87,7 +87,7 @@ class MutantFileTest {
   }
 
   @Test
-  void diffOfAnythingButTheModulesSourcesIsRefused() {
+  void diffOfAnythingButTheModulesSourcesIsRejected() {
     refused(
         GOOD.replace("src/main", "src/test"),
         "changes files below modules/patterns/coordination/src/main");

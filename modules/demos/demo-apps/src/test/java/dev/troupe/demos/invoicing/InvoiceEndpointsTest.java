@@ -131,7 +131,7 @@ class InvoiceEndpointsTest {
   }
 
   @Test
-  void thePageOfALedger() {
+  void ledgerIsReturnedInPages() {
     ledger(new Ledger.Page(new FencingToken(3), 7, 1, List.of(INVOICE), List.of(ENTRY)));
     assertThat(get("/ledger?from=5&limit=1"))
         .isEqualTo(

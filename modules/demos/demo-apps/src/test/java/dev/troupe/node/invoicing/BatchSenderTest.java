@@ -111,7 +111,7 @@ class BatchSenderTest {
   }
 
   @Test
-  void aBatchBegunGoesThroughToItsEndAlsoWhenTheLedgerRefuses() {
+  void startedBatchIsSentCompletelyEvenIfRejected() {
     begin(3);
     for (int i = 0; i < 3; i++) {
       Asked book = next();

@@ -74,7 +74,7 @@ class InvoicingKeeperTest {
   }
 
   @Test
-  void aBatchThatIsDoneIsFollowedByTheNext() {
+  void batchThatIsDoneIsFollowedByTheNext() {
     leads(Trace.none());
     answer(Ledger.Book.class, book -> new Ledger.Booked(book.key(), 1));
     answer(Ledger.ReadDue.class, asked -> new Due(TOKEN, asked.round(), List.of()));
@@ -96,7 +96,7 @@ class InvoicingKeeperTest {
   }
 
   @Test
-  void aBatchThatFailsEndsTheJobInsteadOfKeepingItWaiting() {
+  void failedBatchStopsTheJob() {
     var job =
         leads(
             (what, details) -> {

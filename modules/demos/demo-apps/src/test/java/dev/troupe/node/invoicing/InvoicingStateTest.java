@@ -49,7 +49,7 @@ class InvoicingStateTest {
   }
 
   @Test
-  void aNewLeaderRaisesItsTokenBeforeItReadsAndReadsBeforeItWrites() {
+  void newLeaderRaisesItsTokenBeforeItReadsAndReadsBeforeItWrites() {
     Decision led = InvoicingState.idle(SETTINGS).leadership(leading(3, 10_000 * MS));
     assertThat(led.action()).contains(new SendRaise(T3));
     assertThat(led.next().ledgerAnswered(new Due(T3, 0, invoices(1, 2, 3)), MS).action()).isEmpty();
@@ -73,7 +73,7 @@ class InvoicingStateTest {
   }
 
   @Test
-  void theKeysOfOneIncarnationAreNeverUsedTwice() {
+  void keysOfOneIncarnationAreNeverUsedTwice() {
     InvoicingState booking = reading().ledgerAnswered(new Due(T3, 1, invoices(1, 2, 3)), MS).next();
     InvoicingState readsOn = booking.batchDone(new BatchDone(T3, 3, 0, T3)).next();
     Decision second = readsOn.ledgerAnswered(new Due(T3, 2, invoices(4, 5, 6)), MS);
@@ -114,7 +114,7 @@ class InvoicingStateTest {
   }
 
   @Test
-  void anUnansweredRaiseIsSentAgain() {
+  void unansweredTokenRaiseIsRetried() {
     var raising = InvoicingState.idle(SETTINGS).leadership(leading(3, 10_000 * MS)).next();
     assertThat(raising.wakeup().action()).contains(new SendRaise(T3));
     assertThat(raising.patience()).contains(SETTINGS.retryInterval());

@@ -23,7 +23,7 @@ class NextCustomerTest {
   }
 
   @Test
-  void aSnapshotOfAnotherFormatIsRefused() {
+  void snapshotOfAnotherFormatIsRejected() {
     byte[] later = new NextCustomer().snapshot();
     later[0] = 2;
     assertThatIllegalStateException()

@@ -55,7 +55,7 @@ class BusinessesTest {
   }
 
   @Test
-  void aCardIsDeclinedByRuleAndOverItsLimitOfTheDay() {
+  void cardIsDeclinedIfBlockedOrOverItsDailyLimit() {
     var payments =
         new Payments(
             PaymentsSettings.from(config("payments { daily-limit = 100, declined = [bad] }")));
@@ -73,7 +73,7 @@ class BusinessesTest {
   }
 
   @Test
-  void aRefundCountsForTheDayOfItsCharge() {
+  void refundCountsForTheDayOfItsCharge() {
     var payments = new Payments(PaymentsSettings.from(config("payments.daily-limit = 100")));
     Instant tomorrow = NOON.plus(Duration.ofDays(1));
     done(payments, "charge", "a", PAY, NOON);

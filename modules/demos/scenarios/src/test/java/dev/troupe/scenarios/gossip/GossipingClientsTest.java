@@ -96,7 +96,7 @@ class GossipingClientsTest {
   }
 
   @Test
-  void theyBeginWhenAllSeeAllUpAndTheSameOneLead() {
+  void clientsStartWhenAllViewsAgree() {
     leaders.put("node-1", "node-2");
     assertThat(await(clients::ready)).isFalse();
     leaders.put("node-2", "node-1");
@@ -119,7 +119,7 @@ class GossipingClientsTest {
   }
 
   @Test
-  void oneAfterTheOtherIsToldSomethingNew() {
+  void membersAreUpdatedInTurn() {
     begin();
     await(() -> calls("rumour").size() == 3);
     assertThat(told("rumour"))
@@ -131,7 +131,7 @@ class GossipingClientsTest {
   }
 
   @Test
-  void whatWasRefusedMayHaveBeenSaid() {
+  void rejectedUpdateMayHaveBeenPublished() {
     begin();
     status = 503;
     await(() -> false);
@@ -139,7 +139,7 @@ class GossipingClientsTest {
   }
 
   @Test
-  void theLiarIsToldToLieAlsoInANewLifeAndNeverAsked() {
+  void liarIsActivatedAfterEachRestartAndNeverQueried() {
     begin();
     world.crash("liar");
     await(() -> false);
@@ -151,7 +151,7 @@ class GossipingClientsTest {
   }
 
   @Test
-  void whatTheLiarSeesIsNotNoted() {
+  void liarsViewIsNotRecorded() {
     begin();
     change("node-1", "zone=a rumour=9");
     change("liar", "rumour=8");
@@ -182,7 +182,7 @@ class GossipingClientsTest {
   }
 
   @Test
-  void aNewLifeBeginsWhenItStartsAndIsReachedLater() {
+  void restartIsRecordedAtStartAndAgainWhenReachable() {
     begin();
     world.crash("node-2");
     world.restart("node-2");
@@ -195,7 +195,7 @@ class GossipingClientsTest {
   }
 
   @Test
-  void theyWaitUntilAllAgreeAgainAndNobodyIsToldAnyMore() {
+  void clientsStopUpdatingAndWaitForAgreement() {
     begin();
     leaders.put("node-1", "node-1");
     clients.finish();
@@ -207,7 +207,7 @@ class GossipingClientsTest {
   }
 
   @Test
-  void theyLookOnlyWhenNobodyIsBeingToldAnything() {
+  void viewsAreReadOnlyWithoutUpdatesInFlight() {
     told = Duration.ofMillis(600);
     begin();
     await(() -> calls("rumour").size() == 1);
@@ -222,7 +222,7 @@ class GossipingClientsTest {
   }
 
   @Test
-  void whoNeverAgreesIsGivenUp() {
+  void clientsGiveUpOnViewsThatNeverAgree() {
     begin();
     leaders.remove("node-1");
     clients.finish();

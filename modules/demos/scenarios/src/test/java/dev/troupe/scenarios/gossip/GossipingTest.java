@@ -58,7 +58,7 @@ class GossipingTest {
   }
 
   @Test
-  void aRumourIsInACutOnlyWhileAWayIsShut() {
+  void updateCountsAsPartitionedOnlyWhileALinkIsDown() {
     var cut = new TraceEvent[] {link(12, "drop"), link(15, "pass")};
     var condition = job.reached().get("rumour-told-in-a-cut");
     assertThat(condition.applyAsLong(recording(rumour(3, true), cut))).isOne();
@@ -69,7 +69,7 @@ class GossipingTest {
   }
 
   @Test
-  void aRestartIsOneWhenTheNodeRunsAgain() {
+  void restartCountsOnceTheNodeRunsAgain() {
     var crash = event(11, "node-2", "crashed");
     assertThat(met("node-restarted", crash, sees(12, "node-2", "node-2", "joining"))).isOne();
     assertThat(met("node-restarted", crash, sees(12, "node-1", "node-2", "down"))).isZero();
@@ -77,20 +77,20 @@ class GossipingTest {
   }
 
   @Test
-  void whatTheLiarSeesIsNoEvidence() {
+  void liarsViewIsNotEvidence() {
     assertThat(met("member-seen-failed", sees(11, "node-1", "node-2", "down"))).isOne();
     assertThat(met("member-seen-failed", sees(11, "liar", "node-2", "down"))).isZero();
     assertThat(met("member-seen-failed", sees(9, "node-1", "node-2", "down"))).isZero();
   }
 
   @Test
-  void liesAreCountedByWhatTheyAreAbout() {
+  void forgeriesAreCountedBySubject() {
     assertThat(met("leave-forged", lie(11, "leave"), lie(12, "profile"))).isOne();
     assertThat(met("failure-forged", lie(11, "leave"), lie(12, "profile"))).isZero();
   }
 
   @Test
-  void everyTwinSaysWhatItLacks() {
+  void everyTwinDescribesItsDefect() {
     assertThat(Gossiping.honest().twins()).containsOnlyKeys("comparison", "tombstones");
     assertThat(job.twins())
         .containsOnlyKeys("signatures")

@@ -56,7 +56,7 @@ class InvoicingClientsTest {
   // Outcomes
 
   @Test
-  void acknowledgedIsOkRefusedFailsAndAllElseIsUnknown() {
+  void responsesMapToOkFailOrUnknown() {
     List<Integer> statuses = List.of(202, 400, 404, 409, 429, 503, 410, 500, 502, 504, 302, -1);
     api.answerSubmissions(n -> n <= statuses.size() ? statuses.get(n - 1) : 202);
     clients(1, api.address());
@@ -149,7 +149,7 @@ class InvoicingClientsTest {
 
   /** A process is one client's, and goes on until it does not know what became of a call. */
   @Test
-  void aProcessEndsWithAnUnknownOutcome() {
+  void processEndsWithAnUnknownOutcome() {
     api.answerSubmissions(n -> n % 3 == 0 ? 504 : 202);
     clients(2, api.address());
     clients.begin();
@@ -170,7 +170,7 @@ class InvoicingClientsTest {
   }
 
   @Test
-  void whatIsRecordedIsWhatWasSent() {
+  void historyRecordsTheSentRequest() {
     clients(1, api.address());
     clients.begin();
     await(() -> completed() >= 1);
@@ -184,7 +184,7 @@ class InvoicingClientsTest {
   // The end
 
   @Test
-  void afterTheEndNobodyAsksAndTheLedgerIsReadOnlyWhenAllAreAnswered() {
+  void ledgerIsReadAfterAllSubmissionsComplete() {
     api.answerSubmissions(n -> n == 3 ? 0 : 202);
     clients(1, api.address());
     clients.begin();
@@ -228,7 +228,7 @@ class InvoicingClientsTest {
   }
 
   @Test
-  void readThatFailsIsBegunAnew() {
+  void readThatFailsIsBegunAgain() {
     api.book(700);
     api.answerReads(n -> n == 2 ? 503 : 200);
     settle();
@@ -265,7 +265,7 @@ class InvoicingClientsTest {
   }
 
   @Test
-  void moreDueThanOneAnswerHoldsIsNoRead() {
+  void truncatedDueListIsNotAValidRead() {
     api.due(101);
     clients(1, api.address());
     clients.finish();

@@ -21,7 +21,7 @@ class InvoicingTest {
   }
 
   @Test
-  void everyTwinSaysWhatItLacks() {
+  void everyTwinDescribesItsDefect() {
     assertThat(job.twins())
         .isNotEmpty()
         .allSatisfy((pattern, twin) -> assertThat(twin.difference()).isNotBlank());

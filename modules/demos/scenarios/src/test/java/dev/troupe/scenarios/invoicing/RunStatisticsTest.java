@@ -26,7 +26,7 @@ class RunStatisticsTest {
   }
 
   @Test
-  void staleIsAWriteUnderATokenOlderThanTheHighestAcceptedOrNot() {
+  void writeWithAnOlderTokenIsStaleEvenIfRejected() {
     assertThat(
             met(
                     write("write-accepted", 1, 1),
@@ -57,7 +57,7 @@ class RunStatisticsTest {
   }
 
   @Test
-  void onlyThePauseOfWhoeverLeadsIsALeadersPause() {
+  void onlyPausesOfTheCurrentLeaderCount() {
     assertThat(
             met(
                     FIRST,
@@ -87,7 +87,7 @@ class RunStatisticsTest {
   }
 
   @Test
-  void aLeaderCrashesMidWriteOnlyDuringItsOwnBatch() {
+  void leaderCrashesMidWriteOnlyDuringItsOwnBatch() {
     var begun = event(11, "node-1", "batch-started");
     assertThat(met(FIRST, begun, event(12, "node-1", "crashed")).crashesMidWrite()).isEqualTo(1);
     assertThat(met(FIRST, begun, event(12, "node-2", "crashed")).crashesMidWrite()).isZero();
@@ -101,7 +101,7 @@ class RunStatisticsTest {
   }
 
   @Test
-  void theLedgersLeaderCrashesMidWriteDuringAnybodysBatchOrSubmission() {
+  void ledgersLeaderCrashesMidWriteDuringAnybodysBatchOrSubmission() {
     var crash = event(12, "node-3", "crashed");
     assertThat(met(FIRST, LEDGER, crash).crashesMidWrite()).isZero();
     assertThat(met(FIRST, LEDGER, event(11, "node-1", "batch-started"), crash).crashesMidWrite())

@@ -24,7 +24,7 @@ class OrderStatisticsTest {
   }
 
   @Test
-  void aCrashInTheMiddleIsOneOfTheOrdersOwnHomeWhileItIsUnderWay() {
+  void crashIsMidSagaOnlyOnTheOwnerOfARunningOrder() {
     assertThat(
             met(
                     started(11, "node-1", "c/1"),
@@ -39,7 +39,7 @@ class OrderStatisticsTest {
   }
 
   @Test
-  void anOrderThatIsParkedIsNotUnderWay() {
+  void parkedOrderIsNotInProgress() {
     assertThat(
             met(
                     started(11, "node-1", "c/1"),
@@ -50,7 +50,7 @@ class OrderStatisticsTest {
   }
 
   @Test
-  void endsAreCountedByTheirOutcomeSinceTheClientsBegan() {
+  void finishedOrdersAreCountedByOutcome() {
     var met =
         met(
             ended(9, "node-1", "c/0", "COMPENSATED"),
@@ -61,7 +61,7 @@ class OrderStatisticsTest {
   }
 
   @Test
-  void anOrderTakesAsLongAsFromItsStartToItsEnd() {
+  void orderTakesAsLongAsFromItsStartToItsEnd() {
     var run =
         recording(
             started(11, "node-1", "c/1"),

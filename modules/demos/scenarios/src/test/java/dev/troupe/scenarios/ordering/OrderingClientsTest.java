@@ -123,7 +123,7 @@ class OrderingClientsTest {
   }
 
   @Test
-  void anAnswerIsTakenForWhatItSaysAndSilenceForUnknown() {
+  void responseSetsTheOutcomeAndTimeoutIsUnknown() {
     Map<Reply, Type> outcomes =
         Map.of(
             new Reply.Answered(202, JSON.objectNode()), Type.OK,
@@ -170,7 +170,7 @@ class OrderingClientsTest {
   }
 
   @Test
-  void nothingIsReadWhileAnOrderRunsOrAParcelIsUnderWay() {
+  void nothingIsReadWhileAnOrderRunsOrAParcelIsInFlight() {
     orders.add("client-1/1");
     state = "compensating";
     clients.finish();
@@ -184,7 +184,7 @@ class OrderingClientsTest {
   }
 
   @Test
-  void whatStillChangesIsNotReadYet() {
+  void shopIsNotReadWhileItChanges() {
     clients.finish();
     for (int i = 1; i <= 10; i++) {
       entry("payments", "charged", "client-1/" + i);
@@ -195,7 +195,7 @@ class OrderingClientsTest {
   }
 
   @Test
-  void aReadThatFailsIsNotedAndBegunAnew() {
+  void failedReadIsRecordedAndRetried() {
     orders.add("client-1/1");
     failing = 1;
     settle();

@@ -98,7 +98,7 @@ class ServiceChaosTest {
   @SimulationTest(
       seeds = 40,
       mustReach = {"crash", "kill", "pause", "undone before done", "refused"})
-  void whatWasAnsweredIsTrueAndNothingIsDoneTwice(long seed) {
+  void repliesMatchTheEffectsAndNothingIsAppliedTwice(long seed) {
     plan(seed);
     try (Simulation sim =
         Simulation.seeded(seed)

@@ -89,7 +89,7 @@ class RegisteringClientsTest {
   }
 
   @Test
-  void theyBeginWhenAllKnowOneLeader() {
+  void clientsStartWhenAllKnowOneLeader() {
     leaders.put("node-1", "");
     var clients = clients("");
     assertThat(await(clients::ready)).isFalse();
@@ -104,7 +104,7 @@ class RegisteringClientsTest {
   }
 
   @Test
-  void whatIsRecordedIsWhatTheModelOfACasRegisterReads() {
+  void historyFitsTheCasRegisterModel() {
     begun("");
     assertThat(ended("read").argument().toString()).isEqualTo("{\"key\":\"key-1\",\"value\":null}");
     assertThat(result(ended("read")).toString())
@@ -115,7 +115,7 @@ class RegisteringClientsTest {
   }
 
   @Test
-  void anotherValueThanExpectedIsAnAnswerAndExpectedNext() {
+  void casMismatchIsAResultAndSetsTheNextExpectation() {
     comparing =
         new Reply.Answered(
             409, JSON.objectNode().put("value", "theirs").put("error", "not the same"));
@@ -128,7 +128,7 @@ class RegisteringClientsTest {
   }
 
   @Test
-  void anUnknownWriteIsNotTakenForAFailureAndARefusedOneIs() {
+  void unknownWriteIsNotAFailureButARejectedOneIs() {
     writing = new Reply.Answered(504, JSON.objectNode().put("outcome", "unknown"));
     comparing = new Reply.Answered(503, JSON.objectNode().put("error", "nobody leads"));
     begun("");
@@ -140,7 +140,7 @@ class RegisteringClientsTest {
   }
 
   @Test
-  void inTheEndEachNodeIsReadAndThenLookedAtUntilAllAreTheSame() {
+  void finalReadsRepeatUntilAllNodesAgree() {
     var clients = begun("");
     values.put("node-1", "agreed");
     clients.finish();
@@ -165,7 +165,7 @@ class RegisteringClientsTest {
   }
 
   @Test
-  void afterTheirTimeTheyOnlyRead() {
+  void clientsOnlyReadAfterTheirWritePhase() {
     begun(", until = 300ms");
     world.runUntil(() -> false, Duration.ofSeconds(5));
     assertThat(calls("write").size() + calls("cas").size()).isLessThan(3);

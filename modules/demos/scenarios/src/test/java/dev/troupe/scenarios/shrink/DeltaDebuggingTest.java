@@ -17,7 +17,7 @@ class DeltaDebuggingTest {
   }
 
   @Test
-  void whatIsNeededTogetherIsFoundHoweverFarApart() {
+  void distantElementsThatAreBothNeededAreKept() {
     var random = new SplittableRandom(1);
     for (int round = 0; round < 500; round++) {
       List<Integer> whole = upTo(1 + random.nextInt(60));
@@ -32,7 +32,7 @@ class DeltaDebuggingTest {
   }
 
   @Test
-  void nothingCanBeLeftOutEvenWhenMoreIsLessThanLess() {
+  void resultIsMinimalForANonMonotonicFailure() {
     var random = new SplittableRandom(2);
     for (int round = 0; round < 500; round++) {
       List<Integer> whole = upTo(2 + random.nextInt(30));
@@ -54,7 +54,7 @@ class DeltaDebuggingTest {
   }
 
   @Test
-  void aFailureThatNeedsNothingIsEmpty() {
+  void failureThatNeedsNothingIsEmpty() {
     assertThat(DeltaDebugging.minimize(upTo(9), part -> true)).isEmpty();
     assertThat(DeltaDebugging.minimize(List.of(), part -> false)).isEmpty();
   }

@@ -34,7 +34,7 @@ class ShrinkerTest {
   }
 
   @Test
-  void aDozenFaultsBecomeTheOneThatMatters() {
+  void dozenFaultsBecomeTheOneThatMatters() {
     Trial trial = PlantedBug.trial(stage);
     long seed =
         LongStream.range(FIRST, FIRST + 2000)
@@ -68,12 +68,12 @@ class ShrinkerTest {
   }
 
   @Test
-  void whatDoesNotFailIsNotShrunk() {
+  void passingRunIsNotShrunk() {
     assertThat(Shrinker.shrink(script, 1, Trial.ofPattern(stage), 10, line -> {})).isEmpty();
   }
 
   @Test
-  void aClockJumpsNoFurtherThanTheFailureNeeds() {
+  void clockJumpsNoFurtherThanTheFailureNeeds() {
     Trial trial =
         (it, seed) ->
             new Trial.Seen(

@@ -14,7 +14,7 @@ class ClusterStageTest {
   @TempDir private Path folder;
 
   @Test
-  void aRunBeginsWithEmptyDisksInAFolderThatWasUsedBefore() throws Exception {
+  void runBeginsWithEmptyDisksInAFolderThatWasUsedBefore() throws Exception {
     Path journal = Files.createDirectories(folder.resolve("node-1").resolve("data/journal"));
     Files.writeString(journal.resolve("log"), "of another run");
     Path other = Files.writeString(folder.resolve("notes.txt"), "a user's");

@@ -51,7 +51,7 @@ class DeskApiTest {
   }
 
   @Test
-  void nodeThatIsDownTookNothing() {
+  void requestToADownNodeFails() {
     world.crash("node-1");
     submit("client-1", 1);
     pass(Duration.ofMillis(100));

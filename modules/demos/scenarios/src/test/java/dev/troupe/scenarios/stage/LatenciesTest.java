@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class LatenciesTest {
 
   @Test
-  void percentileIsTheSmallestValueThatSoManyPerCentDoNotExceed() {
+  void percentileUsesTheNearestRank() {
     long[] hundred = LongStream.rangeClosed(1, 100).toArray();
     assertThat(Latencies.percentile(hundred, 50)).isEqualTo(50);
     assertThat(Latencies.percentile(hundred, 99)).isEqualTo(99);
@@ -20,7 +20,7 @@ class LatenciesTest {
   }
 
   @Test
-  void theyNeedNotComeInOrderAndAreRoundedToHundredths() {
+  void latenciesMayBeUnsortedAndAreRoundedToHundredths() {
     Map<String, Number> figures = new LinkedHashMap<>();
     Latencies.of(new long[] {9_000_000, 1_234_567, 2_000_000}, "read", figures);
     assertThat(figures.toString()).isEqualTo("{read-p50-ms=2.0, read-p99-ms=9.0}");

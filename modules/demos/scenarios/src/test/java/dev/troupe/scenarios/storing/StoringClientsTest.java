@@ -86,7 +86,7 @@ class StoringClientsTest {
   }
 
   @Test
-  void theyBeginWhenEachHomeAnswersForItself() {
+  void clientsStartWhenEveryReplicaResponds() {
     answeredBy = "node-1";
     assertThat(await(clients::ready)).isFalse();
     answeredBy = "";
@@ -94,7 +94,7 @@ class StoringClientsTest {
   }
 
   @Test
-  void whoAddsAnItemUnitesWhatHeReadsAndSaysWhatItReplaces() {
+  void addingAnItemMergesSiblingsAndRecordsWhatItReplaces() {
     begin();
     carts.put("node-1", List.of(cart("a", "x"), cart("b", "x", "y")));
     carts.put("node-2", carts.get("node-1"));
@@ -111,7 +111,7 @@ class StoringClientsTest {
   }
 
   @Test
-  void anUnknownWriteIsNotTakenForAFailureAndItsProcessIsOver() {
+  void unknownWriteIsNotAFailureAndEndsItsProcess() {
     writing = new Reply.Answered(504, JSON.objectNode().put("outcome", "unknown"));
     begin();
     await(() -> calls("put").size() == 3);
@@ -125,7 +125,7 @@ class StoringClientsTest {
   }
 
   @Test
-  void theyLookUntilAllHomesShowTheSame() {
+  void finalReadsRepeatUntilAllReplicasAgree() {
     begin();
     carts.put("node-1", List.of(cart("a", "x")));
     clients.finish();
@@ -137,7 +137,7 @@ class StoringClientsTest {
   }
 
   @Test
-  void whatIsBeingWrittenIsAwaitedBeforeTheyLook() {
+  void finalReadsWaitForWritesInFlight() {
     time = Duration.ofMillis(700);
     begin();
     await(() -> calls("put").size() == 1);
@@ -150,7 +150,7 @@ class StoringClientsTest {
   }
 
   @Test
-  void homesThatDifferAreFinalOnlyWhenNothingChangesAnyMore() {
+  void divergentReplicasAreFinalOnlyOnceStable() {
     begin();
     carts.put("node-1", List.of(cart("a", "x")));
     clients.finish();
@@ -162,7 +162,7 @@ class StoringClientsTest {
   }
 
   @Test
-  void homesThatNeverAgreeAreGivenUpAndRecorded() {
+  void replicasThatNeverAgreeAreRecordedAfterTheTimeout() {
     begin();
     carts.put("node-1", List.of(cart("a", "x")));
     clients.finish();

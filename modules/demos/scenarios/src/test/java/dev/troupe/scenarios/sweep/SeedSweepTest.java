@@ -39,7 +39,7 @@ class SeedSweepTest {
   }
 
   @Test
-  void processesPlayEachSeedOnceAndTheSameAsThisOne() throws Exception {
+  void workersRunEachSeedOnceWithTheSameResultAsInProcess() throws Exception {
     var seen = new ArrayList<Integer>();
     var options = new SeedSweep.Options(true, 2, 2, 600, folder);
     var outcome =
@@ -64,7 +64,7 @@ class SeedSweepTest {
   }
 
   @Test
-  void aThreadForEachCoreInFewProcesses() {
+  void threadForEachCoreInFewProcesses() {
     for (int[] asked : new int[][] {{1, 1, 1}, {2, 1, 2}, {4, 1, 4}, {5, 2, 3}, {64, 16, 4}}) {
       assertThat(SeedSweep.Options.of(true, asked[0], 32_000, folder))
           .isEqualTo(new SeedSweep.Options(true, asked[1], asked[2], 32_000 / asked[1], folder));
@@ -82,7 +82,7 @@ class SeedSweepTest {
   }
 
   @Test
-  void processThatEndsIsNotTakenForAnAnswer() throws Exception {
+  void workerExitIsNotAResult() throws Exception {
     Files.writeString(script.source(), "this is no script any more");
     assertThatThrownBy(
             () ->
@@ -109,7 +109,7 @@ class SeedSweepTest {
   }
 
   @Test
-  void faultThatFoundNobodyIsCountedAndHidesNoVerdict() throws Exception {
+  void faultWithoutATargetIsCountedAndHidesNoVerdict() throws Exception {
     String missed = "{\"name\": \"faults-played\", \"verdict\": \"unknown\", \"detail\": \"\"}, {";
     for (String verdict : List.of("holds", "broken")) {
       var outcome = new SweepOutcome(script);

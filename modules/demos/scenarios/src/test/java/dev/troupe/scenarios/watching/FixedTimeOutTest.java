@@ -39,14 +39,14 @@ class FixedTimeOutTest {
   }
 
   @Test
-  void itFailsWhenThePatternSuspects() {
+  void fixedTimeoutFailsWhenPhiOnlySuspects() {
     assertThat(noticed(FixedTimeOut::new, Level.FAILED)).isBetween(2_000L, 2_110L);
     assertThat(noticed(HealthState::new, Level.SUSPECT)).isBetween(2_000L, 2_110L);
     assertThat(noticed(HealthState::new, Level.FAILED)).isGreaterThan(4_500L);
   }
 
   @Test
-  void oneBeatMakesHealthyAgain() {
+  void oneHeartbeatRestoresHealth() {
     Health health = new FixedTimeOut(SETTINGS.health(), List.of(PEER), 0);
     assertThat(health.level(PEER)).isEqualTo(Level.UNKNOWN);
     health.beat(PEER, false, 0);

@@ -77,7 +77,7 @@ class WatchingClientsTest {
   }
 
   @Test
-  void theyBeginWhenAllSayThatAllAreHealthy() {
+  void clientsStartWhenAllNodesAreHealthy() {
     levels.put("node-1", "healthy");
     assertThat(await(clients::ready)).isFalse();
     levels.put("node-2", "unknown");
@@ -89,7 +89,7 @@ class WatchingClientsTest {
   }
 
   @Test
-  void verdictsAndFaultsAreNotedWithTheTimeSinceTheBegin() {
+  void verdictsAndFaultsAreRecordedWithRelativeTimes() {
     begin();
     world.emit("node-1", "level-changed", "peer", "node-2", "from", "HEALTHY", "to", "SUSPECT");
     world.emit("node-2", "link", "to", "node-1", "rule", "slow", "latency-ms", 5, "jitter-ms", 6);
@@ -106,7 +106,7 @@ class WatchingClientsTest {
   }
 
   @Test
-  void aNodeIsUpAgainWhenItBeatsAndNotWhenItIsStarted() {
+  void nodeIsUpAtItsFirstHeartbeatNotAtItsStart() {
     begin();
     world.crash("node-2");
     world.restart("node-2");
@@ -125,7 +125,7 @@ class WatchingClientsTest {
   }
 
   @Test
-  void theyWaitUntilAllAreHealthyAgainAndRecordIt() {
+  void clientsWaitForHealthAndRecordIt() {
     begin();
     levels.put("node-1", "suspect");
     clients.finish();
@@ -139,7 +139,7 @@ class WatchingClientsTest {
   }
 
   @Test
-  void whoIsDownIsNotAskedAndAwaited() {
+  void downNodeIsNotQueriedButAwaited() {
     begin();
     world.crash("node-2");
     await(() -> false);
@@ -158,7 +158,7 @@ class WatchingClientsTest {
   }
 
   @Test
-  void givingUpRecordsWhatIsSaidThenAndThatNothingIs() {
+  void timeoutRecordsTheLastResponsesAndSilences() {
     begin();
     levels.put("node-1", "failed");
     levels.remove("node-2");

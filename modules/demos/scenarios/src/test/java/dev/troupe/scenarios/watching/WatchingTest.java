@@ -69,7 +69,7 @@ class WatchingTest {
   }
 
   @Test
-  void isolatedIsWhoHearsNobodyForLong() {
+  void nodeIsIsolatedAfterALongTotalSilence() {
     String isolated = "node-isolated";
     var first = link(11, "node-2", "node-1", "stall");
     var second = link(12, "ledger", "node-1", "drop");
@@ -79,7 +79,7 @@ class WatchingTest {
   }
 
   @Test
-  void aDeathIsFoundWhileItLasts() {
+  void crashMustBeDetectedWhileItLasts() {
     String found = "death-found";
     var crash = event(11, "node-2", "crashed");
     assertThat(met(found, crash, level(15, "node-1", "node-2", "FAILED"))).isOne();
@@ -95,7 +95,7 @@ class WatchingTest {
   }
 
   @Test
-  void aRampRises() {
+  void rampRises() {
     String ramped = "latency-ramped";
     assertThat(met(ramped, slow(11, "node-1", 200, 0), slow(12, "node-1", 200, 100))).isOne();
     assertThat(met(ramped, slow(11, "node-1", 200, 0), slow(12, "node-1", 100, 0))).isZero();
@@ -103,7 +103,7 @@ class WatchingTest {
   }
 
   @Test
-  void everyTwinSaysWhatItLacks() {
+  void everyTwinDescribesItsDefect() {
     assertThat(job.twins())
         .containsOnlyKeys("heartbeat", "phi")
         .allSatisfy((pattern, twin) -> assertThat(twin.difference()).isNotBlank());

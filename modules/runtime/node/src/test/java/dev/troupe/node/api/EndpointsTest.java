@@ -72,7 +72,7 @@ class EndpointsTest {
   }
 
   @Test
-  void theTableIsListedAsPeopleReadIt() {
+  void routesAreListedInReadableForm() {
     assertThat(ROWS.stream().map(Object::toString))
         .containsExactly(
             "GET /keys/KEY?from=1&all=false",
@@ -83,7 +83,7 @@ class EndpointsTest {
 
   /** Any bytes get a response. */
   @Test
-  void noAddressBreaksTheTable() {
+  void noUrlCrashesTheRouter() {
     var random = new SplittableRandom(1);
     String pieces = "/?&=%+.:0aFö\ud83c\0 keys";
     for (int i = 0; i < 20_000; i++) {

@@ -25,7 +25,7 @@ class JsonTest {
   }
 
   @Test
-  void halfACharacterIsRefusedAndItsFieldNamed() {
+  void loneSurrogateIsRejectedWithItsField() {
     String invoice = "{'client':'w','sequence':1,'customer':'J\\u%s','cents':1}".replace('\'', '"');
     assertThat(read(invoice.formatted("d83c\\udf83"), InvoiceRequest.class).customer())
         .isEqualTo("J🎃");
@@ -72,12 +72,12 @@ class JsonTest {
   }
 
   @Test
-  void aBodyThatIsNullIsNoObject() {
+  void nullBodyIsRejected() {
     assertRefused(InvoiceRequest.class, "null", "an object, not null");
   }
 
   @Test
-  void bytesThatAreNoUtf8AreNotGuessedAt() {
+  void malformedUtf8IsRejected() {
     byte[] latin = "{\"client\":\"w\",\"customer\":\"é\"}".getBytes(StandardCharsets.ISO_8859_1);
     assertThatThrownBy(() -> Json.read(latin, InvoiceRequest.class))
         .isInstanceOf(BadRequest.class)

@@ -243,7 +243,7 @@ class CoordinationEndpointsTest {
   }
 
   @Test
-  void aGroupThatDoesNotAnswerIsNotAskedAgain() {
+  void groupThatDoesNotAnswerIsNotAskedAgain() {
     group(ask -> new NotDone<>("nobody leads: " + ask.getClass().getSimpleName()));
     assertThat(look()).startsWith("503").contains("nobody leads: Browse");
   }

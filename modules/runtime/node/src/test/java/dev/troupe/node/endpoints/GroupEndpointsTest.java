@@ -115,7 +115,7 @@ class GroupEndpointsTest {
   }
 
   @Test
-  void aGroupThatIsNotHereIsNotFound() throws Exception {
+  void groupThatIsNotHereIsNotFound() throws Exception {
     assertThat(hear(desk.status("jobs")).status()).isEqualTo(404);
     assertThat(hear(desk.status("no name")).status()).isEqualTo(404);
     assertThat(hear(desk.transfer("jobs", N2)).status()).isEqualTo(404);
@@ -124,7 +124,7 @@ class GroupEndpointsTest {
   }
 
   @Test
-  void aMemberIsAddedToThoseThatTheLeaderKnowsAndNotToAnOldList() {
+  void memberIsAddedToTheLeadersCurrentMembership() {
     member(N1, Optional.of(N2), Members.of(List.of(N1, N2)));
     member(N2, Optional.of(N2), Members.of(List.of(N1, N2), List.of(N3)));
     var answer = hear(desk.add("jobs", N3, As.VOTER, true));
@@ -139,7 +139,7 @@ class GroupEndpointsTest {
 
   /** A slip of the shift key would be a member that is always down. */
   @Test
-  void aNodeThatWasNeverHeardOfIsNotAdded() {
+  void undiscoveredNodeIsNotAdded() {
     member(N1, Optional.of(N1), Members.of(List.of(N1)));
     var answer = hear(desk.add("jobs", new NodeId("N2"), As.LEARNER, false));
     assertThat(answer.status()).isEqualTo(409);
@@ -170,7 +170,7 @@ class GroupEndpointsTest {
   }
 
   @Test
-  void theLastVoterStays() {
+  void lastVoterCannotBeRemoved() {
     member(N1, Optional.of(N1), Members.of(List.of(N1)));
     var answer = hear(desk.remove("jobs", N1));
     assertThat(answer.status()).isEqualTo(400);
@@ -179,7 +179,7 @@ class GroupEndpointsTest {
   }
 
   @Test
-  void nothingIsDoneWhileNobodyLeads() {
+  void changesAreRejectedWithoutALeader() {
     member(N1, Optional.empty(), Members.of(List.of(N1, N2)));
     assertThat(hear(desk.add("jobs", N3, As.LEARNER, true)).status()).isEqualTo(503);
     assertThat(hear(desk.transfer("jobs", N2)).status()).isEqualTo(503);
@@ -190,7 +190,7 @@ class GroupEndpointsTest {
   }
 
   @Test
-  void whatTheLeaderRefusesIsToldWithItsReason() {
+  void leaderRejectionIsReturnedWithItsReason() {
     member(N1, Optional.of(N1), Members.of(List.of(N1, N2)));
     assertThat(hear(desk.transfer("jobs", N2))).isEqualTo(Answer.error(503, "not now"));
     assertThat(done).singleElement().isInstanceOf(TransferLeadership.class);
@@ -198,7 +198,7 @@ class GroupEndpointsTest {
 
   /** The leader was another's to change between the look at its members and the change. */
   @Test
-  void aChangeOfMembersThatAnotherChangedMeanwhileIsAConflict() {
+  void concurrentMembershipChangeIsAConflict() {
     member(N1, Optional.of(N2), Members.of(List.of(N1, N2)));
     var looks = new AtomicInteger();
     announce(
@@ -217,7 +217,7 @@ class GroupEndpointsTest {
 
   /** To look does nothing, so a client is not told that something may have been done. */
   @Test
-  void aLeaderThatIsSilentWhenItIsLookedAtWasAskedForNothing() {
+  void leaderThatMissesTheStatusQueryGetsNoChange() {
     member(N1, Optional.of(N2), Members.of(List.of(N1, N2)));
     announce(N2, request -> {});
     var answer = hear(desk.remove("jobs", N1));

@@ -88,7 +88,7 @@ class GroupProbeTest {
   }
 
   @Test
-  void aNodeWaitsForItsOwnMember() throws Exception {
+  void nodeWaitsForItsOwnMember() throws Exception {
     member("n2", "n2", Members.of(ids("n1", "n2", "n3")));
     assertThat(hear(group("").missing())).contains("this node's member of the group jobs");
   }
@@ -103,7 +103,7 @@ class GroupProbeTest {
   }
 
   @Test
-  void foundersThatAreGoneAreNotWaitedForAndTheirSuccessorsAre() throws Exception {
+  void readinessUsesCurrentVotersInsteadOfInitialOnes() throws Exception {
     var now = Members.of(ids("n1", "n4", "n5"));
     member("n1", "n4", now);
     member("n2", "n4", now);
@@ -115,7 +115,7 @@ class GroupProbeTest {
   }
 
   @Test
-  void whereFewCommitTheMoreWhoElectAreWaitedFor() throws Exception {
+  void readinessNeedsTheElectionQuorumIfItIsLarger() throws Exception {
     var five = Members.of(ids("n1", "n2", "n3", "n4", "n5"));
     var group = group("quorum { kind = flexible, second = 2 }");
     for (String name : List.of("n1", "n2", "n3")) {
@@ -127,7 +127,7 @@ class GroupProbeTest {
   }
 
   @Test
-  void aLeaderThatIsNoFounderIsFoundByWayOfThoseWhoKnowIt() throws Exception {
+  void leaderAddedLaterIsFoundThroughOtherMembers() throws Exception {
     var founders = Members.of(ids("n1", "n2", "n3"));
     member("n1", "n1", founders); // was removed, is not told so, and thinks that it leads: an older
     assertThat(hear(group("").leader())).map(Status::node).contains(new NodeId("n1"));

@@ -74,7 +74,7 @@ class OutboxEndpointsTest {
   }
 
   @Test
-  void aDeadLetterIsShownAndDecidedAbout(@TempDir Path folder) throws Exception {
+  void deadLetterIsListedAndResolved(@TempDir Path folder) throws Exception {
     var config =
         ConfigFactory.parseString(
                 """

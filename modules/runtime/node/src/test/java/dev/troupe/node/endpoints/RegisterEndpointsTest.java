@@ -155,13 +155,13 @@ class RegisterEndpointsTest {
   }
 
   @Test
-  void aSequenceThatAnotherCommandHasIs409() {
+  void sequenceThatAnotherCommandHasIs409() {
     group(request -> new Refused(1, "another command has sequence 1", true, true));
     assertThat(put()).isEqualTo("409 {\"error\":\"another command has sequence 1\"}");
   }
 
   @Test
-  void aGroupThatIsNotHereDidNothingAndOneThatIsSilentIsUnknown() {
+  void missingGroupDidNothingAndSilentGroupIsUnknown() {
     assertThat(put())
         .isEqualTo(
             "503 {\"error\":\"the group of registers on n1 is not found: nothing was done, try again\"}");
@@ -173,7 +173,7 @@ class RegisterEndpointsTest {
   }
 
   @Test
-  void aReadIsAsFreshAsItAsks() {
+  void readUsesTheRequestedConsistency() {
     group(request -> new Value(0, 3, bytes(NO_VALUE)));
     for (String read : new String[] {"lease", "local", "bounded:500ms", "bounded:2s"}) {
       get("?read=" + read);

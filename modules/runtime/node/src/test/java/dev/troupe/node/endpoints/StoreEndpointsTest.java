@@ -158,7 +158,7 @@ class StoreEndpointsTest {
   }
 
   @Test
-  void theContextOfAnotherKeyOrOneThatWasChangedIsABadRequest() {
+  void contextOfAnotherKeyOrOneThatWasChangedIsABadRequest() {
     start("");
     put("cart", "milk", NONE, ONE);
     put("other", "ale", NONE, ONE);

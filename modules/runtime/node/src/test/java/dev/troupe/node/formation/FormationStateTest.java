@@ -147,7 +147,7 @@ class FormationStateTest {
   }
 
   @Test
-  void withoutContactsSomebodyElseMakesTheCluster() {
+  void nodeWithoutContactsDoesNotFormACluster() {
     state = state();
     assertThat(after(STABLE, says("a1"))).isEqualTo(NOTHING);
     assertThat(after(STABLE, says("a1", "a1"))).isEqualTo(NOTHING);
@@ -166,7 +166,7 @@ class FormationStateTest {
   }
 
   @Test
-  void ofTwoAlikeTheOneWithTheFirstContactStays() {
+  void clusterWithTheFirstContactWinsATie() {
     assertThat(after(STABLE, says("c1", "c1"), says("b1", "b1"))).isEqualTo(END);
     state = state("a", "b", "c");
     assertThat(after(STABLE, says("b1", "b1"), says("c1", "c1"))).isEqualTo(NOTHING);

@@ -124,14 +124,14 @@ class ApiTest {
   }
 
   @Test
-  void aBodyThatIsTooLongIsToldItsLimit() throws Exception {
+  void oversizedBodyIsRejectedWithTheLimit() throws Exception {
     var answer = send("PUT", "/keys/k", value(1_000_000));
     assertThat(answer.statusCode()).isEqualTo(413);
     assertThat(answer.body()).contains("a value has at most 100000 bytes");
   }
 
   @Test
-  void anAddressThatIsTooLongIsToldItsLimit() throws Exception {
+  void oversizedUrlIsRejectedWithTheLimit() throws Exception {
     var answer = send("PUT", "/keys/" + "k".repeat(100_000), value(1));
     assertThat(answer.statusCode()).isEqualTo(414);
     assertThat(answer.body()).contains("the address: at most ");
@@ -139,7 +139,7 @@ class ApiTest {
 
   /** Who has given up is not served, and nobody waits for longer than he said. */
   @Test
-  void aClientSaysForHowLongItWaits() throws Exception {
+  void clientSetsItsOwnDeadline() throws Exception {
     String header = "grpc-timeout";
     var late = send("PUT", "/keys/k", value(100_000), header, "0m");
     assertThat(late.statusCode()).isEqualTo(503);
@@ -177,7 +177,7 @@ class ApiTest {
 
   /** As the draft of the header has it: not the same answer twice, while there is none. */
   @Test
-  void aRepetitionBeforeTheAnswerIsToldSo() throws Exception {
+  void duplicateOfARequestInFlightIsReported() throws Exception {
     var first = slow("\"a\"");
     var paid = PAID.take();
     var repeated = send("POST", "/slow", "{\"cents\":5}", "Idempotency-Key", "\"a\"");
@@ -202,7 +202,7 @@ class ApiTest {
 
   /** It may be open in the browser of somebody who can reach the node. */
   @Test
-  void aPageOfAnotherSiteIsRefused() throws Exception {
+  void crossOriginRequestIsRejected() throws Exception {
     var stranger = send("PUT", "/keys/k", value(1), "Origin", "http://evil.example");
     assertThat(stranger.statusCode()).isEqualTo(403);
     assertThat(stranger.body()).contains("http://evil.example");
@@ -212,14 +212,14 @@ class ApiTest {
   }
 
   @Test
-  void theMethodsThatThereAreAreNamed() throws Exception {
+  void wrongMethodListsTheAllowedOnes() throws Exception {
     var answer = send("POST", "/keys/k", value(1));
     assertThat(answer.statusCode()).isEqualTo(405);
     assertThat(answer.headers().firstValue("Allow")).hasValue("PUT");
   }
 
   @Test
-  void anAnswerThatFailsTellsNothingOfTheInside() throws Exception {
+  void internalErrorRevealsNoDetails() throws Exception {
     var answer = send("GET", "/broken", "");
     assertThat(answer.statusCode()).isEqualTo(500);
     assertThat(answer.body()).doesNotContain("seen");

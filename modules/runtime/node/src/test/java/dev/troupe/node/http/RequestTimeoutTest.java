@@ -32,7 +32,7 @@ class RequestTimeoutTest {
   }
 
   @Test
-  void whatIsNotAnsweredInTimeMayYetBeDone() throws Exception {
+  void timedOutRequestHasAnUnknownOutcome() throws Exception {
     var silent =
         RequestTimeout.told(
             Directives.extractRequest(
@@ -50,7 +50,7 @@ class RequestTimeoutTest {
 
   /** Pekko may close the connection before this was sent, which says nothing false either. */
   @Test
-  void whatAShutdownDoesNotWaitForMayYetBeDone() {
+  void requestAbortedByShutdownHasAnUnknownOutcome() {
     var settings = ServerSettings.create(kit.system().settings().config());
     assertThat(settings.getTerminationDeadlineExceededResponse().status().intValue())
         .isEqualTo(504);

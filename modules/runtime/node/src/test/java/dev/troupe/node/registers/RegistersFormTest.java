@@ -33,7 +33,7 @@ class RegistersFormTest {
   }
 
   @Test
-  void eachCommandIsCarriedOutAndAnsweredAsEver() {
+  void commandsAndRepliesKeepTheirEncoding() {
     assertThat(registers.snapshot()).isEqualTo(bytes("0109 00"));
     command("0101 0162 00", "0104"); // b = ""
     command("0101 0161 0131", "0104"); // a = "1"
@@ -50,7 +50,7 @@ class RegistersFormTest {
   }
 
   @Test
-  void aSnapshotOfFormat1IsAllOfThem() {
+  void format1SnapshotRestoresAllRegisters() {
     registers.restore(bytes("0109 02 0161 02c3a4 0162 00"));
     query("0107 0161", "0108 01 02c3a4");
     query("0107 0162", "0108 01 00");

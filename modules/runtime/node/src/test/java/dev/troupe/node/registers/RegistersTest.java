@@ -49,7 +49,7 @@ class RegistersTest {
   }
 
   @Test
-  void aValueIsReplacedOnlyIfItIsTheExpectedOne() {
+  void valueIsReplacedOnlyIfItIsTheExpectedOne() {
     assertThat(apply(new Put("a", "1"))).isEqualTo(new Done());
     assertThat(apply(new CompareAndSet("a", Optional.of("2"), "3")))
         .isEqualTo(new Different(Optional.of("1")));
@@ -126,14 +126,14 @@ class RegistersTest {
   }
 
   @Test
-  void bytesThatAreNoCommandHaveAFault() {
+  void malformedCommandIsReportedAsAFault() {
     assertThat(registers.fault(new byte[0])).isPresent();
     assertThat(registers.fault(new byte[] {9, 9, 9})).isPresent();
     assertThat(registers.fault(FORM.bytes(new Put("a", "1")))).isEmpty();
   }
 
   @Test
-  void aSnapshotIsAllOfItAndReplacesAll() {
+  void snapshotReplacesTheWholeState() {
     apply(new Put("a", "1"));
     apply(new Put("ä", ""));
     var other = Registers.machine(LIMITS);
@@ -216,7 +216,7 @@ class RegistersTest {
   }
 
   @Test
-  void bytesOfAnotherFormatAreNotGuessedAt() {
+  void unknownFormatIsRejected() {
     assertThatThrownBy(() -> FORM.message(bytes("0201016100")))
         .hasMessageContaining("format 2, this build reads 1: use the build that wrote them");
     assertThatThrownBy(() -> FORM.message(bytes("010d")))
@@ -230,7 +230,7 @@ class RegistersTest {
   }
 
   @Test
-  void aCompareAndSetMustFitIntoACommandOfTheLog() {
+  void compareAndSetMustFitIntoACommandOfTheLog() {
     var config =
         ConfigFactory.parseString("troupe.registers.max-value-bytes = 65536")
             .withFallback(ConfigFactory.load());
@@ -242,7 +242,7 @@ class RegistersTest {
   }
 
   @Test
-  void theLimitOfTheirOwnGroupIsTheOneThatCounts() {
+  void limitOfTheRegistersGroupApplies() {
     String own = "troupe.replicated-log.groups.registers.max-command-bytes";
     var small = ConfigFactory.parseString(own + " = 65536").withFallback(ConfigFactory.load());
     assertThatThrownBy(() -> RegistersSettings.from(small))

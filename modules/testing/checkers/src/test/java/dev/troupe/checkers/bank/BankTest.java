@@ -25,7 +25,7 @@ class BankTest {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
   @Test
-  void aReadOfHalfATransferIsBrokenAndNamesIt() {
+  void readOfHalfATransferIsBrokenAndNamesIt() {
     CheckResult result =
         check(
             new Lines()
@@ -44,7 +44,7 @@ class BankTest {
   }
 
   @Test
-  void aDebtIsBrokenUnlessItIsAllowed() {
+  void debtIsBrokenUnlessItIsAllowed() {
     Lines lines =
         new Lines()
             .call(0, "read", "null", "{'a':5,'b':50}")
@@ -55,7 +55,7 @@ class BankTest {
   }
 
   @Test
-  void anAccountThatVanishesIsBrokenEvenIfItWasEmpty() {
+  void accountThatVanishesIsBrokenEvenIfItWasEmpty() {
     Lines lines =
         new Lines()
             .call(0, "read", "null", "{'a':5,'b':0}")
@@ -66,7 +66,7 @@ class BankTest {
   }
 
   @Test
-  void whereNothingMovedNothingIsJudged() {
+  void historyWithoutTransfersIsUnknown() {
     Lines lines =
         new Lines()
             .call(0, "read", "null", "{'a':5}")
@@ -78,7 +78,7 @@ class BankTest {
   }
 
   @Test
-  void otherFormsAreRefused() {
+  void otherFormatsAreRejected() {
     assertThatThrownBy(() -> check(new Lines().call(0, "read", "null", "[5]")))
         .isInstanceOf(HistoryException.class)
         .hasMessageContaining("operation 1: the result of 'read' must be an object of balances");
@@ -97,7 +97,7 @@ class BankTest {
   }
 
   @Test
-  void theVerdictStays() {
+  void verdictIsInvariantUnderEquivalentHistories() {
     Variations.stay(
         new Bank(false), 5_000, BankTest::history, random -> Variations.swapped(random, true));
     Variations.surviveUnknown(new Bank(false), 5_000, BankTest::history, "transfer", MOVE);

@@ -23,7 +23,7 @@ class CounterBoundsTest {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
   @Test
-  void aCounterThatForgetsOrInventsIsBroken() {
+  void counterThatForgetsOrInventsIsBroken() {
     Lines lines =
         new Lines()
             .call(0, "add", "5")
@@ -42,19 +42,19 @@ class CounterBoundsTest {
   }
 
   @Test
-  void aFailedAddIsNeverCounted() {
+  void failedAddIsNeverCounted() {
     Lines lines = new Lines().call(0, "add", "5").invoke(1, "add", "3").fail(1);
     assertThat(counter(lines.call(3, "read", "null", "8")).verdict()).isEqualTo(Verdict.BROKEN);
   }
 
   @Test
-  void aCounterThatWasNeverReadAfterAnAddIsNotJudged() {
+  void counterThatWasNeverReadAfterAnAddIsNotChecked() {
     assertThat(counter(new Lines().call(3, "read", "null", "0").call(0, "add", "5")).verdict())
         .isEqualTo(Verdict.UNKNOWN);
   }
 
   @Test
-  void whatIsNoNumberOrTooBigIsRefused() {
+  void nonNumericOrOversizedValueIsRejected() {
     assertThatThrownBy(() -> counter(new Lines().call(0, "add", "'x'")))
         .isInstanceOf(HistoryException.class)
         .hasMessageContaining("operation 0: the amount of 'add' must be a whole number");
@@ -75,7 +75,7 @@ class CounterBoundsTest {
   }
 
   @Test
-  void verdictsOnCountersStay() {
+  void counterVerdictIsInvariantUnderEquivalentHistories() {
     Adds.stay(new CounterBounds(), CounterBoundsTest::counters, "3");
   }
 

@@ -24,7 +24,7 @@ class SetBoundsTest {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
   @Test
-  void anAcknowledgedElementThatIsNotInTheEndIsLost() {
+  void acknowledgedElementThatIsNotInTheEndIsLost() {
     CheckResult result =
         set(new Lines().call(0, "add", "7").call(1, "add", "8").call(2, "read", "null", "[8]"));
     assertThat(result.verdict()).isEqualTo(Verdict.BROKEN);
@@ -36,7 +36,7 @@ class SetBoundsTest {
   }
 
   @Test
-  void anElementThatVanishesIsLostEvenIfItComesBack() {
+  void elementThatVanishesIsLostEvenIfItComesBack() {
     CheckResult result =
         set(
             new Lines()
@@ -51,7 +51,7 @@ class SetBoundsTest {
   }
 
   @Test
-  void anElementThatAppearsLateIsStaleNotLost() {
+  void elementThatAppearsLateIsStaleNotLost() {
     CheckResult result =
         set(
             new Lines()
@@ -63,7 +63,7 @@ class SetBoundsTest {
   }
 
   @Test
-  void whatTheLastReadNeedNotShowIsNotJudged() {
+  void elementAddedDuringTheLastReadIsNotChecked() {
     CheckResult result =
         set(new Lines().call(0, "add", "7").call(2, "read", "null", "[7]").call(0, "add", "8"));
     assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
@@ -90,7 +90,7 @@ class SetBoundsTest {
   }
 
   @Test
-  void verdictsOnSetsStay() {
+  void setVerdictIsInvariantUnderEquivalentHistories() {
     Adds.stay(new SetBounds(), SetBoundsTest::sets, "99");
     Variations.stay(new SetBounds(), 5_000, SetBoundsTest::sets, random -> Variations.renamed());
   }
@@ -182,7 +182,7 @@ class SetBoundsTest {
   }
 
   @Test
-  void whatIsNoListIsRefused() {
+  void nonListValueIsRejected() {
     assertThatThrownBy(() -> set(new Lines().call(0, "read", "null", "3")))
         .isInstanceOf(HistoryException.class)
         .hasMessageContaining("must be a list but is 3");

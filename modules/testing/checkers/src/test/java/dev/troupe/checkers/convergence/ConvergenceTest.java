@@ -50,7 +50,7 @@ class ConvergenceTest {
   }
 
   @Test
-  void aReadThatBeganBeforeTheMarkIsNotFinal() {
+  void readThatBeganBeforeTheMarkIsNotFinal() {
     assertThat(
             check(
                     written()
@@ -77,13 +77,13 @@ class ConvergenceTest {
   }
 
   @Test
-  void aValueOutOfThinAirIsBrokenAtAnyTime() {
+  void valueOutOfThinAirIsBrokenAtAnyTime() {
     assertThat(check(written().call(1, "read", "['x',3]")).evidence())
         .containsExactly("read x 3 (operations 4 and 5) saw what nobody wrote");
   }
 
   @Test
-  void withoutAMarkOrTwoReplicasOrWithALateWriteNothingIsJudged() {
+  void withoutAMarkOrTwoReplicasOrWithALateWriteNothingIsChecked() {
     assertThat(check(written().call(1, "read", "['x',1]")).detail()).contains("no settle mark");
     assertThat(
             check(
@@ -111,7 +111,7 @@ class ConvergenceTest {
   }
 
   @Test
-  void theVerdictStays() {
+  void verdictIsInvariantUnderEquivalentHistories() {
     Variations.stay(
         new Convergence(),
         5_000,

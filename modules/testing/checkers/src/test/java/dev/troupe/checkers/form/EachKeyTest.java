@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class EachKeyTest {
 
   @Test
-  void theWorstOfTheVerdictsOnEachAloneWins() {
+  void worstVerdictOfAllKeysWins() {
     SetBounds checker = new SetBounds();
     int[] seen = new int[Verdict.values().length];
     for (int seed = 0; seed < 3_000; seed++) {

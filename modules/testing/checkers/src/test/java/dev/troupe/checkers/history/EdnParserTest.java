@@ -79,12 +79,12 @@ class EdnParserTest {
         "#",
         "#:a 1"
       })
-  void whatIsNoValueIsRefused(String edn) {
+  void malformedEdnIsRejected(String edn) {
     assertThatThrownBy(() -> read(edn)).isInstanceOf(HistoryException.class);
   }
 
   @Test
-  void everyPrefixOfAValueIsRefusedAsCutOff() {
+  void everyPrefixOfAValueIsRejectedAsCutOff() {
     String edn = "{:a [1 #{\"x\\n\"} #tag (\\a)], \"b\" #_ 3 {}}";
     for (int end = 0; end < edn.length(); end++) {
       String prefix = edn.substring(0, end);
@@ -94,14 +94,14 @@ class EdnParserTest {
 
   @ParameterizedTest(name = "[{index}] {0}")
   @ValueSource(strings = {"[", "{", "#a ", "#_ ", "#_ [", "#{", "{[ "})
-  void nestingWithoutEndIsRefusedBeforeTheStackOverflows(String opening) {
+  void deepNestingIsRejectedBeforeTheStackOverflows(String opening) {
     assertThatThrownBy(() -> read(opening.repeat(1_000_000)))
         .isInstanceOf(HistoryException.class)
         .hasMessageContaining("nested more than");
   }
 
   @Test
-  void randomTextIsReadOrRefusedAndNothingElse() {
+  void randomTextIsReadOrRejectedAndNothingElse() {
     Random random = new Random(7);
     String alphabet = "{}[]()\"\\#_:;/,0123456789 \n\tabcNM.+-'^@~`u";
     for (int n = 0; n < 100_000; n++) {

@@ -29,7 +29,7 @@ class EdnTest {
   }
 
   @Test
-  void aProcessGoesOnUnderANewNumberAfterUnknown() throws Exception {
+  void processGoesOnUnderANewNumberAfterUnknown() throws Exception {
     History history =
         new History(
             List.of(

@@ -52,7 +52,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void theNemesisIsLeftOutAndLinesAreThoseOfTheText() {
+  void nemesisIsLeftOutAndLinesAreThoseOfTheText() {
     HistoryFile file =
         read(
             """
@@ -84,7 +84,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void aKeyBesideTheValueIsATupleAndErrorsAreText() {
+  void keyBesideTheValueIsATupleAndErrorsAreText() {
     HistoryFile file =
         read(
             """
@@ -100,7 +100,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void badMapsAreRefusedWithTheirLineAndRemedy() {
+  void badMapsAreRejectedWithTheirLineAndRemedy() {
     String good = "{:process 0, :type :invoke, :f :read}\n";
     String next = "{:process 1, :type :invoke, :f :read}\n";
     refused(good + "{:process 0, :type :ok, :f\n", "line 2: the text ends", "delete the line");
@@ -125,7 +125,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void aCrashedProcessThatComesBackIsRefused() {
+  void crashedProcessThatComesBackIsRejected() {
     refused(
         """
         {:process 0, :type :invoke, :f :write, :value 1}
@@ -161,14 +161,14 @@ class HistoryFileTest {
         INFO [jepsen worker 1] jepsen.util: 1\t:info\t:write\t3\ttimeout
         """,
       })
-  void whatJepsenPrintsIsReadInEachOfItsForms(String log) {
+  void everyJepsenLogFormatIsRead(String log) {
     HistoryFile file = read(log);
     assertThat(file.format()).isEqualTo(Format.LOG);
     assertThat(text(file)).isEqualTo(READ);
   }
 
   @Test
-  void linesThatTellNoOperationAreCounted() {
+  void linesWithoutAnOperationAreCounted() {
     HistoryFile file =
         read(
             """
@@ -190,13 +190,13 @@ class HistoryFileTest {
   }
 
   @Test
-  void anErrorThatIsNoEdnIsKeptAsText() {
+  void errorThatIsNoEdnIsKeptAsText() {
     assertThat(text(read("0 :invoke :read nil\n0 :info :read nil #<Foo {:a\n")))
         .endsWith("1: process 0 unknown read null :read nil #<Foo {:a\n");
   }
 
   @Test
-  void badLogsAreRefusedWithTheirLine() {
+  void badLogsAreRejectedWithTheirLine() {
     String good = "INFO  jepsen.util - 0\t:invoke\t:read\tnil\n";
     refused(good + good + "1 :invoke :read nil", "line 2: process 0 invokes read while", "Mend");
     refused(
@@ -240,7 +240,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void aCommentEndsWithItsLineWhateverEndsThat() {
+  void commentEndsWithItsLineWhateverEndsThat() {
     for (String end : List.of("\n", "\r\n", "\r")) {
       assertThat(read("; mine" + end + "{:process 0 :type :invoke :f :read}" + end).lines())
           .as(end)
@@ -249,7 +249,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void aForcedFormatIsObeyed() {
+  void explicitFormatOverridesDetection() {
     assertThatThrownBy(() -> read("{:process 0 :type :invoke :f :read}", Optional.of(Format.LOG)))
         .isInstanceOf(HistoryException.class)
         .hasMessageContaining("test holds no operation")
@@ -257,7 +257,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void aLargeValueIsReadAndALineWithoutEndIsRefused() {
+  void largeValueIsReadAndALineWithoutEndIsRejected() {
     String value = "\"" + "x".repeat(5_000_000) + "\"";
     assertThat(
             read("{:process 0 :type :invoke :f :write :value %s}".formatted(value))
@@ -273,7 +273,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void whatIsNotUtf8IsRefusedByItsName() {
+  void otherEncodingIsRejectedByName() {
     refused(new byte[] {0x1f, (byte) 0x8b, 8, 0, (byte) 0xc3}, "it is compressed (gzip)");
     refused("0 :invoke :read nil".getBytes(StandardCharsets.UTF_16), "it is UTF-16");
     refused(
@@ -319,7 +319,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void whatBeginsLikeAnOperationIsRefusedAndNotSkipped() {
+  void malformedOperationIsRejectedNotSkipped() {
     String good = "0 :invoke :read nil\n";
     refused(good + "0 :okay :read 3\n", "line 2: the type must be", "is 'okay'");
     refused(good + "jepsen.util - 0 :done :read 3\n", "line 2: the type must be", "is 'done'");
@@ -386,7 +386,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void whatTheIndicesSkipIsCounted() {
+  void skippedIndicesAreCounted() {
     HistoryFile file =
         read(
             """
@@ -405,7 +405,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void aTransactionNeedsNoFunction() {
+  void transactionNeedsNoFunction() {
     assertThat(
             text(
                 read(

@@ -41,7 +41,7 @@ class HistoryRecorderTest {
   }
 
   @Test
-  void whatWasWrittenIsReadBackTheSame() {
+  void recordedHistoryIsReadBackUnchanged() {
     History recorded;
     try (HistoryRecorder recorder = new HistoryRecorder(file, clock::incrementAndGet)) {
       recorder.invoke(0, "submit", invoice("c1/1 \"quoted\" \n ü €"));
@@ -59,7 +59,7 @@ class HistoryRecorderTest {
   }
 
   @Test
-  void anotherThreadIsRefusedSinceItWouldBreakTheOrder() throws Exception {
+  void anotherThreadIsRejectedSinceItWouldBreakTheOrder() throws Exception {
     try (HistoryRecorder recorder = new HistoryRecorder(file, clock::incrementAndGet)) {
       recorder.invoke(0, "a", null);
       AtomicReference<Throwable> seen = new AtomicReference<>();
@@ -74,7 +74,7 @@ class HistoryRecorderTest {
   }
 
   @Test
-  void aClockThatGoesBackIsRefusedAndLeavesNoLine() throws Exception {
+  void clockThatGoesBackIsRejectedAndLeavesNoLine() throws Exception {
     try (HistoryRecorder recorder = new HistoryRecorder(file, clock::decrementAndGet)) {
       recorder.invoke(0, "a", null);
       assertThatThrownBy(() -> recorder.ok(0)).hasMessageContaining("monotonic clock");
@@ -84,7 +84,7 @@ class HistoryRecorderTest {
   }
 
   @Test
-  void aLateAnswerToAnUnknownCallIsRefused() {
+  void lateAnswerToAnUnknownCallIsRejected() {
     try (HistoryRecorder recorder = new HistoryRecorder(file, clock::incrementAndGet)) {
       recorder.invoke(0, "a", null);
       recorder.unknown(0, "no answer");
@@ -93,7 +93,7 @@ class HistoryRecorderTest {
   }
 
   @Test
-  void aFolderThatIsNotThereIsNamed() {
+  void folderThatIsNotThereIsReported() {
     Path missing = folder.resolve("nowhere").resolve("history.jsonl");
     assertThatThrownBy(() -> new HistoryRecorder(missing, clock::get))
         .isInstanceOf(UncheckedIOException.class)
@@ -102,7 +102,7 @@ class HistoryRecorderTest {
   }
 
   @Test
-  void aBadLineIsNamedWithFileLineAndRemedy() throws Exception {
+  void badLineIsNamedWithFileLineAndRemedy() throws Exception {
     String good = "{\"index\":0,\"time\":1,\"process\":0,\"type\":\"invoke\",\"f\":\"a\"}";
     String next = "{\"index\":1,\"time\":2,\"process\":0,\"type\":\"ok\",\"f\":\"a\"}";
     refused(List.of(good, "{\"index\":1,\"ti"), "line 2: no JSON", "delete the line");
@@ -120,7 +120,7 @@ class HistoryRecorderTest {
   }
 
   @Test
-  void aFileThatIsNotThereIsNamed() {
+  void fileThatIsNotThereIsReported() {
     assertThatThrownBy(() -> HistoryFile.read(file))
         .isInstanceOf(HistoryException.class)
         .hasMessageContaining(file.toString())
@@ -128,7 +128,7 @@ class HistoryRecorderTest {
   }
 
   @Test
-  void aFileThatIsNotTextIsNamed() throws Exception {
+  void fileThatIsNotTextIsReported() throws Exception {
     Files.write(file, new byte[] {(byte) 0xff, (byte) 0xfe, '\n'});
     assertThatThrownBy(() -> HistoryFile.read(file))
         .isInstanceOf(HistoryException.class)

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class HistoryTest {
 
   @Test
-  void aCallIsPairedWithTheCompletionOfItsOwnProcess() {
+  void callIsPairedWithTheCompletionOfItsOwnProcess() {
     History history =
         new History(
             List.of(
@@ -31,14 +31,14 @@ class HistoryTest {
   }
 
   @Test
-  void aPendingCallIsUnknownNotFailed() {
+  void pendingCallIsUnknownNotFailed() {
     History history = new History(List.of(op(0, 1, Type.INVOKE, "a")));
     assertThat(history.calls().getFirst().outcome()).isEqualTo(Type.UNKNOWN);
     assertThat(history.calls().getFirst().completion()).isEmpty();
   }
 
   @Test
-  void anUnknownCallHasNotEndedBeforeAnything() {
+  void unknownCallHasNotEndedBeforeAnything() {
     History history =
         new History(
             List.of(
@@ -49,7 +49,7 @@ class HistoryTest {
   }
 
   @Test
-  void aMissingLineIsRefused() {
+  void missingLineIsRejected() {
     assertThatThrownBy(
             () -> new History(List.of(op(0, 1, Type.INVOKE, "a"), op(2, 1, Type.OK, "a"))))
         .isInstanceOf(HistoryException.class)
@@ -57,7 +57,7 @@ class HistoryTest {
   }
 
   @Test
-  void timeThatGoesBackIsRefused() {
+  void timeThatGoesBackIsRejected() {
     assertThatThrownBy(
             () ->
                 new History(
@@ -68,27 +68,27 @@ class HistoryTest {
   }
 
   @Test
-  void aProcessThatDoesTwoThingsAtOnceIsRefused() {
+  void processThatDoesTwoThingsAtOnceIsRejected() {
     assertThatThrownBy(
             () -> new History(List.of(op(0, 7, Type.INVOKE, "a"), op(1, 7, Type.INVOKE, "b"))))
         .hasMessageContaining("process 7 invokes b while its a (index 0) is pending");
   }
 
   @Test
-  void aCompletionWithoutAnInvocationIsRefused() {
+  void completionWithoutAnInvocationIsRejected() {
     assertThatThrownBy(() -> new History(List.of(op(0, 7, Type.OK, "a"))))
         .hasMessageContaining("process 7 completes a but has nothing pending");
   }
 
   @Test
-  void aCompletionOfAnotherFunctionIsRefused() {
+  void completionOfAnotherFunctionIsRejected() {
     assertThatThrownBy(
             () -> new History(List.of(op(0, 7, Type.INVOKE, "a"), op(1, 7, Type.OK, "b"))))
         .hasMessageContaining("completes b but its pending invocation (index 0) is a");
   }
 
   @Test
-  void aValueChangedAfterItWasRecordedDoesNotChangeTheHistory() {
+  void valueChangedAfterItWasRecordedDoesNotChangeTheHistory() {
     ObjectNode value = JsonNodeFactory.instance.objectNode().put("cents", 1);
     Operation op = new Operation(0, 0, 0, Type.INVOKE, "a", value, null);
     value.set("cents", IntNode.valueOf(2));

@@ -56,14 +56,14 @@ class LookAlikesTest {
   }
 
   @Test
-  void twoOperationsOnALineAreRefused() {
+  void twoOperationsOnALineAreRejected() {
     refused(ASKED + "0 :ok :read 3 1 :ok :read 3\n", "line 3: ", "more than one operation");
     refused(ASKED + "0 :info :read nil 1 :ok :read 3\n", "line 3: ", "more than one operation");
   }
 
   /** Else the first word would be all that was written. */
   @Test
-  void severalValuesAreRefused() {
+  void severalValuesAreRejected() {
     refused("0 :invoke :write two words\n", "line 1: ", "a text needs quotes");
     refused(ASKED + "0 :ok :read 3 4 5\n", "line 3: ", "a list [ ]");
     assertThat(last(read(ASKED + "0 :info :read nil Read timed out\n")).error())
@@ -72,7 +72,7 @@ class LookAlikesTest {
 
   /** A client with a name is no nemesis. */
   @Test
-  void aNamedProcessIsRefusedUnlessItIsTheNemesis() {
+  void namedProcessIsRejectedUnlessItIsTheNemesis() {
     String final1 = ":process %s, :type :ok, :f :read, :value 3";
     for (String name : new String[] {":reader", "\"main\"", "\"0\"", "\" 0\"", "\"\""}) {
       refused("{" + final1.formatted(name) + "}", "line 1: ", "process must be a whole number");
@@ -84,7 +84,7 @@ class LookAlikesTest {
 
   /** As tables, Lua and Python write them. */
   @Test
-  void aWholeNumberIsOneHoweverItIsWritten() {
+  void wholeNumberIsOneHoweverItIsWritten() {
     String written =
         "{\"process\":0.0,\"type\":\"invoke\",\"f\":\"write\",\"value\":%s,\"time\":%s}";
     var one = read(written.formatted("[1,{\"a\":-20}]", "1700000000000000000"));
@@ -96,7 +96,7 @@ class LookAlikesTest {
   }
 
   @Test
-  void whatPythonWritesForNoNumberIsRead() {
+  void nanAndInfinityAreRead() {
     assertThat(last(read(JSON.replace("}", ",\"value\":NaN,\"took\":-Infinity}"))).value())
         .hasToString("\"NaN\"");
     refused(JSON.replace("0", "+1"), "plus signs). Mend the line");
@@ -104,7 +104,7 @@ class LookAlikesTest {
 
   /** Short ones too, which the parser has read to their end. */
   @Test
-  void anObjectThatIsCutOffIsToldAsSuch() {
+  void truncatedObjectIsReportedAsTruncated() {
     String cut = JSON + JSON.replace('0', '1').strip();
     for (int length = JSON.length() + 1; length < cut.length(); length++) {
       refused(

@@ -23,7 +23,7 @@ class LawsTest {
   }
 
   @Test
-  void anEmptyHistoryShowsNothing() {
+  void emptyHistoryIsUnknown() {
     for (String name : Laws.names()) {
       var result = Laws.named(name).orElseThrow().check(new History(List.of()));
       assertThat(result.verdict()).as(name).isEqualTo(Verdict.UNKNOWN);

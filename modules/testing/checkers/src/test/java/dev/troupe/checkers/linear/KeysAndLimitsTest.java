@@ -41,7 +41,7 @@ class KeysAndLimitsTest {
         2 = %d
         """
       })
-  void keysAreJudgedApart(String lines) {
+  void keysAreCheckedSeparately(String lines) {
     CheckResult right = REGISTER.check(Lines.of(lines.formatted(1)));
     assertThat(right.verdict()).isEqualTo(Verdict.HOLDS);
     assertThat(right.detail()).startsWith("3 operations on 2 keys, none overlapped");
@@ -56,7 +56,7 @@ class KeysAndLimitsTest {
   }
 
   @Test
-  void aPairThatIsAPlainValueIsNoKey() {
+  void pairThatIsAPlainValueIsNoKey() {
     String lines =
         """
         0 ! write [1,2]
@@ -76,7 +76,7 @@ class KeysAndLimitsTest {
   }
 
   @Test
-  void registersThatNoTransactionLinksAreJudgedApart() {
+  void unlinkedRegistersAreCheckedSeparately() {
     CheckResult result =
         checker("registers")
             .check(
@@ -117,7 +117,7 @@ class KeysAndLimitsTest {
   }
 
   @Test
-  void aLimitIsNamedAndNeverTakenForAVerdict() {
+  void limitIsNamedAndNeverTakenForAVerdict() {
     Spec spec = Specs.ALL.getFirst();
     History history = Generated.large(spec, new Random(1), 1000, 10, 50);
     Model<?> model = LinearModels.named("register").orElseThrow();
@@ -147,7 +147,7 @@ class KeysAndLimitsTest {
 
   /** They need no place, so they are no work. */
   @Test
-  void thousandsOfPendingCallsAtTheEndAreNoWork() {
+  void thousandsOfPendingCallsAtTheEndAreCheap() {
     StringBuilder lines = new StringBuilder("0 ! write 1\n0 =\n0 ! read\n0 = 1\n");
     for (int process = 1; process <= 5000; process++) {
       lines.append(process).append(" ! write ").append(process).append('\n');

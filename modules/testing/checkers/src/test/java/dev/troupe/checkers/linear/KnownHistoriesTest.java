@@ -356,7 +356,7 @@ class KnownHistoriesTest {
 
   /** An acquire can only be left out with its release. */
   @Test
-  void aLockThatTwoHoldIsShownByTwoCalls() {
+  void lockThatTwoHoldIsShownByTwoCalls() {
     StringBuilder lines = new StringBuilder();
     for (int round = 0; round < 40; round++) {
       lines.append("%d ! acquire\n%<d =\n%<d ! release\n%<d =\n".formatted(round % 3));
@@ -373,7 +373,7 @@ class KnownHistoriesTest {
 
   /** A first value needs nobody who brought it, and is gone once another was written. */
   @Test
-  void aRegisterMayBeginWithAValue() {
+  void registerMayBeginWithAValue() {
     Linearizability from0 =
         new Linearizability(LinearModels.named("cas-register", Lines.json("0")).orElseThrow());
     String right = "0 ! read\n0 = 0\n0 ! cas [0,1]\n0 = true\n0 ! read\n0 = 1\n";
@@ -387,7 +387,7 @@ class KnownHistoriesTest {
 
   @ParameterizedTest
   @FieldSource("HISTORIES")
-  void isJudgedAsTheFieldJudgesIt(Known known) {
+  void verdictMatchesTheLiterature(Known known) {
     CheckResult result =
         new Linearizability(LinearModels.named(known.model()).orElseThrow())
             .check(Lines.of(known.lines()));

@@ -43,7 +43,7 @@ class LargeHistoriesTest {
     "queue, 100, 5, 50, false",
     "queue, 60, 5, 50, true",
   })
-  void isJudgedWithinTheLimits(
+  void isCheckedWithinTheLimits(
       String model, int calls, int processes, int unknownOneIn, boolean broken) {
     Spec spec = Specs.ALL.stream().filter(s -> s.model().equals(model)).findFirst().orElseThrow();
     for (long seed = 1; seed <= 2; seed++) {

@@ -33,7 +33,7 @@ class ModelsTest {
         "set          | read                      | [1,1]            | a list without doubles",
         "mutex        | lock                      |                  | mutex does not know 'lock'",
       })
-  void anUnknownValueIsRefusedByName(String model, String asked, String answered, String message) {
+  void unknownValueIsRejectedByName(String model, String asked, String answered, String message) {
     String lines = "0 ! " + asked + "\n0 = " + (answered == null ? "" : answered);
     Linearizability checker = new Linearizability(LinearModels.named(model).orElseThrow());
     assertThatThrownBy(() -> checker.check(Lines.of(lines)))
@@ -63,7 +63,7 @@ class ModelsTest {
 
   /** Sequences share an array; none may see what another appended. */
   @Test
-  void sequencesThatShareElementsStayApart() {
+  void sequencesThatShareAnArrayAreIndependent() {
     for (long seed = 0; seed < 300; seed++) {
       Random random = new Random(seed);
       List<Sequence> sequences = new ArrayList<>(List.of(Sequence.empty()));
@@ -96,7 +96,7 @@ class ModelsTest {
 
   /** Rows share an array too, which must be each one's own whenever it is asked. */
   @Test
-  void rowsThatShareAnArrayStayApart() {
+  void versionsThatShareAnArrayAreIndependent() {
     for (long seed = 0; seed < 300; seed++) {
       Random random = new Random(seed);
       List<Cells> rows = new ArrayList<>(List.of(Cells.empty(), Cells.empty()));

@@ -25,7 +25,7 @@ class PropertiesTest {
 
   @ParameterizedTest
   @FieldSource("SPECS")
-  void anUnknownCallNeverMakesAHistoryBroken(Spec spec) {
+  void unknownCallNeverMakesAHistoryBroken(Spec spec) {
     forEachHistory(
         spec,
         (random, history, verdict) -> {
@@ -46,7 +46,7 @@ class PropertiesTest {
   /** Only an end followed by an invocation says that something came before. */
   @ParameterizedTest
   @FieldSource("SPECS")
-  void theOrderOfConcurrentLinesDoesNotMatter(Spec spec) {
+  void orderOfConcurrentLinesDoesNotMatter(Spec spec) {
     forEachHistory(
         spec,
         (random, history, verdict) -> {
@@ -66,7 +66,7 @@ class PropertiesTest {
 
   @ParameterizedTest
   @FieldSource("SPECS")
-  void theNamesOfValuesDoNotMatter(Spec spec) {
+  void namesOfValuesDoNotMatter(Spec spec) {
     forEachHistory(
         spec,
         (random, history, verdict) -> {

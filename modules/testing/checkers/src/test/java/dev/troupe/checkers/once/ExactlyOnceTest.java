@@ -21,7 +21,7 @@ class ExactlyOnceTest {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
   @Test
-  void whatTookEffectTwiceIsBrokenAndDrawn() {
+  void duplicateEffectIsBrokenAndDrawn() {
     CheckResult result =
         check(
             new Lines()
@@ -38,13 +38,13 @@ class ExactlyOnceTest {
   }
 
   @Test
-  void whatWasAcknowledgedAndIsNotThereIsBroken() {
+  void missingAcknowledgedEffectIsBroken() {
     assertThat(check(new Lines().call(0, "request", "1").call(2, "read", "null", "[]")).evidence())
         .containsExactly("1 acknowledged but not applied: not in the last read");
   }
 
   @Test
-  void whatFailedAndIsThereIsBroken() {
+  void effectOfAFailedRequestIsBroken() {
     assertThat(
             check(new Lines().invoke(0, "request", "1").fail(0).call(2, "read", "null", "[1]"))
                 .evidence())
@@ -52,14 +52,14 @@ class ExactlyOnceTest {
   }
 
   @Test
-  void nothingAcknowledgedOrReadIsNotJudged() {
+  void nothingAcknowledgedOrReadIsNotChecked() {
     assertThat(check(new Lines().call(0, "request", "1")).detail()).contains("never read");
     assertThat(check(new Lines().invoke(0, "request", "1").call(1, "read", "null", "[1]")).detail())
         .contains("no request was acknowledged");
   }
 
   @Test
-  void aRequestWithoutAnIdIsRefused() {
+  void requestWithoutAnIdIsRejected() {
     assertThatThrownBy(() -> check(new Lines().invoke(0, "request", "null")))
         .isInstanceOf(HistoryException.class)
         .hasMessageContaining("operation 0: the value of 'request' must be the request's id");
@@ -72,7 +72,7 @@ class ExactlyOnceTest {
   }
 
   @Test
-  void theVerdictStays() {
+  void verdictIsInvariantUnderEquivalentHistories() {
     Variations.stay(
         new ExactlyOnce(),
         5_000,

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class SessionGuaranteeTest {
 
   @Test
-  void aReadThatMissesTheSessionsOwnWriteIsBroken() {
+  void readThatMissesTheSessionsOwnWriteIsBroken() {
     Lines lines =
         new Lines()
             .call(1, "write", "['x',1]")
@@ -31,7 +31,7 @@ class SessionGuaranteeTest {
   }
 
   @Test
-  void aReadOfNothingAfterOnesOwnWriteIsBroken() {
+  void readOfNothingAfterOnesOwnWriteIsBroken() {
     assertThat(
             verdict(
                 Guarantee.READ_YOUR_WRITES,
@@ -66,7 +66,7 @@ class SessionGuaranteeTest {
   }
 
   @Test
-  void theStoresNumbersShowWritesInTheWrongOrder() {
+  void storesNumbersShowWritesInTheWrongOrder() {
     Lines lines =
         new Lines()
             .call(1, "write", "['x',1]", "['x',1,20]")
@@ -98,7 +98,7 @@ class SessionGuaranteeTest {
   }
 
   @Test
-  void theFieldJoinsProcessesToOneSession() {
+  void fieldJoinsProcessesToOneSession() {
     String form = "{'key':'x','value':%s,'session':'alice'}";
     Lines lines =
         new Lines()
@@ -111,14 +111,14 @@ class SessionGuaranteeTest {
   }
 
   @Test
-  void anUnknownWriteObligesNobody() {
+  void unknownWriteConstrainsNoRead() {
     Lines lines =
         new Lines().invoke(1, "write", "['x',1]").unknown(1).call(1, "read", "['x',null]");
     assertThat(verdict(Guarantee.READ_YOUR_WRITES, lines)).isEqualTo(Verdict.UNKNOWN);
   }
 
   @Test
-  void whatNobodyWroteHasNoPlace() {
+  void readOfAnUnwrittenValueIsBroken() {
     Lines lines = new Lines().call(1, "read", "['x',5]");
     assertThat(SessionGuarantee.all().check(lines.history()).evidence())
         .containsExactly("read x 5 (operations 0 and 1) saw what nobody wrote");
@@ -131,7 +131,7 @@ class SessionGuaranteeTest {
   }
 
   @Test
-  void otherFormsAreRefusedWithTheirOperation() {
+  void otherFormatsAreRejectedWithTheirOperation() {
     refused(new Lines().call(1, "write", "3"), "operation 1: the value of 'write' must be [key");
     refused(new Lines().call(1, "write", "['x',null]"), "with a value to write");
     refused(

@@ -42,7 +42,7 @@ class VersionOrdersTest {
   }
 
   @Test
-  void theVerdictStays() {
+  void verdictIsInvariantUnderEquivalentHistories() {
     Checker checker = SessionGuarantee.all();
     Variations.stay(
         checker, 3_000, VersionOrdersTest::history, random -> Variations.swapped(random, true));

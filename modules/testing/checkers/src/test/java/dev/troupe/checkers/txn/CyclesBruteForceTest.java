@@ -30,7 +30,7 @@ class CyclesBruteForceTest {
   private record Edge(int from, int to, String kind) {}
 
   @Test
-  void cyclesAreNamedAsAListOfAllOfThemNamesThem() {
+  void cycleKindsMatchABruteForceEnumeration() {
     Map<String, Integer> seen = new LinkedHashMap<>();
     int judged = 0;
     int clean = 0;

@@ -24,12 +24,12 @@ class ListAppendBruteForceTest {
   private static final int SEEDS = 30_000;
 
   @Test
-  void serializableIsWhatSomeSerialOrderExplains() {
+  void serializableMatchesABruteForceSearch() {
     agree(Level.SERIALIZABLE, h -> Explanations.serial(h, false), any -> false);
   }
 
   @Test
-  void strictlySerializableIsWhatSomeOrderInRealTimeExplains() {
+  void strictSerializableMatchesABruteForceSearch() {
     agree(Level.STRICT_SERIALIZABLE, h -> Explanations.serial(h, true), any -> false);
   }
 
@@ -39,7 +39,7 @@ class ListAppendBruteForceTest {
    * explain is never broken.
    */
   @Test
-  void snapshotIsolatedIsWhatSomeSnapshotsExplain() {
+  void snapshotIsolationMatchesABruteForceSearch() {
     agree(
         Level.SNAPSHOT_ISOLATION,
         Explanations::snapshot,

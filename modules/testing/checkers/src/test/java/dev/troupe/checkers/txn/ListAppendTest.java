@@ -148,7 +148,7 @@ class ListAppendTest {
 
   @ParameterizedTest
   @MethodSource("classics")
-  void theClassicsAreNamedAndRuleOutTheirLevels(Row row) {
+  void classicAnomaliesAreNamedAndRuleOutTheirLevels(Row row) {
     for (Level level : Level.values()) {
       CheckResult result = new ListAppend(level).check(row.lines().history());
       boolean allowed = row.allowedBy() != null && level.compareTo(row.allowedBy()) <= 0;
@@ -164,7 +164,7 @@ class ListAppendTest {
   }
 
   @Test
-  void aCycleIsToldWithItsReasonsAndDrawnWithArrows() {
+  void cycleIsExplainedAndDrawn() {
     CheckResult result =
         new ListAppend(Level.SERIALIZABLE)
             .check(
@@ -185,7 +185,7 @@ class ListAppendTest {
   }
 
   @Test
-  void anUnknownTransactionThatWasReadCountsWithAllItsAppends() {
+  void unknownTransactionThatWasReadCountsWithAllItsAppends() {
     Lines lines =
         new Lines()
             .invoke(0, "txn", "[['append','x',1],['append','y',1]]")
@@ -203,7 +203,7 @@ class ListAppendTest {
   }
 
   @Test
-  void otherFormsAreRefused() {
+  void otherFormatsAreRejected() {
     refused("'x'", "operation 0: the value of 'txn' must be a list but is \"x\"");
     refused("[['w','x',1]]", "must be [\"append\", key, element] or [\"r\", key, null or list]");
     refused("[['append','x',null]]", "a micro-operation");
@@ -221,7 +221,7 @@ class ListAppendTest {
 
   @ParameterizedTest
   @EnumSource(Isolation.class)
-  void aStoreNeverBreaksItsOwnLevelAndOftenTheNext(Isolation isolation) {
+  void storeNeverBreaksItsOwnLevelAndOftenTheNext(Isolation isolation) {
     Level own =
         switch (isolation) {
           case SERIAL -> Level.STRICT_SERIALIZABLE;
@@ -266,7 +266,7 @@ class ListAppendTest {
 
   @ParameterizedTest
   @EnumSource(Level.class)
-  void theVerdictStays(Level level) {
+  void verdictIsInvariantUnderEquivalentHistories(Level level) {
     Checker checker = new ListAppend(level);
     Variations.stay(
         checker,
@@ -286,7 +286,7 @@ class ListAppendTest {
   // ---- size ----
 
   @Test
-  void twentyThousandTransactionsAreJudged() {
+  void twentyThousandTransactionsAreChecked() {
     for (Isolation isolation : List.of(Isolation.SERIAL, Isolation.READ_COMMITTED)) {
       History history = ToyStore.run(new Plan(isolation, 20_000, 20, 400, 4, 3, 3, 0, false), 1);
       for (Level level : List.of(Level.SERIALIZABLE, Level.STRICT_SERIALIZABLE)) {

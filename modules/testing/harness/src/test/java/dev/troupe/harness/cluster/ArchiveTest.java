@@ -24,7 +24,7 @@ class ArchiveTest {
   private final List<String> progress = new ArrayList<>();
 
   @Test
-  void itIsMadeOnceAndNodesThenLoadLibrariesFromIt() throws Exception {
+  void archiveIsCreatedOnceAndUsedByNodes() throws Exception {
     Path cache = folder.resolve("cache");
     ClusterSpec spec = spec().withArchiveCache(Optional.of(cache));
     run(spec);
@@ -45,7 +45,7 @@ class ArchiveTest {
   }
 
   @Test
-  void aFailureToMakeItIsToldAndTheClusterStartsAnyway() throws Exception {
+  void archiveFailureIsReportedAndTheClusterStarts() throws Exception {
     Path inTheWay = Files.writeString(folder.resolve("cache"), "a file");
     run(spec().withArchiveCache(Optional.of(inTheWay)));
     assertThat(progress)

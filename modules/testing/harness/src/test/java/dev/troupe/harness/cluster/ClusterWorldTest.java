@@ -97,7 +97,7 @@ class ClusterWorldTest {
   }
 
   @Test
-  void aNodeThatEndsWhileStartingIsNamedWithItsCodeAndItsLastWords() {
+  void nodeThatExitsDuringStartupIsReportedWithCodeAndOutput() {
     assertThatThrownBy(() -> start(2, "dummy.fails = node-2"))
         .isInstanceOf(WorldException.class)
         .hasMessageContaining("node-2 exited with code 3")
@@ -106,7 +106,7 @@ class ClusterWorldTest {
   }
 
   @Test
-  void aNodeThatIsNeverReadyIsNamedWithTheLimit() {
+  void nodeThatIsNeverReadyIsNamedWithTheLimit() {
     ClusterSpec spec =
         Clusters.of(folder, DummyNode.class, 2)
             .withExtra(ConfigFactory.parseString("dummy.never-ready = node-2"))
@@ -120,7 +120,7 @@ class ClusterWorldTest {
   }
 
   @Test
-  void aDownedNodeIsStartedAgain() throws Exception {
+  void downedNodeIsStartedAgain() throws Exception {
     start(3);
     tell(world.http("node-1"), "/exit?255");
     assertThat(await(world, () -> count("node-1 node-ready") == 2)).isTrue();
@@ -131,7 +131,7 @@ class ClusterWorldTest {
   }
 
   @Test
-  void aNodeThatFailsIsStartedAgainAndItsLastWordsAreTold() {
+  void failedNodeIsRestartedAndItsOutputReported() {
     start(2);
     tell(world.http("node-2"), "/exit?7");
     assertThat(await(world, () -> count("node-2 node-ready") == 2)).isTrue();
@@ -145,7 +145,7 @@ class ClusterWorldTest {
 
   /** Such a node would only end in the same way again. */
   @Test
-  void aNodeThatCannotBeUsedStaysDownUntilItIsRestarted() {
+  void misconfiguredNodeStaysDownUntilRestarted() {
     start(2);
     tell(world.http("node-2"), "/exit?2");
     assertThat(await(world, () -> count("node-2 node-exited") == 1)).isTrue();
@@ -158,7 +158,7 @@ class ClusterWorldTest {
 
   /** A script says when the victims of its faults return. */
   @Test
-  void aNodeThatIsCrashedBeforeItsRestartStaysDown() {
+  void nodeThatIsCrashedBeforeItsRestartStaysDown() {
     start(2);
     tell(world.http("node-2"), "/exit?7");
     assertThat(await(world, () -> count("node-2 node-exited") == 1)).isTrue();
@@ -173,7 +173,7 @@ class ClusterWorldTest {
   }
 
   @Test
-  void aCrashIsAKillAndARestartFindsTheSameData() throws Exception {
+  void crashIsAKillAndARestartFindsTheSameData() throws Exception {
     start(2);
     long pid = world.pid("node-2").orElseThrow();
     Path kept = Files.writeString(folder.resolve("node-2/data/kept"), "kept");
@@ -195,7 +195,7 @@ class ClusterWorldTest {
   }
 
   @Test
-  void aPausedNodeStandsStillUntilItIsResumed() throws Exception {
+  void pausedNodeDoesNotRespondUntilResumed() throws Exception {
     start(2);
     URI http = world.http("node-2");
     world.pause("node-2");
@@ -217,7 +217,7 @@ class ClusterWorldTest {
   }
 
   @Test
-  void whatANodeReportsIsHeardInOrderAndSoon() throws Exception {
+  void traceEventsArriveInOrderAndPromptly() throws Exception {
     start(1);
     List<Long> lags = new ArrayList<>();
     world.onTrace(
@@ -242,7 +242,7 @@ class ClusterWorldTest {
   }
 
   @Test
-  void aLineThatIsNoEventIsReportedAndNotPassedOver() throws Exception {
+  void malformedTraceLineIsReported() throws Exception {
     start(1);
     get(world.http("node-1"), "/append?nonsense%0A");
     assertThat(await(world, () -> count("node-1 trace-unreadable") == 1)).isTrue();
@@ -250,7 +250,7 @@ class ClusterWorldTest {
   }
 
   @Test
-  void linkRulesAreToldWithBothEnds() {
+  void linkEventsNameBothEnds() {
     start(2);
     world.link("node-1", "node-2", new LinkRule.Stall());
     world.link("node-2", "node-1", new LinkRule.Slow(Duration.ofMillis(40), Duration.ofMillis(9)));
@@ -262,7 +262,7 @@ class ClusterWorldTest {
   }
 
   @Test
-  void closingEndsAllAndFreesPortsAlsoOfPausedNodes() throws Exception {
+  void closeStopsAllNodesAndFreesPortsEvenIfPaused() throws Exception {
     start(2);
     List<Long> pids = List.of(world.pid("node-1").get(), world.pid("node-2").get());
     InetAddress address = InetAddress.getByName(world.http("node-2").getHost());
@@ -307,7 +307,7 @@ class ClusterWorldTest {
   }
 
   @Test
-  void twoWorldsAtATimeDoNotMeet() {
+  void concurrentWorldsAreIsolated() {
     start(1);
     try (ClusterWorld other =
         ClusterWorld.open(
@@ -318,7 +318,7 @@ class ClusterWorldTest {
   }
 
   @Test
-  void aPortThatAnotherProgramHoldsIsNamed() throws Exception {
+  void portThatAnotherProgramHoldsIsReported() throws Exception {
     try (ServerSocket holder = new ServerSocket(0)) {
       int port = holder.getLocalPort();
       ClusterSpec spec = Clusters.of(folder, DummyNode.class, 1).withHttpPort(port);
@@ -330,7 +330,7 @@ class ClusterWorldTest {
   }
 
   @Test
-  void aFolderThatCannotBeMadeIsNamed() throws Exception {
+  void folderThatCannotBeMadeIsReported() throws Exception {
     Path file = Files.writeString(folder.resolve("file"), "in the way");
     open(Clusters.of(file, DummyNode.class, 1));
     assertThatThrownBy(world::start)
@@ -339,7 +339,7 @@ class ClusterWorldTest {
   }
 
   @Test
-  void anUnknownNodeIsNamed() {
+  void unknownNodeIsReported() {
     open(Clusters.of(folder, DummyNode.class, 1));
     assertThatThrownBy(() -> world.crash("node-9"))
         .isInstanceOf(WorldException.class)

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class LoopbackTest {
 
   @Test
-  void aNetworkThatAnotherRunHoldsIsNotTakenAndOneThatWasFreedIs() {
+  void networkThatAnotherRunHoldsIsNotTakenAndOneThatWasFreedIs() {
     String first;
     try (Loopback mine = Loopback.claim(new Random(3));
         Loopback other = Loopback.claim(new Random(3))) {
@@ -30,7 +30,7 @@ class LoopbackTest {
   }
 
   @Test
-  void whereOnlyOneLoopbackAddressExistsTheRemedyIsTold() {
+  void singleLoopbackAddressIsReportedWithTheRemedy() {
     List<InetSocketAddress> tried = new ArrayList<>();
     assertThatThrownBy(
             () ->
@@ -46,7 +46,7 @@ class LoopbackTest {
   }
 
   @Test
-  void whereAddressesWereAddedByHandThoseAreUsed() throws Exception {
+  void manuallyAddedAddressesAreUsed() throws Exception {
     try (ServerSocket socket = new ServerSocket(0)) {
       try (Loopback loopback =
           Loopback.claim(

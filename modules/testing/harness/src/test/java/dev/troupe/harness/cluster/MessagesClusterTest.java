@@ -36,7 +36,7 @@ class MessagesClusterTest {
   @TempDir Path folder;
 
   @Test
-  void whatOneHasSentIsPairedWithWhatTheOtherHasReceived() {
+  void sendsArePairedWithReceipts() {
     try (ClusterWorld world = open(folder, NodeMain.class, "registers")) {
       world.watchMessages();
       world.start();

@@ -20,7 +20,7 @@ class ReaperTest {
   }
 
   @Test
-  void whatIsLeftOnTheListIsKilledAndNothingElse() throws Exception {
+  void onlyListedProcessesAreKilled() throws Exception {
     List<Process> listed = List.of(sleeper(), sleeper(), sleeper());
     Process struckOff = sleeper();
     Process never = sleeper();
@@ -40,7 +40,7 @@ class ReaperTest {
   }
 
   @Test
-  void itDoesNotMindASignalFromTheTerminal() throws Exception {
+  void reaperIgnoresTerminalSignals() throws Exception {
     Process listed = sleeper();
     Reaper reaper = new Reaper();
     reaper.add(listed.pid());

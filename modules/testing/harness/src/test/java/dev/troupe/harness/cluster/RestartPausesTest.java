@@ -11,7 +11,7 @@ class RestartPausesTest {
   private final RestartPauses pauses = new RestartPauses();
 
   @Test
-  void theyGrowToALimitAndAreShortAgainWhenItHasRunForAWhile() {
+  void backoffGrowsToALimitAndResetsAfterAStableRun() {
     assertThat(Stream.generate(() -> pauses.after(Duration.ofSeconds(3)).toMillis()).limit(7))
         .containsExactly(500L, 1_000L, 2_000L, 4_000L, 8_000L, 10_000L, 10_000L);
     assertThat(pauses.after(Duration.ofSeconds(11))).isEqualTo(RestartPauses.FIRST);

@@ -20,7 +20,7 @@ class TraceFileTest {
   private final List<TraceEvent> events = new ArrayList<>();
 
   @Test
-  void aLineIsAnEventOnlyWhenItsEndIsThere() throws IOException {
+  void incompleteLineIsNotAnEvent() throws IOException {
     try (TraceFile trace = new TraceFile(file(), "node-1")) {
       trace.poll(events::add); // No file yet.
       append("{\"at\":5,\"node\":\"node-1\",\"what\":\"le");
@@ -40,7 +40,7 @@ class TraceFileTest {
   }
 
   @Test
-  void aLineTornByACrashIsForgottenAndNotGluedToTheNextLife() throws IOException {
+  void tornLineIsDiscardedAfterARestart() throws IOException {
     try (TraceFile trace = new TraceFile(file(), "node-1")) {
       append("{\"at\":5,\"node\":\"node-1\",\"what\":\"whole\"}\n{\"at\":6,\"no");
       trace.writerDied(events::add);
@@ -51,7 +51,7 @@ class TraceFileTest {
   }
 
   @Test
-  void whatAnEarlierRunWroteIsNotHeardAgain() throws IOException {
+  void eventsOfAnEarlierRunAreSkipped() throws IOException {
     append("{\"at\":5,\"node\":\"node-1\",\"what\":\"old\"}\n");
     try (TraceFile trace = new TraceFile(file(), "node-1")) {
       trace.skipToEnd();
@@ -62,7 +62,7 @@ class TraceFileTest {
   }
 
   @Test
-  void whoFollowsANodeFromTheStartHearsNothingOfAnEarlierRun() throws IOException {
+  void tailFromStartupSkipsAnEarlierRun() throws IOException {
     Path trace = folder.resolve("node-1/trace.jsonl");
     Files.createDirectories(trace.getParent());
     Files.writeString(trace, "{\"at\":5,\"node\":\"node-1\",\"what\":\"member-up\"}\n");
@@ -75,7 +75,7 @@ class TraceFileTest {
   }
 
   @Test
-  void aTraceThatItsWriterBeganAnewIsReadFromTheStart() throws IOException {
+  void recreatedTraceIsReadFromTheStart() throws IOException {
     try (TraceFile trace = new TraceFile(file(), "node-1")) {
       append("{\"at\":5,\"node\":\"node-1\",\"what\":\"long-winded\"}\n{\"at\":");
       trace.poll(events::add);
@@ -86,7 +86,7 @@ class TraceFileTest {
   }
 
   @Test
-  void whatIsNoEventIsReportedWithItsText() throws IOException {
+  void malformedLineIsReportedWithItsText() throws IOException {
     try (TraceFile trace = new TraceFile(file(), "node-1")) {
       append("not json\n[1]\n{\"what\":\"no time\"}\n");
       trace.poll(events::add);
@@ -98,7 +98,7 @@ class TraceFileTest {
   }
 
   @Test
-  void aTraceThatCannotBeReadIsReportedOnce() throws IOException {
+  void traceThatCannotBeReadIsReportedOnce() throws IOException {
     Files.createDirectory(file());
     try (TraceFile trace = new TraceFile(file(), "node-1")) {
       trace.poll(events::add);

@@ -43,14 +43,14 @@ class UnwatchedClusterTest {
   }
 
   @Test
-  void noMessageIsNotedUnlessItIsAskedFor() {
+  void messagesAreRecordedOnlyOnRequest() {
     assertThat(world.traffic().messages()).isEmpty();
     assertThat(folder.resolve("node-1/trace.jsonl")).isNotEmptyFile();
     assertThat(folder.resolve("node-1/messages.jsonl")).doesNotExist();
   }
 
   @Test
-  void clocksAreWrongWhereAndAsLongAsTheLauncherWants() {
+  void clockSkewFollowsTheLaunchersCommands() {
     assertThat(await(world, () -> CLOCKS.size() == 2)).isTrue();
     assertThat(ahead("node-1")).isBetween(-500L, 500L);
     long offset = monotonicAhead("node-1");

@@ -49,18 +49,18 @@ class WorldLoopTest {
   }
 
   @Test
-  void aConditionOnTimeAloneIsSeenThoughNothingHappens() {
+  void conditionOnTimeAloneIsSeenThoughNothingHappens() {
     assertThat(loop.runUntil(() -> loop.now().toMillis() > 50, Duration.ofDays(1))).isTrue();
   }
 
   @Test
-  void theLimitEndsTheLoop() {
+  void limitEndsTheLoop() {
     assertThat(loop.runUntil(() -> false, Duration.ofMillis(20))).isFalse();
     assertThat(loop.runUntil(() -> true, Duration.ZERO)).isTrue();
   }
 
   @Test
-  void aPostFromAnotherThreadWakesALoopThatWaitsForEver() {
+  void postFromAnotherThreadWakesAnIdleLoop() {
     Thread.ofPlatform().start(() -> loop.post(() -> ran.add(1)));
     assertThat(loop.runUntil(() -> !ran.isEmpty(), ChronoUnit.FOREVER.getDuration())).isTrue();
   }
@@ -74,7 +74,7 @@ class WorldLoopTest {
   }
 
   @Test
-  void aTaskThatFailsEndsTheRunAndTheLoopCanGoOn() {
+  void taskThatFailsEndsTheRunAndTheLoopCanGoOn() {
     loop.post(
         () -> {
           throw new IllegalStateException("task failed");
@@ -84,7 +84,7 @@ class WorldLoopTest {
   }
 
   @Test
-  void aTaskMustNotWaitInTheLoop() {
+  void taskMustNotWaitInTheLoop() {
     loop.post(() -> loop.runUntil(() -> true, LIMIT));
     assertThatThrownBy(() -> loop.runUntil(() -> false, LIMIT))
         .isInstanceOf(IllegalStateException.class)

@@ -29,7 +29,7 @@ class FaultyClocksTest {
               Trace.none()));
 
   @Test
-  void aJumpIsOfTheWallClockAloneAndStays() {
+  void jumpAffectsOnlyTheWallClockAndPersists() {
     pass(10);
     assertClocks(10, 10);
     change("PT-30S 1.0");
@@ -40,7 +40,7 @@ class FaultyClocksTest {
   }
 
   @Test
-  void aDriftIsOfBothClocksAndNoneGoesBackWhenItEnds() {
+  void driftAffectsBothClocksAndEndsWithoutAStepBack() {
     pass(10);
     change("PT0S 1.5");
     pass(20);
@@ -55,7 +55,7 @@ class FaultyClocksTest {
 
   /** Its monotonic clock begins anew; the wall clock is the machine's. */
   @Test
-  void theNextLifeOfANodeGoesOnWithTheWallClockAsItWas() {
+  void wallClockSkewSurvivesARestart() {
     change("PT-30S 1.5");
     pass(20);
     assertThat(clocks.sum()).hasToString("PT-20S 1.5");
@@ -65,7 +65,7 @@ class FaultyClocksTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", "true", "PT1S", "1s 1.0", "PT1S fast", "PT1S 0", "PT1S Infinity", "PT1S 1 1"})
-  void whatIsNoChangeIsNamedWithAnExample(String line) {
+  void malformedChangeIsRejectedWithAnExample(String line) {
     assertThatThrownBy(() -> FaultyClocks.after(line))
         .isInstanceOf(SettingsException.class)
         .hasMessageContaining("'%s' is no change of clocks", line)

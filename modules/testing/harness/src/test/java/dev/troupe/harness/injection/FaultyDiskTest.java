@@ -46,7 +46,7 @@ class FaultyDiskTest {
   }
 
   @Test
-  void powerThatFailsTakesWhatWasNotForcedAndTearsTheLastWrite() throws IOException {
+  void powerCutDiscardsUnsyncedDataAndTearsTheLastWrite() throws IOException {
     for (int seed = 0; seed < 20; seed++) {
       String name = "log-" + seed;
       try (AppendFile file = journal.openForAppend(name)) {
@@ -60,7 +60,7 @@ class FaultyDiskTest {
   }
 
   @Test
-  void whatWasForcedStaysWhateverBecomesOfItsName() throws IOException {
+  void syncedDataSurvivesRenames() throws IOException {
     try (AppendFile file = journal.openForAppend("new.tmp")) {
       append(file, "snapshot");
       file.force();
@@ -81,7 +81,7 @@ class FaultyDiskTest {
 
   /** It was there before anybody took notes, so somebody has forced it. */
   @Test
-  void anOlderFileStaysWhole() throws IOException {
+  void preexistingFileIsNotTruncated() throws IOException {
     Files.writeString(data.resolve("journal").resolve("old"), "old");
     journal.openForAppend("old").close();
     FaultyDisk.cutPower(data, new Random(1));
@@ -89,7 +89,7 @@ class FaultyDiskTest {
   }
 
   @Test
-  void aDiskIsFullOrFailsUntilItIsToldOtherwise() throws IOException {
+  void diskFaultLastsUntilItIsChanged() throws IOException {
     try (AppendFile file = journal.openForAppend("log")) {
       disk.change(Condition.parse("disk full=true failing=false latency=PT0S"));
       assertThat(journal.usableBytes()).isZero();
@@ -113,7 +113,7 @@ class FaultyDiskTest {
         "disk full=yes failing=false latency=PT0S",
         "disk full=true failing=false latency=soon"
       })
-  void aLineThatIsNotUnderstoodIsRefused(String line) {
+  void lineThatIsNotUnderstoodIsRejected(String line) {
     assertThatThrownBy(() -> Condition.parse(line))
         .isInstanceOf(SettingsException.class)
         .hasMessageContaining("'" + line + "' says nothing of a disk");

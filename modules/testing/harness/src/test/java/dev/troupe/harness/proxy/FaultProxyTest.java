@@ -61,7 +61,7 @@ class FaultProxyTest {
   }
 
   @Test
-  void aStalledLinkHoldsItsBytesAndHealingDeliversThemAll() throws Exception {
+  void stalledLinkHoldsItsBytesAndHealingDeliversThemAll() throws Exception {
     Wire ab = wires.wire("a", "b");
     wires.proxy.link("a", "b", new LinkRule.Stall());
     CompletableFuture<Void> writer = Streams.numbers(ab.near(), 50_000);
@@ -75,7 +75,7 @@ class FaultProxyTest {
   }
 
   @Test
-  void aStalledLinkDoesNotStallTheWayBack() throws IOException {
+  void stalledLinkDoesNotStallTheWayBack() throws IOException {
     Wire ab = wires.wire("a", "b");
     Wire ba = wires.wire("b", "a");
     wires.proxy.link("a", "b", new LinkRule.Stall());
@@ -89,7 +89,7 @@ class FaultProxyTest {
   }
 
   @Test
-  void aStalledLinkDoesNotReachTheOtherNodeEvenByConnecting() throws IOException {
+  void stalledLinkDoesNotReachTheOtherNodeEvenByConnecting() throws IOException {
     wires.proxy.link("a", "b", new LinkRule.Stall());
     Socket near = wires.connect("a", "b");
     near.getOutputStream().write("late".getBytes());
@@ -102,7 +102,7 @@ class FaultProxyTest {
   }
 
   @Test
-  void aStalledLinkPushesBackOnTheSenderInsteadOfFillingMemory() throws Exception {
+  void stalledLinkAppliesBackpressure() throws Exception {
     wires.proxy.link("a", "b", new LinkRule.Stall());
     try (SocketChannel near = SocketChannel.open()) {
       near.bind(new InetSocketAddress(Wires.address("a"), 0));
@@ -113,7 +113,7 @@ class FaultProxyTest {
   }
 
   @Test
-  void aStallAlsoHoldsWhatTheProxyHasTakenAlready() throws Exception {
+  void stallAlsoHoldsWhatTheProxyHasTakenAlready() throws Exception {
     Wire ab = wires.wire("a", "b");
     int megabytes = 100; // More than the system's own buffers hold of a receiver that is slow.
     CompletableFuture<Void> writer = Streams.megabytes(ab.near(), megabytes);
@@ -139,7 +139,7 @@ class FaultProxyTest {
   }
 
   @Test
-  void aDropAlsoSwallowsWhatTheProxyHasTakenAlready() throws Exception {
+  void dropAlsoSwallowsWhatTheProxyHasTakenAlready() throws Exception {
     Wire ab = wires.wire("a", "b");
     wires.proxy.link("a", "b", new LinkRule.Slow(Duration.ofHours(1), Duration.ZERO));
     ab.send("late");
@@ -150,7 +150,7 @@ class FaultProxyTest {
   }
 
   @Test
-  void aReceiverThatDoesNotReadPushesBackThroughAPassingAndASlowLink() throws Exception {
+  void slowReceiverAppliesBackpressureOnHealthyAndSlowLinks() throws Exception {
     for (LinkRule rule :
         List.of(
             new LinkRule.Pass(),
@@ -167,7 +167,7 @@ class FaultProxyTest {
   }
 
   @Test
-  void aDroppingLinkSwallowsAndHealingResetsTheBrokenStream() throws Exception {
+  void droppingLinkSwallowsAndHealingResetsTheBrokenStream() throws Exception {
     Wire ab = wires.wire("a", "b");
     wires.proxy.link("a", "b", new LinkRule.Drop());
     ab.send("gone");
@@ -185,7 +185,7 @@ class FaultProxyTest {
   }
 
   @Test
-  void aConnectionMadeWhileDroppingIsSwallowedWholeAndResetOnHealing() throws Exception {
+  void connectionMadeWhileDroppingIsSwallowedWholeAndResetOnHealing() throws Exception {
     wires.proxy.link("a", "b", new LinkRule.Drop());
     Socket near = wires.connect("a", "b");
     near.getOutputStream().write("hello".getBytes());
@@ -195,7 +195,7 @@ class FaultProxyTest {
   }
 
   @Test
-  void aDroppingLinkHidesThatItsSenderIsGone() throws Exception {
+  void droppingLinkHidesThatItsSenderIsGone() throws Exception {
     Wire ab = wires.wire("a", "b");
     wires.proxy.link("a", "b", new LinkRule.Drop());
     ab.near().close();
@@ -206,7 +206,7 @@ class FaultProxyTest {
   }
 
   @Test
-  void aRefusingLinkResetsWhatIsOpenAndWhatComesAndNobodyElse() throws Exception {
+  void refusingLinkResetsOnlyItsOwnConnections() throws Exception {
     Wire ab = wires.wire("a", "b");
     Wire cb = wires.wire("c", "b");
     wires.proxy.link("a", "b", new LinkRule.Refuse());
@@ -233,7 +233,7 @@ class FaultProxyTest {
   }
 
   @Test
-  void aSlowLinkTakesItsTimeAndJitterKeepsTheOrder() throws Exception {
+  void slowLinkTakesItsTimeAndJitterKeepsTheOrder() throws Exception {
     Wire ab = wires.wire("a", "b");
     wires.proxy.link("a", "b", new LinkRule.Slow(Duration.ofMillis(50), Duration.ofMillis(40)));
     long start = System.nanoTime();
@@ -246,7 +246,7 @@ class FaultProxyTest {
   }
 
   @Test
-  void theEndOfAStreamDoesNotOvertakeSlowBytes() throws Exception {
+  void endOfAStreamDoesNotOvertakeSlowBytes() throws Exception {
     Wire ab = wires.wire("a", "b");
     wires.proxy.link("a", "b", new LinkRule.Slow(Duration.ofMillis(100), Duration.ZERO));
     ab.send("last words");
@@ -255,7 +255,7 @@ class FaultProxyTest {
   }
 
   @Test
-  void theEndOfAStreamIsAsSlowAsItsBytes() throws Exception {
+  void endOfAStreamIsAsSlowAsItsBytes() throws Exception {
     Wire ab = wires.wire("a", "b");
     wires.proxy.link("a", "b", new LinkRule.Slow(Duration.ofMillis(50), Duration.ZERO));
     long start = System.nanoTime();
@@ -306,7 +306,7 @@ class FaultProxyTest {
   }
 
   @Test
-  void aPeerThatResetsIsSeenAsAResetOnTheOtherSide() throws Exception {
+  void peerThatResetsIsSeenAsAResetOnTheOtherSide() throws Exception {
     Wire ab = wires.wire("a", "b");
     ab.far().setSoLinger(true, 0);
     ab.far().close();
@@ -314,14 +314,14 @@ class FaultProxyTest {
   }
 
   @Test
-  void aNodeThatDoesNotListenLooksDeadAndNotSilent() throws Exception {
+  void nodeThatDoesNotListenLooksDeadAndNotSilent() throws Exception {
     wires.stopListening("b");
     Socket near = wires.connect("a", "b");
     Streams.assertThatItIsReset(near);
   }
 
   @Test
-  void aSourceThatIsNoNodeIsResetAndCounted() throws Exception {
+  void sourceThatIsNoNodeIsResetAndCounted() throws Exception {
     try (Socket stranger = new Socket(Wires.address("b"), Wires.LISTEN, Wires.address("z"), 0)) {
       Streams.assertThatItIsReset(stranger);
     }
@@ -343,7 +343,7 @@ class FaultProxyTest {
   }
 
   @Test
-  void aTakenPortIsNamedAndTheOthersAreFreed() throws Exception {
+  void takenPortIsNamedAndTheOthersAreFreed() throws Exception {
     Endpoint free = endpoint("x");
     Endpoint taken = endpoint("a");
     assertThatThrownBy(() -> FaultProxy.open(List.of(free, taken), new Random(1)))
@@ -354,7 +354,7 @@ class FaultProxyTest {
   }
 
   @Test
-  void anUnknownNodeIsNamed() {
+  void unknownNodeIsReported() {
     assertThatThrownBy(() -> wires.proxy.link("a", "q", new LinkRule.Pass()))
         .isInstanceOf(WorldException.class)
         .hasMessageContaining("from a to q")

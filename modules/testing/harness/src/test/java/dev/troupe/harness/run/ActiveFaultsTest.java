@@ -21,7 +21,7 @@ class ActiveFaultsTest {
   private final ActiveFaults damage = new ActiveFaults(world);
 
   @Test
-  void nodePausedTwiceGoesOnWhenTheSecondPauseEnds() {
+  void nodePausedTwiceResumesAfterTheSecondPause() {
     Runnable first = damage.pause("node-1");
     Runnable second = damage.pause("node-1");
     first.run();
@@ -60,7 +60,7 @@ class ActiveFaultsTest {
   }
 
   @Test
-  void powerThatFailsTakesWhatACrashHadLeft() {
+  void powerCutAppliesToACrashedNode() {
     Runnable crash = damage.crash("node-1");
     Runnable cut = damage.cutPower("node-1");
     cut.run();
@@ -69,7 +69,7 @@ class ActiveFaultsTest {
   }
 
   @Test
-  void aDiskHasAllThatItIsTold() {
+  void diskFaultsCombine() {
     Runnable full = damage.disk("node-1", DiskCondition.FULL);
     Runnable slow = damage.disk("node-1", DiskCondition.slow(Duration.ofMillis(7)));
     Runnable faster = damage.disk("node-1", DiskCondition.slow(Duration.ofMillis(3)));
@@ -85,7 +85,7 @@ class ActiveFaultsTest {
   }
 
   @Test
-  void pauseThatTheWorldRefusedHoldsNothing() {
+  void rejectedPauseIsNotActive() {
     world.refusePause("node-1", "it is down");
     assertThatThrownBy(() -> damage.pause("node-1")).isInstanceOf(WorldException.class);
     damage.crash("node-1").run();
@@ -103,7 +103,7 @@ class ActiveFaultsTest {
   }
 
   @Test
-  void slowLinkIsSlowAgainAfterACutAndNoSlownessHealsACut() {
+  void delayResumesAfterAPartitionAndNeverHealsOne() {
     Runnable slow = damage.link("node-1", "node-2", SLOW);
     Runnable cut = damage.link("node-1", "node-2", CUT);
     Runnable slower = damage.link("node-1", "node-2", SLOW);
@@ -120,7 +120,7 @@ class ActiveFaultsTest {
   }
 
   @Test
-  void amongCutsTheNewestCountsAndTheOlderComesBack() {
+  void newestPartitionAppliesAndTheOlderOneResumes() {
     Runnable cut = damage.link("node-1", "node-2", CUT);
     Runnable drop = damage.link("node-1", "node-2", DROP);
     Runnable cutAgain = damage.link("node-1", "node-2", CUT);

@@ -14,7 +14,7 @@ class MachineStepsTest {
   }
 
   @Test
-  void whatAnotherMemberToldBeforeIsRepeated() {
+  void stepReportedByAnotherMemberIsADuplicate() {
     assertThat(counts("a", "write", 1)).isTrue();
     assertThat(counts("a", "write", 2)).isTrue();
     assertThat(counts("b", "write", 1)).isFalse();
@@ -24,14 +24,14 @@ class MachineStepsTest {
   }
 
   @Test
-  void oneStepMayBeToldInSeveralEventsOfOneMember() {
+  void oneStepMayHaveSeveralEventsOnOneMember() {
     assertThat(counts("a", "raise", 7)).isTrue();
     assertThat(counts("a", "write", 7)).isTrue();
     assertThat(counts("b", "raise", 7)).isFalse();
   }
 
   @Test
-  void whatANodeTellsAgainAfterItsRestartIsRepeated() {
+  void stepReplayedAfterARestartIsADuplicate() {
     assertThat(counts("a", "write", 7)).isTrue();
     assertThat(steps.isRepeated(TraceEvent.of(0, "a", "crashed"))).isFalse();
     assertThat(counts("a", "write", 7)).isFalse();
@@ -39,7 +39,7 @@ class MachineStepsTest {
   }
 
   @Test
-  void twoMachinesAreTwo() {
+  void stateMachinesAreTrackedSeparately() {
     assertThat(counts("a", "write", 9)).isTrue();
     assertThat(
             steps.isRepeated(TraceEvent.of(0, "b", "write", "machine", "registers", "index", 1L)))
@@ -48,7 +48,7 @@ class MachineStepsTest {
   }
 
   @Test
-  void stepsWithoutAnIndexAreOfAMachineThatIsThereOnce() {
+  void stepsWithoutAnIndexAreNeverDuplicates() {
     var write = TraceEvent.of(0, "a", "write", "machine", "database");
     assertThat(steps.isRepeated(write)).isFalse();
     assertThat(steps.isRepeated(write)).isFalse();

@@ -70,7 +70,7 @@ class RunTest {
   }
 
   @Test
-  void timedFaultStrikesAtItsTimeAfterTheClientsBeganAndHealsAfterItsFor() {
+  void timedFaultStartsRelativeToTheClientsAndHealsAfterItsDuration() {
     Run.Result result = play(at(3, new Pause(LEADER), 5));
     assertThat(world.deeds())
         .containsExactly("4.0 start", "8.0 pause node-1", "13.0 resume node-1");
@@ -84,7 +84,7 @@ class RunTest {
   }
 
   @Test
-  void clockThatJumpedStaysSoAndOneThatDriftsEndsWithIts() {
+  void clockJumpPersistsAndDriftEnds() {
     var jump = new Jump(FOLLOWERS, Duration.ofSeconds(-30));
     var once = new Fault(new At(Duration.ofSeconds(1)), jump, Optional.empty(), 0);
     Run.Result result = play(once, at(2, new Drift(LEADER, 1.05), 3));
@@ -136,7 +136,7 @@ class RunTest {
   }
 
   @Test
-  void whoIsAskedToLeaveIsAskedOnce() {
+  void leaveIsRequestedOnce() {
     var leave = new Fault(new At(Duration.ofSeconds(1)), new Leave(LEADER), Optional.empty(), 0);
     Run.Result result = play(leave);
     assertThat(world.deeds()).containsExactly("4.0 start", "6.0 leave node-1");
@@ -144,7 +144,7 @@ class RunTest {
   }
 
   @Test
-  void clientsGoOnAfterTheLastFaultAndAreToldOnceToFinish() {
+  void clientsContinueAfterTheLastFaultAndAreStoppedOnce() {
     Run.Result result = play(at(3, new Pause(LEADER), 5));
     assertThat(clients.told).containsExactly("begin", "finish");
     assertThat(result.settled()).isTrue();
@@ -152,7 +152,7 @@ class RunTest {
   }
 
   @Test
-  void tracePointStrikesAtItsNthReportAfterTheBeginningAndOnlyOnce() {
+  void tracePointTriggersOnceAtItsNthEvent() {
     world.emitAfter(Duration.ofMillis(4_500), "node-1", "batch-half-sent");
     for (int second = 1; second <= 9; second++) {
       world.emitAfter(Duration.ofSeconds(5 + second), "node-1", "batch-half-sent");
@@ -163,7 +163,7 @@ class RunTest {
 
   /** As on a machine that others keep busy, where leaders lose their leases. */
   @Test
-  void whatMeansTheLeaderWaitsForAReportOfOneThatLeads() {
+  void leaderTracePointWaitsForAnEventOfTheLeader() {
     world.emitAfter(Duration.ofMillis(5_500), "node-1", "stepped-down", "generation", 1L);
     world.emitAfter(Duration.ofSeconds(6), "node-1", "batch-half-sent", "generation", 1L);
     world.emitAfter(Duration.ofSeconds(7), "node-2", "leader-elected", "generation", 2L);
@@ -176,7 +176,7 @@ class RunTest {
   }
 
   @Test
-  void faultHitsTheLeaderOfTheMomentAndAnEarlierGenerationThatReportsLateIsNone() {
+  void faultTargetsTheCurrentLeaderDespiteLateEventsOfOlderOnes() {
     world.emitAfter(Duration.ofSeconds(6), "node-3", "leader-elected", "generation", 7L);
     world.emitAfter(Duration.ofSeconds(7), "node-2", "leader-elected", "generation", 6L);
     world.emitAfter(Duration.ofSeconds(7), "node-3", "stepped-down", "generation", 5L);
@@ -211,7 +211,7 @@ class RunTest {
   }
 
   @Test
-  void aRollingRestartTakesTheContendersBatchByBatchInTheirOrder() {
+  void rollingRestartTakesTheContendersBatchByBatchInTheirOrder() {
     Run.Result result = play(at(1, new Roll(2, Duration.ofSeconds(5)), 3));
     assertThat(world.deeds())
         .containsExactly(
@@ -227,7 +227,7 @@ class RunTest {
   }
 
   @Test
-  void aRollingRestartMayWaitForATracePoint() {
+  void rollingRestartMayWaitForATracePoint() {
     world.emitAfter(Duration.ofSeconds(6), "node-1", "batch-half-sent");
     Run.Result result = play(when("batch-half-sent", 1, new Roll(1, Duration.ofSeconds(70)), 1));
     assertThat(world.deeds())
@@ -243,7 +243,7 @@ class RunTest {
   }
 
   @Test
-  void clientsBeginWhenTheNodesAreAsTheyNeedThem() {
+  void clientsStartWhenTheirPreconditionHolds() {
     world.emitAfter(Duration.ofSeconds(9), "node-1", "something"); // it looks when things happen
     clients.readyAt = () -> world.now().compareTo(Duration.ofSeconds(9)) >= 0;
     play(at(3, new Pause(new Node(2)), 1));
@@ -252,7 +252,7 @@ class RunTest {
   }
 
   @Test
-  void nodesThatAreNeverAsClientsNeedThemAreNamed() {
+  void unmetClientPreconditionIsReported() {
     clients.readyAt = () -> false;
     assertThatThrownBy(this::play)
         .isInstanceOf(WorldException.class)
@@ -284,7 +284,7 @@ class RunTest {
   }
 
   @Test
-  void faultWithoutALeaderIsNotStruckAndSaysSo() {
+  void leaderFaultWithoutALeaderIsSkippedAndReported() {
     world.emitAfter(Duration.ofSeconds(6), "node-1", "stepped-down", "generation", 1L);
     Run.Result result =
         play(
@@ -301,7 +301,7 @@ class RunTest {
   }
 
   @Test
-  void crashedLeaderLeadsNoMore() {
+  void crashedLeaderIsNoLongerTheLeader() {
     Run.Result result = play(at(1, new Crash(LEADER), 5), at(2, new Crash(LEADER), 1));
     assertThat(world.deeds())
         .containsExactly("4.0 start", "6.0 crash node-1", "11.0 restart node-1");
@@ -310,14 +310,14 @@ class RunTest {
   }
 
   @Test
-  void linkWhoseEndsAreTheSameNodeMeetsNobody() {
+  void linkFromANodeToItselfHasNoTarget() {
     Run.Result result = play(at(1, new Link(LEADER, new Node(1), new LinkRule.Stall()), 1));
     assertThat(result.unplayed())
         .containsExactly("cut leader → node-1 for 1s at 1s: it meets nobody");
   }
 
   @Test
-  void nodeThatCannotBePausedMakesTheFaultUnplayedAndTheRestIsHealed() {
+  void failedPauseSkipsTheFaultAndHealsTheRest() {
     world.refusePause("node-3", "node-3 cannot be paused: it is down");
     Run.Result result = play(at(1, new Pause(FOLLOWERS), 1));
     assertThat(world.deeds()).containsExactly("4.0 start", "6.0 pause node-2", "7.0 resume node-2");
@@ -326,7 +326,7 @@ class RunTest {
   }
 
   @Test
-  void whoReportedTheTracePointIsHit() {
+  void faultTargetsTheNodeThatReportedTheTracePoint() {
     world.emitAfter(Duration.ofSeconds(8), "node-2", "batch-half-sent");
     world.emitAfter(Duration.ofSeconds(9), "node-3", "batch-half-sent");
     play(when("batch-half-sent", 2, new Crash(new Role("there")), 5));
@@ -335,7 +335,7 @@ class RunTest {
   }
 
   @Test
-  void tracePointThatNeverComesEndsInBoundedTimeAndIsNamed() {
+  void tracePointThatNeverComesEndsInBoundedTimeAndIsReported() {
     world.emitAfter(Duration.ofSeconds(8), "node-1", "batch-half-sent");
     // It comes when the time for faults is over: nothing may strike any more.
     clients.settled = false;
@@ -351,7 +351,7 @@ class RunTest {
   }
 
   @Test
-  void longScriptIsPlayedToItsEnd() {
+  void longScriptRunsToCompletion() {
     world.emitAfter(Duration.ofSeconds(305), "node-1", "stepped-down", "generation", 0L);
     Run.Result result =
         play(at(200, new Pause(LEADER), 90), when("stepped-down", 1, new Pause(new Node(2)), 120));
@@ -366,7 +366,7 @@ class RunTest {
   }
 
   @Test
-  void endThatIsNotFinalInTimeIsSaidAndRecordedAsItIs() {
+  void unsettledFinalStateIsReportedAndRecorded() {
     clients.settled = false;
     Run.Result result = play(at(1, new Pause(LEADER), 1));
     assertThat(result.settled()).isFalse();
@@ -375,7 +375,7 @@ class RunTest {
   }
 
   @Test
-  void endThatNobodyTellsIsBoundedToo() {
+  void waitForTheFinalStateIsBounded() {
     clients.settled = false;
     clients.settledByGivingUp = false;
     assertThat(play(at(1, new Pause(LEADER), 1)).settled()).isFalse();
@@ -383,7 +383,7 @@ class RunTest {
   }
 
   @Test
-  void clusterWithoutALeaderIsRefusedAndTheMessageSaysWhereToLook() {
+  void clusterWithoutALeaderIsRejectedAndTheMessageSaysWhereToLook() {
     var mute = FakeWorld.virtualTime("node-1");
     assertThatThrownBy(() -> play(mute, List.of()))
         .isInstanceOf(WorldException.class)

@@ -25,7 +25,7 @@ class ScriptParserTest {
   @TempDir Path folder;
 
   @Test
-  void aGoodScriptMeansWhatItSays() throws Exception {
+  void validScriptIsParsed() throws Exception {
     Script script = parse(GOOD);
     assertThat(script.name()).isEqualTo("zombie-leader");
     assertThat(script.patterns()).containsExactly("fencing", "generation", "lease");
@@ -74,7 +74,7 @@ class ScriptParserTest {
   }
 
   @Test
-  void aFaultIsToldAsAPersonWouldSayIt() throws Exception {
+  void faultIsDescribedInPlainWords() throws Exception {
     assertThat(parse(GOOD).faults())
         .extracting(Fault::text)
         .containsExactly(
@@ -86,7 +86,7 @@ class ScriptParserTest {
   }
 
   @Test
-  void aRollingRestartHasABatchAndATime() throws Exception {
+  void rollingRestartHasABatchAndATime() throws Exception {
     String rolled = GOOD.replace("crash = node-2", "roll = { batch = 2, every = 8s }");
     Fault fault = parse(rolled).faults().get(3);
     assertThat(fault.action()).isEqualTo(new Fault.Roll(2, Duration.ofSeconds(8)));
@@ -94,7 +94,7 @@ class ScriptParserTest {
   }
 
   @Test
-  void aClockJumpsEitherWayOrDriftsForAWhile() throws Exception {
+  void clockJumpsEitherWayOrDriftsForAWhile() throws Exception {
     String crash = "crash = node-2, for = 1500ms";
     Fault jump = parse(GOOD.replace(crash, "jump = node-2, by = -30s")).faults().get(3);
     assertThat(jump.action())
@@ -109,7 +109,7 @@ class ScriptParserTest {
   }
 
   @Test
-  void aDiskIsFullSlowOrFailsAndLosesWithItsPower() throws Exception {
+  void diskFaultsAndPowerCutsAreParsed() throws Exception {
     assertThat(told("power-cut = node-2, for = 2s")).isEqualTo("cut the power of node-2 for 2s");
     assertThat(told("disk-full = node-2, for = 2s"))
         .isEqualTo("make the disk of node-2 full for 2s");
@@ -129,7 +129,7 @@ class ScriptParserTest {
   }
 
   @Test
-  void whatAnotherKindKnowsIsNoWordOfThisOne() {
+  void keyOfAnotherWorkloadIsRejected() {
     var words = words();
     var counting = words.kinds().get("counting");
     var fewer =
@@ -153,7 +153,7 @@ class ScriptParserTest {
   }
 
   @Test
-  void whatMayBeLeftOutHasADefault() throws Exception {
+  void optionalKeysHaveDefaults() throws Exception {
     Script script =
         parse(
             "name=a, pattern=[lease], story=s, nodes=1, workload { kind=invoicing }, expect=[every-invoice-once]");
@@ -165,7 +165,7 @@ class ScriptParserTest {
   }
 
   @Test
-  void aRatePerMinuteIsSixtyTimesLessThanPerSecond() throws Exception {
+  void ratePerMinuteIsSixtyTimesLessThanPerSecond() throws Exception {
     assertThat(parse(GOOD.replace("40/s", "90/min")).workload().perSecond("rate", 1))
         .isEqualTo(1.5);
   }
@@ -182,7 +182,7 @@ class ScriptParserTest {
 
   @ParameterizedTest
   @MethodSource("dev.troupe.harness.script.BadScripts#bads")
-  void aBadScriptIsRefusedNamingFileLineAndWhatIsAllowed(BadScripts.Bad bad) throws Exception {
+  void badScriptIsRejectedNamingFileLineAndWhatIsAllowed(BadScripts.Bad bad) throws Exception {
     assertThat(GOOD).contains(bad.old());
     ScriptException refused = refusal(GOOD.replace(bad.old(), bad.now()));
     assertThat(refused.problems())
@@ -209,7 +209,7 @@ class ScriptParserTest {
   }
 
   @Test
-  void allProblemsOfAFileAreToldAtOnceInTheOrderOfTheirLines() throws Exception {
+  void allProblemsAreReportedInLineOrder() throws Exception {
     String bad =
         GOOD.replace("nodes    = 3", "nodes = -3")
             .replace("pause = leader", "pause = lieder")
@@ -224,14 +224,14 @@ class ScriptParserTest {
   }
 
   @Test
-  void aFileThatIsNotThereIsNamed() {
+  void fileThatIsNotThereIsReported() {
     assertThatThrownBy(() -> new ScriptParser(words()).parse(folder.resolve("nowhere.conf")))
         .isInstanceOf(ScriptException.class)
         .hasMessage(folder.resolve("nowhere.conf") + ": there is no such script");
   }
 
   @Test
-  void aFolderOrBinaryInPlaceOfAScriptIsRefused() throws Exception {
+  void folderOrBinaryInPlaceOfAScriptIsRejected() throws Exception {
     assertThatThrownBy(() -> new ScriptParser(words()).parse(folder))
         .isInstanceOf(ScriptException.class)
         .hasMessageContaining("cannot be read");
@@ -242,7 +242,7 @@ class ScriptParserTest {
   }
 
   @Test
-  void anEmptyFileTellsEveryKeyItNeeds() throws Exception {
+  void emptyFileReportsEveryRequiredKey() throws Exception {
     assertThat(refusal("").problems())
         .hasSize(6)
         .allMatch(problem -> problem.contains("the script needs '"));

@@ -17,7 +17,7 @@ class ScriptWriterTest {
   @TempDir Path folder;
 
   @Test
-  void whatIsWrittenIsReadAsTheSame() throws Exception {
+  void writtenScriptParsesToAnEqualOne() throws Exception {
     assertReadAgain(good());
   }
 

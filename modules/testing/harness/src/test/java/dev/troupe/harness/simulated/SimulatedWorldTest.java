@@ -88,7 +88,7 @@ class SimulatedWorldTest {
   }
 
   @Test
-  void resetLosesWhatIsUnderWayAndNothingElse() {
+  void resetLosesOnlyMessagesInFlight() {
     world.link("mouth", "ear", new LinkRule.Slow(Duration.ofSeconds(1), Duration.ZERO));
     pass(540);
     world.link("mouth", "ear", new LinkRule.Reset());
@@ -110,7 +110,7 @@ class SimulatedWorldTest {
   }
 
   @Test
-  void pausedNodeDoesAllThatIsLateAtOnce() {
+  void resumedNodeRunsAllOverdueWorkAtOnce() {
     world.pause("ear");
     pass(1_000);
     assertThat(heard).isEmpty();
@@ -120,7 +120,7 @@ class SimulatedWorldTest {
   }
 
   @Test
-  void crashedNodeHearsNothingAndStartsAnew() {
+  void crashedNodeReceivesNothingAndRestartsFresh() {
     world.crash("ear");
     pass(1_000);
     assertThat(heard).isEmpty();
@@ -182,7 +182,7 @@ class SimulatedWorldTest {
   }
 
   @Test
-  void deedsAreToldWithTheTimeOfTheTrace() {
+  void faultEventsUseTheTraceClock() {
     long before = world.traceMicros();
     world.pause("mouth");
     pass(500);
@@ -197,7 +197,7 @@ class SimulatedWorldTest {
   }
 
   @Test
-  void whatIsDoneAtOneMomentIsHeardInItsOrder() {
+  void simultaneousEventsKeepTheirOrder() {
     for (int i = 0; i < 20; i++) {
       world.pause("mouth");
       world.resume("mouth");
@@ -212,7 +212,7 @@ class SimulatedWorldTest {
   }
 
   @Test
-  void clocksAreWrongOnTheNodeThatWasHitAndInNoTrace() {
+  void clockSkewAffectsOnlyItsNodeAndNotTheTrace() {
     world.jumpClock("ear", Duration.ofSeconds(-30));
     world.driftClocks("mouth", 1.5);
     pass(2_000);
@@ -235,7 +235,7 @@ class SimulatedWorldTest {
   }
 
   @Test
-  void aDiskIsAsItIsToldAndSoundAgain() {
+  void diskFaultsApplyAndHeal() {
     world.disk("ear", DiskCondition.FULL.and(DiskCondition.slow(Duration.ofMillis(200))));
     var disk = world.node("ear").disk();
     assertThat(disk.settings().force().nanos(new Random(1))).isGreaterThan(200_000_000);
@@ -249,7 +249,7 @@ class SimulatedWorldTest {
   }
 
   @Test
-  void aNodeThatEndsByItselfIsStartedAgainButForOneThatIsCrashedMeanwhile() {
+  void exitedNodeIsRestartedUnlessItWasCrashedMeanwhile() {
     world.node("ear").tell(new Beat(-1));
     pass(100);
     assertThat(names()).endsWith("ear node-exited");

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class TrafficLogTest {
 
   @Test
-  void aMessageThatArrivesTwiceArrivedWhenItDidFirst() {
+  void duplicateMessageKeepsItsFirstArrival() {
     var log = new TrafficLog();
     var sent = log.sent("a", "b", "Ping", 1);
     sent.received(5);
@@ -18,7 +18,7 @@ class TrafficLogTest {
   }
 
   @Test
-  void messagesAreInTheOrderOfSendingWhoeverToldFirst() {
+  void messagesAreSortedBySendTime() {
     var log = new TrafficLog();
     log.sent("a", "b", "Late", 7);
     log.sent("b", "a", "Early", 3);
@@ -26,7 +26,7 @@ class TrafficLogTest {
   }
 
   @Test
-  void whatThereIsNoRoomForIsCounted() {
+  void messagesBeyondTheCapacityAreCounted() {
     var log = new TrafficLog(2);
     for (int i = 0; i < 5; i++) {
       log.sent("a", "b", "Ping", i).received(i + 1);

@@ -37,7 +37,7 @@ class ByCauseTest {
 
   /** a asks b, which asks c: three links of one chain, a microsecond apart. */
   @Test
-  void whatLedToSomethingStandsToTheLeft() {
+  void causesAreLeftOfTheirEffects() {
     var ordered =
         ByCause.of(
             recorded(
@@ -56,7 +56,7 @@ class ByCauseTest {
 
   /** They know nothing of each other, though one came seconds later. */
   @Test
-  void whatIsNotRelatedMayStandInOneLine() {
+  void concurrentEventsMayShareAPosition() {
     var ordered =
         ByCause.of(
             recorded(
@@ -70,7 +70,7 @@ class ByCauseTest {
   }
 
   @Test
-  void aLostMessageStaysLostAndOneFromBeforeComesFromTheLeft() {
+  void lostMessageStaysLostAndOneFromBeforeComesFromTheLeft() {
     var lost = new Message("a", "b", "Lost", 1, OptionalLong.empty());
     var ordered =
         ByCause.of(recorded(List.of(), List.of(lost, message("a", "b", "Old", -5, 3))), ALL, 0);

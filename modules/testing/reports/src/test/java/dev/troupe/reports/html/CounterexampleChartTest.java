@@ -60,7 +60,7 @@ class CounterexampleChartTest {
   }
 
   @Test
-  void anUnknownOutcomeReachesToTheEndAlsoWhenNothingIsKnownAtAll() throws Exception {
+  void unknownOutcomeReachesToTheEndAlsoWhenNothingIsKnownAtAll() throws Exception {
     Call pending = new Call(call(0, 1, 1, Type.OK).invocation(), Optional.empty());
     Counterexample example =
         new Counterexample(
@@ -76,7 +76,7 @@ class CounterexampleChartTest {
   }
 
   @Test
-  void aProcessThatGoesOnAfterAnUnknownOutcomeGetsARowForIt() throws Exception {
+  void processThatGoesOnAfterAnUnknownOutcomeGetsARowForIt() throws Exception {
     Counterexample example =
         new Counterexample(
             "s",
@@ -108,7 +108,7 @@ class CounterexampleChartTest {
   }
 
   @Test
-  void thereAndBackAreTwoArrows() throws Exception {
+  void oppositeArrowsAreDrawnSeparately() throws Exception {
     Element chart =
         Pages.parsed(CounterexampleChart.draw(SampleCounterexample.cycle("write skew")));
     List<Element> arrows = Pages.styled(chart, "because");
@@ -118,7 +118,7 @@ class CounterexampleChartTest {
   }
 
   @Test
-  void thePageOfOneCheckNeedsNothingElse() throws Exception {
+  void counterexamplePageIsSelfContained() throws Exception {
     Path file = folder.resolve("check.html");
     CounterexamplePage.write(
         HOSTILE, SampleCounterexample.result(SampleCounterexample.cycle(HOSTILE)), file);
@@ -134,7 +134,7 @@ class CounterexampleChartTest {
   }
 
   @Test
-  void aCheckThatHoldsHasAPageWithoutAChart() throws Exception {
+  void checkThatHoldsHasAPageWithoutAChart() throws Exception {
     Path file = folder.resolve("check.html");
     CounterexamplePage.write("h.jsonl", CheckResult.holds("set", "9 calls"), file);
     Element page = Pages.parsed(Files.readString(file)).getDocumentElement();
@@ -145,7 +145,7 @@ class CounterexampleChartTest {
   }
 
   @Test
-  void aCounterexampleThatNobodyCutStaysSmall() throws Exception {
+  void unminimizedCounterexampleIsTruncated() throws Exception {
     List<Step> steps = new ArrayList<>();
     for (int i = 0; i < 20_000; i++) {
       steps.add(step(call(2L * i, i % 7, 2L * i + 1, Type.OK), "write " + i, Role.CONTEXT, 0));

@@ -20,7 +20,7 @@ class LamportChartTest {
   private static final Scene SCENE = new Scene(0.05, 0.05, 0.05, "why", Set.of());
 
   @Test
-  void aMessageIsAnArrowFromItsSendingToItsReceipt() throws Exception {
+  void messageIsAnArrowFromItsSendingToItsReceipt() throws Exception {
     Element chart = drawn(message("a", "b", "Ping", 20, 60));
     List<Element> arrows = Pages.styled(chart, "message");
     assertThat(arrows).hasSize(1);
@@ -35,7 +35,7 @@ class LamportChartTest {
 
   /** Of rules that weigh the same the later one counts: that for all messages must weigh less. */
   @Test
-  void theColourOfAKindIsNotPaintedOver() {
+  void colourOfAKindIsNotPaintedOver() {
     String css = Html.css();
     assertThat(css.substring(css.indexOf("svg .k0 {")))
         .containsPattern(":where\\(svg \\.message[^{]*\\{ --tone")
@@ -43,7 +43,7 @@ class LamportChartTest {
   }
 
   @Test
-  void aLostMessageEndsInACrossBeforeItArrives() throws Exception {
+  void lostMessageEndsInACrossBeforeItArrives() throws Exception {
     Element chart = drawn(message("a", "b", "Ping", 20, 21), lost("a", "b", "Ping", 40));
     List<Element> lost = Pages.styled(chart, "message", "lost-message");
     assertThat(lost).hasSize(1);
@@ -57,7 +57,7 @@ class LamportChartTest {
   }
 
   @Test
-  void aHeldMessageIsLateAlsoWhenItWasSentBeforeTheScene() throws Exception {
+  void heldMessageIsLateAlsoWhenItWasSentBeforeTheScene() throws Exception {
     Element chart = drawn(message("a", "b", "Ping", -4_000, 50), message("b", "a", "Pong", 60, 61));
     List<Element> late = Pages.styled(chart, "message", "late-message");
     assertThat(late).hasSize(1);
@@ -67,7 +67,7 @@ class LamportChartTest {
   }
 
   @Test
-  void aMessageHeldUntilAfterTheSceneHasNoHead() throws Exception {
+  void messageHeldUntilAfterTheSceneHasNoHead() throws Exception {
     Element chart = drawn(message("a", "b", "Ping", 50, 4_000));
     List<Element> late = Pages.styled(chart, "message", "late-message");
     assertThat(late).hasSize(1);
@@ -75,7 +75,7 @@ class LamportChartTest {
   }
 
   @Test
-  void namesDoNotLieOnEachOther() throws Exception {
+  void labelsDoNotOverlap() throws Exception {
     List<Message> messages = new ArrayList<>();
     for (int i = 0; i < 12; i++) {
       messages.add(message("a", "b", "Request" + i, 8 * i, 8 * i + 1));
@@ -103,7 +103,7 @@ class LamportChartTest {
   }
 
   @Test
-  void manyAtOnceAreOneArrowWithTheirNumber() throws Exception {
+  void simultaneousMessagesMergeIntoOneCountedArrow() throws Exception {
     Message[] burst = new Message[30];
     for (int i = 0; i < burst.length; i++) {
       burst[i] = message("a", "b", "Heartbeat", 50, 51);
@@ -115,7 +115,7 @@ class LamportChartTest {
   }
 
   @Test
-  void routineIsThinnedOutAndWhatWentWrongIsNot() {
+  void routineMessagesAreMergedButLostAndLateOnesAreNot() {
     List<Message> messages = new ArrayList<>();
     for (int i = 0; i < 400; i++) {
       messages.add(message("a", i % 2 == 0 ? "b" : "c", "Heartbeat", i / 4.0, i / 4.0 + 0.3));
@@ -131,7 +131,7 @@ class LamportChartTest {
   }
 
   @Test
-  void messagesThatTellTheStoryStayApartInAFloodOfOthers() {
+  void messagesInFocusStaySeparateAmongManyOthers() {
     List<Message> messages = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       messages.add(message("a", "b", "Book", 5 * i, 5 * i + 1));
@@ -162,7 +162,7 @@ class LamportChartTest {
   }
 
   @Test
-  void aQuestionAndItsAnswersShareAColour() {
+  void requestAndItsRepliesShareAColour() {
     Kinds kinds =
         new Kinds(
             flights(

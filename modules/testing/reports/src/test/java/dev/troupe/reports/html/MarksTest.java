@@ -39,21 +39,21 @@ class MarksTest {
   }
 
   @Test
-  void anEventIsDrawnAsItsJobSays() {
+  void eventIsDrawnWithItsWorkloadsSymbol() {
     assertThat(lanes(recording(LOCKS, "lock-taken")))
         .containsPattern("class=\"stale\"[^>]*><title>2 s: n1 lock-taken");
     assertThat(lanes(recording(Marks.GENERAL, "lock-taken"))).doesNotContain("lock-taken");
   }
 
   @Test
-  void theLegendHasWhatIsShownAndNothingElse() {
+  void legendListsOnlyTheSymbolsShown() {
     assertThat(Legend.of(List.of(recording(LOCKS, "lock-taken"))).render())
         .contains("takes the lock")
         .doesNotContain("lock renewed", "candidate");
   }
 
   @Test
-  void whatComesOftenHasALineAndIsNotTold() {
+  void frequentEventIsDrawnAsALineAndNotListed() {
     var run = recording(LOCKS, "lock-renewed", "lock-asked", "lock-taken");
     assertThat(Timeline.of(run).marks())
         .extracting(mark -> mark.event().what())

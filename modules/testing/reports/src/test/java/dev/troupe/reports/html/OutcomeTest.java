@@ -19,7 +19,7 @@ class OutcomeTest {
       CheckResult.unknown("lost", "the ledger was never read");
 
   @Test
-  void theExitCodeSaysWhatWasShown() {
+  void exitCodeReflectsTheVerdicts() {
     Judged holds = pattern(1, HOLDS);
     Judged broke = twin(BROKEN);
     assertThat(exit(holds, broke)).isEqualTo(0);
@@ -34,7 +34,7 @@ class OutcomeTest {
   }
 
   @Test
-  void aTwinThatBreaksAnotherCheckHasNotShownWhatThePatternIsFor() {
+  void twinThatFailsOnlyAnotherCheckIsInconclusive() {
     CheckResult other = CheckResult.broken("lost", "3 vanished", evidence(3));
     assertThat(twin(HOLDS, other).verdict()).isEqualTo(RunVerdict.HOLDS);
     assertThat(twin(BROKEN, HOLDS).verdict()).isEqualTo(RunVerdict.BROKEN);
@@ -44,7 +44,7 @@ class OutcomeTest {
   }
 
   @Test
-  void theJsonIsTheOneThatMachinesWereToldOf() throws Exception {
+  void jsonHasTheDocumentedFormat() throws Exception {
     Outcome outcome = outcome(pattern(17, HOLDS), twin(BROKEN));
     assertThat(new ObjectMapper().readTree(outcome.toJson()))
         .isEqualTo(
@@ -66,7 +66,7 @@ class OutcomeTest {
   }
 
   @Test
-  void theSummarySaysAllInPlainText() {
+  void summarySaysAllInPlainText() {
     assertThat(Summary.of(outcome(pattern(17, HOLDS, UNKNOWN), twin(BROKEN)), false).lines())
         .containsExactly(
             "twin     ✗ broken",
@@ -92,7 +92,7 @@ class OutcomeTest {
   }
 
   @Test
-  void theSummaryEndsWithWhatTheExitCodeMeans() {
+  void summaryEndsWithWhatTheExitCodeMeans() {
     assertThat(Summary.of(outcome(pattern(1, HOLDS), twin(BROKEN)), false))
         .contains("zombie-leader: the pattern holds where the twin breaks\n");
     assertThat(Summary.of(outcome(pattern(1, BROKEN)), false))
@@ -104,7 +104,7 @@ class OutcomeTest {
   }
 
   @Test
-  void coloursAndControlCharactersReachATerminalOnlyFromUs() {
+  void untrustedTextCannotControlTheTerminal() {
     CheckResult hostile =
         CheckResult.broken(
             "once", "\u001b[2Jcleared", List.of("\u001b]0;title\u0007\r\nfake line"));

@@ -34,14 +34,14 @@ class PlotTest {
   }
 
   @Test
-  void aDecadeIsAsWideAsAnother() {
+  void decadeIsAsWideAsAnother() {
     var axis = new PlotAxis(true, new double[] {1, 10_000}, 0, 400);
     assertThat(axis.at(10)).isCloseTo(100, within(1e-9));
     assertThat(axis.at(1000)).isCloseTo(300, within(1e-9));
   }
 
   @Test
-  void aLinearAxisBeginsAtZeroAndHasRoundTicks() {
+  void linearAxisBeginsAtZeroAndHasRoundTicks() {
     var axis = new PlotAxis(false, new double[] {3, 47}, 0, 470);
     assertThat(axis.at(0)).isZero();
     assertThat(axis.at(47)).isEqualTo(470);
@@ -58,7 +58,7 @@ class PlotTest {
   }
 
   @Test
-  void whatCannotBeDrawnIsRefused() {
+  void invalidPlotIsRejected() {
     assertThatThrownBy(() -> new Point(Double.NaN, 1, "")).hasMessageContaining("NaN");
     var many = IntStream.range(0, 7).mapToObj(i -> new Curve("c" + i, List.<Point>of())).toList();
     assertThatThrownBy(() -> new Plot("many", new Scale("", false), new Scale("", false), many))
@@ -66,7 +66,7 @@ class PlotTest {
   }
 
   @Test
-  void thePageIsWellFormedWhateverTheNamesAre() throws Exception {
+  void pageIsWellFormedWhateverTheNamesAre() throws Exception {
     String hostile = "<script>alert(1)</script> & \"\u0000";
     var plot =
         new Plot(
@@ -96,7 +96,7 @@ class PlotTest {
   }
 
   @Test
-  void aPictureNeedsNoPageAndNoOtherFile() throws Exception {
+  void imageIsSelfContained() throws Exception {
     String hostile = "<script>alert(1)</script> & \"\u0000";
     var curve = new Curve(hostile, List.of(new Point(1, 0, hostile), new Point(2, 5, "")));
     String svg =

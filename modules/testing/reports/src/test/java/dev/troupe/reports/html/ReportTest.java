@@ -27,7 +27,7 @@ class ReportTest {
   @TempDir Path folder;
 
   @Test
-  void theSampleIsWellFormed() throws Exception {
+  void sampleIsWellFormed() throws Exception {
     Document page = Pages.parsed(Report.html(SampleRun.input()));
     assertThat(page.getDocumentElement().getTagName()).isEqualTo("html");
     // Lanes, messages and latency for each of two sides; the rest are signs of the legend.
@@ -47,7 +47,7 @@ class ReportTest {
   }
 
   @Test
-  void aReportWithoutATwinHasOneSide() throws Exception {
+  void reportWithoutATwinHasOneSide() throws Exception {
     ReportInput both = SampleRun.input();
     Outcome alone = new Outcome("x", "cluster", 1, both.outcome().pattern(), Optional.empty(), "");
     String html =
@@ -137,7 +137,7 @@ class ReportTest {
   }
 
   @Test
-  void aBrokenCheckShowsItsCounterexample() throws Exception {
+  void brokenCheckShowsItsCounterexample() throws Exception {
     ReportInput sample = SampleRun.input();
     Judged judged =
         Judged.pattern(
@@ -154,7 +154,7 @@ class ReportTest {
   }
 
   @Test
-  void messagesThatThereWasNoRoomForAreAdmitted() {
+  void droppedMessagesAreMentioned() {
     Recording empty = Hostile.empty();
     Recording full =
         new Recording(
@@ -183,7 +183,7 @@ class ReportTest {
   }
 
   @Test
-  void aRunThatGoesWrongAllTheTimeStaysUnderTwoMegabytes() throws Exception {
+  void runThatGoesWrongAllTheTimeStaysUnderTwoMegabytes() throws Exception {
     ReportInput sample = SampleRun.input();
     CheckResult broken =
         CheckResult.broken(
@@ -203,12 +203,12 @@ class ReportTest {
   }
 
   @Test
-  void theSameInputGivesTheSameBytes() throws Exception {
+  void sameInputGivesTheSameBytes() throws Exception {
     assertThat(Report.html(SampleRun.input())).isEqualTo(Report.html(SampleRun.input()));
   }
 
   @Test
-  void aRunInWhichNothingHappenedIsDrawn() throws Exception {
+  void runInWhichNothingHappenedIsDrawn() throws Exception {
     Outcome nothing =
         new Outcome(
             "empty",
@@ -245,7 +245,7 @@ class ReportTest {
   }
 
   @Test
-  void aFileThatCannotBeWrittenIsNamed() {
+  void fileThatCannotBeWrittenIsReported() {
     Path file = folder.resolve("nowhere").resolve("report.html");
     assertThatThrownBy(() -> Report.write(SampleRun.input(), file))
         .isInstanceOf(UncheckedIOException.class)

@@ -17,7 +17,7 @@ class SceneTest {
   private static final Offset<Double> A_BIT = Offset.offset(0.03);
 
   @Test
-  void theFirstStaleWriteDecidesAndTheWakingBeforeItIsShown() {
+  void firstStaleWriteDecidesAndTheWakingBeforeItIsShown() {
     Scene scene =
         scene(
             List.of(),
@@ -35,7 +35,7 @@ class SceneTest {
   }
 
   @Test
-  void aFloodOfStaleWritesIsCutToWhatCanBeToldOneByOne() {
+  void manyStaleWritesAreCutToAReadableScene() {
     List<Message> messages = new ArrayList<>();
     TraceEvent[] events = new TraceEvent[101];
     events[0] = event(0, "c", "token-raised", "token", 2);
@@ -61,14 +61,14 @@ class SceneTest {
   }
 
   @Test
-  void aFaultThatChangedNothingIsShownItself() {
+  void faultThatChangedNothingIsShownItself() {
     Scene scene = faulty(event(1_000, "a", "leader-elected", "generation", 1));
     assertThat(scene.anchor()).isEqualTo(2);
     assertThat(scene.why()).contains("first fault");
   }
 
   @Test
-  void aRunInWhichNothingHappenedIsShownFromItsBeginning() {
+  void runInWhichNothingHappenedIsShownFromItsBeginning() {
     assertThat(scene(List.of()).why()).contains("start of the run");
   }
 

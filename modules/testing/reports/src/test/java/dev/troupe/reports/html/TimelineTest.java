@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class TimelineTest {
 
   @Test
-  void aReignEndsWhenTheLeaderKnowsNotWhenASuccessorIsElected() {
+  void leadershipEndsOnStepDownNotOnTheNextElection() {
     Timeline timeline =
         timeline(
             event(1_000, "n1", "leader-elected", "generation", 1),
@@ -34,7 +34,7 @@ class TimelineTest {
   }
 
   @Test
-  void aCrashOrRestartEndsAReign() {
+  void crashOrRestartEndsLeadership() {
     for (String end : List.of("crashed", "node-started", "node-restarted")) {
       assertThat(
               timeline(
@@ -46,13 +46,13 @@ class TimelineTest {
   }
 
   @Test
-  void aReignThatBeganBeforeZeroIsKept() {
+  void leadershipThatBeganBeforeZeroIsKept() {
     assertThat(timeline(event(-4_000, "n1", "leader-elected", "generation", 1)).reigns())
         .containsExactly(new Reign("n1", 1, -4, 10));
   }
 
   @Test
-  void aWriteIsStaleOnceTheLedgerHasSeenANewerGeneration() {
+  void writeIsStaleOnceTheLedgerHasSeenANewerGeneration() {
     Timeline timeline =
         timeline(
             write(1_000, "write-accepted", 1, 1, "a"),
@@ -71,7 +71,7 @@ class TimelineTest {
   }
 
   @Test
-  void whatSeveralNodesHaveTogetherIsOneResource() {
+  void replicatedStateMachineIsOneResource() {
     Timeline timeline =
         timeline(
             event(1_000, "n1", "token-raised", "token", 1, "machine", "ledger"),
@@ -102,7 +102,7 @@ class TimelineTest {
   }
 
   @Test
-  void batchesAndWritesAreNotToldOneByOne() {
+  void batchesAndWritesAreNotListedIndividually() {
     assertThat(
             timeline(
                     event(1_000, "n1", "batch-started"),
@@ -143,7 +143,7 @@ class TimelineTest {
   }
 
   @Test
-  void aFaultThatCannotBeIsRefused() {
+  void invalidFaultIsRejected() {
     assertThatThrownBy(() -> new AppliedFault(5, 4, Kind.PAUSE, "n1", "", "p"))
         .hasMessageContaining("ends at 4, before it starts at 5");
     assertThatThrownBy(() -> new AppliedFault(4, 5, Kind.PAUSE, "n1", "n2", "p"))

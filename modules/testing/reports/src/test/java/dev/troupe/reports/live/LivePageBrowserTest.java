@@ -117,7 +117,7 @@ class LivePageBrowserTest {
   }
 
   @Test
-  void theLeaderIsPausedByAClickAndTheNextOneIsSeen() throws Exception {
+  void leaderIsPausedByAClickAndTheNextOneIsSeen() throws Exception {
     world.tell("node-1", "leader-elected", "generation", 1L, "group", "jobs");
     world.tell("node-3", "gossip", "text", MARKUP);
     browser.until(SAID + ".includes('node-1 leads in generation 1')");
@@ -133,7 +133,7 @@ class LivePageBrowserTest {
 
   /** By the nodes' own times, however late the page hears of them. */
   @Test
-  void howLongNobodyLedIsTold() throws Exception {
+  void timeWithoutALeaderIsShown() throws Exception {
     long now = world.traceMicros();
     world.tell(now - 9_000_000, "node-1", "leader-elected", "generation", 1L, "group", "jobs");
     world.tell(now - 8_000_000, "node-2", "paused");
@@ -146,7 +146,7 @@ class LivePageBrowserTest {
   }
 
   @Test
-  void linksAndClocksAreMendedByAClickToo() throws Exception {
+  void linksAndClocksAreHealedByClick() throws Exception {
     browser.click("From node-1 to node-2: passes. Break");
     browser.until(SAID + ".includes('Links broken from: node-1')");
     world.link("node-1", "node-2", new LinkRule.Pass());
@@ -158,7 +158,7 @@ class LivePageBrowserTest {
   }
 
   @Test
-  void whatNodesHoldOfAPatternIsShown() throws Exception {
+  void patternStateOfEachNodeIsShown() throws Exception {
     browser.until("document.getElementById('answers').textContent.includes('lease')");
     assertThat(text("failure")).isEqualTo("Two at once.");
     assertThat(browser.value(PARTS))
@@ -179,7 +179,7 @@ class LivePageBrowserTest {
   }
 
   @Test
-  void whereASagaStandsIsShownStepByStep() throws Exception {
+  void sagaProgressIsShownStepByStep() throws Exception {
     browser.until("document.getElementById('pattern').options.length === 4");
     choose("pattern", "3");
     browser.until("document.querySelectorAll('.parts li').length === 3");
@@ -208,7 +208,7 @@ class LivePageBrowserTest {
 
   /** As when the pattern is played after its twin; what is said last is heard. */
   @Test
-  void theNextWorldIsShownWithoutAReload() throws Exception {
+  void nextWorldIsShownWithoutAReload() throws Exception {
     browser.until("document.getElementById('title').textContent === 'Toys'");
     world.tell("node-1", "leader-elected", "generation", 9L, "group", "jobs");
     browser.until(SAID + ".includes('generation 9')");
@@ -224,7 +224,7 @@ class LivePageBrowserTest {
   }
 
   @Test
-  void textIsReadableInAnyWindowAndByAnyLight() throws Exception {
+  void textIsReadableInAnyWindowSizeAndTheme() throws Exception {
     world.tell("node-1", "leader-elected", "generation", 1L, "group", "jobs");
     browser.until(SAID + ".includes('generation 1')");
     world.tell("node-2", "leader-elected", "generation", 128L, "group", "jobs");

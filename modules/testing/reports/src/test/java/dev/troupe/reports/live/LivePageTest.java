@@ -74,7 +74,7 @@ class LivePageTest {
   }
 
   @Test
-  void whoHasNotTheTokenBreaksNothing() throws Exception {
+  void requestWithoutTheTokenInjectsNoFault() throws Exception {
     String pause = "{\"act\":\"pause\",\"node\":\"node-1\"}";
     assertThat(send(request("/clicks").POST(BodyPublishers.ofString(pause))).statusCode())
         .isEqualTo(403);
@@ -90,7 +90,7 @@ class LivePageTest {
   }
 
   @Test
-  void aPageOfAnotherSiteReachesNothing() throws Exception {
+  void crossOriginRequestIsRejected() throws Exception {
     assertThat(send(request("/events").header("Origin", "http://evil.example")).statusCode())
         .isEqualTo(403);
     int port = page.address().getPort();
@@ -107,7 +107,7 @@ class LivePageTest {
   }
 
   @Test
-  void whatCannotBeDoneIsToldWithWhatCan() throws Exception {
+  void invalidActionIsRejectedWithTheValidOnes() throws Exception {
     var unknown = click("{\"act\":\"pause\",\"node\":\"node-9\"}");
     assertThat(unknown.statusCode()).isEqualTo(400);
     assertThat(unknown.body()).contains("'node-9'", "node-1, node-2, node-3");
@@ -121,7 +121,7 @@ class LivePageTest {
   }
 
   @Test
-  void aRunThatIsJudgedIsNotDisturbed() throws Exception {
+  void pageOfAScenarioIsReadOnly() throws Exception {
     show(Optional.empty());
     var refused = click("{\"act\":\"pause\",\"node\":\"node-1\"}");
     assertThat(refused.statusCode()).isEqualTo(400);
@@ -130,7 +130,7 @@ class LivePageTest {
   }
 
   @Test
-  void nodesAreAskedWhatTheCatalogAsksAndNothingElse() throws Exception {
+  void onlyTheCatalogsPathsAreQueried() throws Exception {
     assertThat(Answers.question(LOCK, "a/../b c?", "jobs")).isEqualTo("/locks/a%2F..%2Fb%20c%3F");
     assertThat(Answers.question(LOCK, "", "jobs")).isEqualTo("/locks/nightly");
     assertThat(send(request("/answers?pattern=Nothing")).statusCode()).isEqualTo(404);

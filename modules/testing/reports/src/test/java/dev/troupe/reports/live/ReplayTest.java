@@ -27,7 +27,7 @@ class ReplayTest {
 
   /** The leader is paused at 3 s for 5 s; another takes over at 5 s. */
   @Test
-  void anAddressOpensAtAMoment() throws Exception {
+  void urlFragmentSelectsTheTime() throws Exception {
     assumeTrue(Browser.program().isPresent(), "apt-get install chromium");
     Path file = folder.resolve("replay.html");
     Replay.write(SampleRun.input(), file);
@@ -70,7 +70,7 @@ class ReplayTest {
   }
 
   @Test
-  void theSameRunGivesTheSameBytesAndAMissingFolderIsNamed() throws Exception {
+  void sameRunGivesTheSameBytesAndAMissingFolderIsReported() throws Exception {
     Replay.write(SampleRun.input(), folder.resolve("one.html"));
     Replay.write(SampleRun.input(), folder.resolve("other.html"));
     assertThat(folder.resolve("one.html")).hasSameBinaryContentAs(folder.resolve("other.html"));

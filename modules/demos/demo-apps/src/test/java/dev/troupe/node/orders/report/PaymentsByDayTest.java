@@ -64,7 +64,7 @@ class PaymentsByDayTest {
   }
 
   @Test
-  void theUrlOfItsDatabaseMayHaveUserAndPassword() throws SQLException {
+  void urlOfItsDatabaseMayHaveUserAndPassword() throws SQLException {
     var config =
         ConfigFactory.parseString(
             "troupe.payments.database = \"jdbc:h2:mem:report;USER=ada;PASSWORD=secret\"");
@@ -97,7 +97,7 @@ class PaymentsByDayTest {
   }
 
   @Test
-  void anUnknownDatabaseIsRefused() {
+  void unknownDatabaseIsRejected() {
     var config =
         ConfigFactory.parseString("troupe.payments.database = \"jdbc:other:x\"")
             .withFallback(ConfigFactory.load());

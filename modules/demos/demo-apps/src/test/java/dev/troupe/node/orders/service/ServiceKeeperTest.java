@@ -71,7 +71,7 @@ class ServiceKeeperTest {
   }
 
   @Test
-  void aTombstoneOutlivesACrashSoTheLateActionIsRefusedAfterIt() {
+  void tombstoneSurvivesACrashAndRejectsTheLateAction() {
     var stock = stock("");
     assertThat(run(stock, Shops.ask(2, "a", "release"))).isInstanceOf(Done.class);
     stock.restart();
@@ -79,7 +79,7 @@ class ServiceKeeperTest {
   }
 
   @Test
-  void aSnapshotAndTheEventsAfterItGiveTheWholeService() {
+  void serviceRecoversFromSnapshotAndLaterEvents() {
     var stock = stock("snapshot-every = 10");
     run(stock, Shops.ask(100, "buried", "release"));
     for (int i = 1; i <= 14; i++) {
@@ -110,7 +110,7 @@ class ServiceKeeperTest {
   }
 
   @Test
-  void anOrchestratorFindsItAsAParticipant() {
+  void serviceIsDiscoveredAsASagaParticipant() {
     kit.spawn(ServiceKeeper.create(node, Shops.settings(""), Shops::stock));
     var answers = kit.createTestProbe(Reply.class);
     var found =

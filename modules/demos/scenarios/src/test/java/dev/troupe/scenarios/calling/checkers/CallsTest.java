@@ -43,7 +43,7 @@ class CallsTest {
   }
 
   @Test
-  void nineOfTenCallsThatNeedNobodyAreAnswered() {
+  void nineOfTenIndependentCallsMustSucceed() {
     assertThat(verdict(Served.others())).isEqualTo(Verdict.UNKNOWN);
     calls(0, 1000, false, 50); // of no account here
     calls(0, 1000, true, 10);
@@ -61,7 +61,7 @@ class CallsTest {
   }
 
   @Test
-  void whatWasBeforeIsForgivenInTheEnd() {
+  void earlierFailuresDoNotCountAtTheEnd() {
     calls(0, 500, false, 100);
     calls(500, 1000, false, 10);
     assertThat(verdict(Served.inTheEnd())).isEqualTo(Verdict.HOLDS);
@@ -69,7 +69,7 @@ class CallsTest {
 
   /** Of the last second only the answers have come: failures take that long. */
   @Test
-  void callsThatWereToFailAreNotLeftOut() {
+  void callsThatAreStillPendingAreNotIgnored() {
     for (int i = 0; i < 1000; i++) {
       boolean ok = i % 100 < 82;
       if (ok || i < 900) {
@@ -80,7 +80,7 @@ class CallsTest {
   }
 
   @Test
-  void sixRequestsForFiveCallsAreFewAndSevenAreNot() {
+  void retryLimitAllowsSixRequestsForFiveCallsButNotSeven() {
     calls(0, 100, false, 0);
     assertThat(verdict(new RetriesStayFew())).isEqualTo(Verdict.UNKNOWN);
     did("arrived", "n1", 100);
@@ -91,7 +91,7 @@ class CallsTest {
   }
 
   @Test
-  void workWithoutAnAnswerIsOfNoUse() {
+  void unansweredWorkIsNotGoodput() {
     assertThat(verdict(new WorkIsOfUse())).isEqualTo(Verdict.UNKNOWN);
     calls(0, 1000, false, 20);
     did("worked", "n1", 1000);

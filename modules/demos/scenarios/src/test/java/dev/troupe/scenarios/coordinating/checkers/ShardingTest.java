@@ -32,7 +32,7 @@ class ShardingTest {
   }
 
   @Test
-  void additionsAtOneTimeMayBeAnsweredInAnyOrder() {
+  void concurrentIncrementsMayCompleteInAnyOrder() {
     counted("a", 0, 90, 2);
     counted("a", 10, 80, 1);
     assertThat(verdict(new CountsRise())).isEqualTo(Verdict.UNKNOWN);
@@ -42,14 +42,14 @@ class ShardingTest {
   }
 
   @Test
-  void anAdditionThatIsForgottenIsFound() {
+  void lostIncrementIsDetected() {
     counted("a", 0, 10, 7);
     counted("a", 20, 30, 7);
     assertThat(verdict(new CountsRise())).isEqualTo(Verdict.BROKEN);
   }
 
   @Test
-  void eachCounterHasAPlaceOfItsOwn() {
+  void countersAreCheckedSeparately() {
     signed("a", 1, "n1", 1);
     signed("b", 2, "n2", 1);
     signed("a", 3, "n1", 1);

@@ -43,7 +43,7 @@ class DecreeCheckersTest {
   }
 
   @Test
-  void whoeverIsToldTheSameIsToldWell() {
+  void agreeingClientsPass() {
     proposed("a", "x", "x");
     proposed("a", "y", "x");
     asked("a", "x");
@@ -52,14 +52,14 @@ class DecreeCheckersTest {
   }
 
   @Test
-  void twoValuesForOneDecreeAreOneTooMany() {
+  void twoValuesForOneDecreeAreBroken() {
     proposed("a", "x", "x");
     proposed("a", "y", "y");
     assertThat(one()).isEqualTo(Verdict.BROKEN);
   }
 
   @Test
-  void aValueThatChangesLaterIsFound() {
+  void valueThatChangesLaterIsDetected() {
     proposed("a", "x", "x");
     silent("a", "y");
     asked("a", "y");
@@ -67,7 +67,7 @@ class DecreeCheckersTest {
   }
 
   @Test
-  void aValueThatNobodyProposedIsFound() {
+  void valueThatNobodyProposedIsDetected() {
     proposed("a", "x", "z");
     assertThat(one()).isEqualTo(Verdict.BROKEN);
   }
@@ -80,7 +80,7 @@ class DecreeCheckersTest {
   }
 
   @Test
-  void whereNobodyIsToldNothingIsKnown() {
+  void noLearnedValueIsUnknown() {
     silent("a", "x");
     assertThat(one()).isEqualTo(Verdict.UNKNOWN);
     assertThat(new DuelsEnd().check(HistoryRecorder.inMemory(() -> 0).history()).verdict())
@@ -88,7 +88,7 @@ class DecreeCheckersTest {
   }
 
   @Test
-  void oneWhoIsToldDecidesADecreeAndMostMustBeDecided() {
+  void oneLearnerDecidesADecreeAndHalfMustBeDecided() {
     proposed("a", "x", "x");
     silent("a", "y");
     silent("b", "x");

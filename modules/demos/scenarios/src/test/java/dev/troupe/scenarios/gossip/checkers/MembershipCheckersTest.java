@@ -34,14 +34,14 @@ class MembershipCheckersTest {
   }
 
   @Test
-  void whatIsToldIsKnownToAllInTenPeriods() {
+  void updateMustReachAllNodesInTenPeriods() {
     arrives(lateFor3().sees(5.9, 3, 1, "up", 1, 7).allSee(9, 7), HOLDS);
     arrives(lateFor3().sees(6.1, 3, 1, "up", 1, 7).allSee(9, 7), BROKEN);
     arrives(lateFor3().allSee(9, 7), BROKEN);
   }
 
   @Test
-  void whoKnowsSomethingNewerKnowsIt() {
+  void newerUpdateCountsAsDelivery() {
     arrives(lateFor3().sees(5.9, 3, 1, "up", 1, 8).allSee(9, 8), HOLDS);
     arrives(lateFor3().sees(5.9, 3, 1, "up", 1, 6).allSee(9, 8), BROKEN);
   }
@@ -51,7 +51,7 @@ class MembershipCheckersTest {
   }
 
   @Test
-  void itIsDueWhenAllHaveBeenConnectedForSoLong() {
+  void deadlineStartsWhenAllNodesAreConnected() {
     var inTime = cutOff3().link(20, 1, 3, "pass").sees(24, 3, 1, "up", 1, 7);
     arrives(inTime.allSee(30, 7), HOLDS);
     var late = cutOff3().link(20, 1, 3, "pass").sees(26, 3, 1, "up", 1, 7);
@@ -63,7 +63,7 @@ class MembershipCheckersTest {
   }
 
   @Test
-  void whoIsHeardByOneAloneIsConnected() {
+  void indirectConnectionCounts() {
     var cut = lateFor3().link(0.5, 1, 3, "drop");
     arrives(cut.sees(9, 3, 1, "up", 1, 7).allSee(30, 7), BROKEN);
     var bothWays = lateFor3().link(0.5, 3, 1, "drop").link(0.5, 3, 2, "stall");
@@ -71,24 +71,24 @@ class MembershipCheckersTest {
   }
 
   @Test
-  void aSharedMachineIsGivenItsSlack() {
+  void slackExtendsTheDeadline() {
     arrives(lateFor3().slack(2_000).sees(7.9, 3, 1, "up", 1, 7).allSee(30, 7), HOLDS);
     arrives(lateFor3().slack(2_000).sees(8.1, 3, 1, "up", 1, 7).allSee(30, 7), BROKEN);
   }
 
   @Test
-  void whatIsNotKnownInTheEndNeverArrived() {
+  void updateMissingAtTheEndIsBroken() {
     arrives(cutOff3().link(3, 1, 3, "pass").allSee(4, 0), BROKEN);
   }
 
   @Test
-  void aNewLifeOfTheMemberSaysNothingOfBefore() {
+  void restartedMemberNeedNotRepeatItsUpdates() {
     arrives(lateFor3().restarted(3, 4, 1).allSee(30, 0), HOLDS);
     arrives(lateFor3().restarted(3, 4, 2).allSee(30, 0), BROKEN);
   }
 
   @Test
-  void aNewLifeOfTheObserverHasToLearnItAnew() {
+  void restartedObserverMustLearnTheUpdateAgain() {
     var story = lateFor3().sees(1.5, 3, 1, "up", 1, 7).restarted(3, 4, 3);
     arrives(story.allSee(30, 7), BROKEN);
     var learned = lateFor3().sees(1.5, 3, 1, "up", 1, 7).restarted(3, 4, 3);
@@ -96,7 +96,7 @@ class MembershipCheckersTest {
   }
 
   @Test
-  void nothingToldIsNothingToJudge() {
+  void noUpdateIsUnknown() {
     arrives(Story.calm().allSee(9, 0), UNKNOWN);
     arrives(Story.calm().told(1, 1, 7, Type.UNKNOWN).allSee(9, 0), UNKNOWN);
     arrives(lateFor3().fault(2, "paused", 2), UNKNOWN);
@@ -109,7 +109,7 @@ class MembershipCheckersTest {
   }
 
   @Test
-  void whoHasGoneComesBackOnlyNewer() {
+  void removedMemberReturnsOnlyWithANewerIncarnation() {
     var gone = Story.calm().sees(5, 1, 2, "down", 3, 0);
     back(gone, HOLDS);
     back(Story.calm().sees(5, 1, 2, "down", 3, 0).sees(6, 1, 2, "up", 3, 0), BROKEN);
@@ -118,18 +118,18 @@ class MembershipCheckersTest {
   }
 
   @Test
-  void anOlderRemovalDoesNotHideTheNewer() {
+  void olderRemovalDoesNotHideTheNewer() {
     var story = Story.calm().sees(5, 1, 2, "down", 3, 0).sees(6, 1, 2, "down", 2, 0);
     back(story.sees(7, 1, 2, "up", 3, 0), BROKEN);
   }
 
   @Test
-  void anotherMayNotHaveHeardOfIt() {
+  void otherNodesMayNotHaveSeenTheRemoval() {
     back(Story.calm().sees(5, 1, 2, "down", 3, 0).sees(6, 3, 2, "up", 3, 0), HOLDS);
   }
 
   @Test
-  void whoStartsAnewRemembersNothing() {
+  void restartedNodeMayForgetRemovals() {
     var story = Story.calm().sees(5, 1, 2, "down", 3, 0).restarted(6, 7, 1);
     back(story.sees(8, 1, 2, "up", 3, 0), HOLDS);
     var other = Story.calm().sees(5, 1, 2, "down", 3, 0).restarted(6, 7, 3);
@@ -137,7 +137,7 @@ class MembershipCheckersTest {
   }
 
   @Test
-  void nobodyGoneIsNothingToJudge() {
+  void noRemovalIsUnknown() {
     back(Story.calm().sees(5, 1, 2, "up", 3, 0), UNKNOWN);
   }
 
@@ -148,13 +148,13 @@ class MembershipCheckersTest {
   }
 
   @Test
-  void whoCanBeReachedIsNotFailed() {
+  void reachableMemberMustNotBeFailed() {
     failed(Story.calm().sees(9, 1, 2, "down", 1, 0), BROKEN);
     failed(Story.calm().fault(2, "paused", 3).sees(9, 1, 2, "down", 1, 0), BROKEN);
   }
 
   @Test
-  void troubleOfThreeSecondsIsACause() {
+  void threeSecondsOfFaultsJustifyAFailure() {
     for (String[] trouble :
         List.of(new String[] {"paused", "resumed"}, new String[] {"crashed", "up"})) {
       failed(troubled(trouble, 3.1), HOLDS);
@@ -172,7 +172,7 @@ class MembershipCheckersTest {
   }
 
   @Test
-  void aPauseEndsWithTheLifeThatWasPaused() {
+  void pauseEndsWithItsIncarnation() {
     var crashed = Story.calm().fault(2, "paused", 2).restarted(3, 4, 2);
     failed(crashed.sees(58, 1, 2, "down", 1, 0), BROKEN);
     var whileDown = Story.calm().fault(2, "crashed", 2).fault(3, "paused", 2).fault(4, "up", 2);
@@ -180,13 +180,13 @@ class MembershipCheckersTest {
   }
 
   @Test
-  void troubleLongAgoIsNone() {
+  void oldFaultJustifiesNoFailure() {
     var story = Story.calm().fault(2, "paused", 2).fault(20, "resumed", 2);
     failed(story.sees(58, 1, 2, "down", 1, 0), BROKEN);
   }
 
   @Test
-  void whoWasNeverAskedShowsNothing() {
+  void noQueryIsUnknown() {
     failed(new Story(), UNKNOWN);
   }
 
@@ -197,7 +197,7 @@ class MembershipCheckersTest {
   }
 
   @Test
-  void aMemberSaysWhatItWasToldAndWhatItWasAtTheBegin() {
+  void gossipMustMatchPublishedUpdatesAndInitialRelease() {
     itself(Story.calm().told(1, 1, 7).sees(2, 2, 1, "up", 1, 7), HOLDS);
     itself(Story.calm().told(1, 1, 7, Type.UNKNOWN).sees(2, 2, 1, "up", 1, 7), HOLDS);
     itself(Story.calm().told(1, 3, 7).sees(2, 2, 1, "up", 1, 7), BROKEN);
@@ -207,7 +207,7 @@ class MembershipCheckersTest {
   }
 
   @Test
-  void theSameVersionSaysTheSameToAll() {
+  void equalVersionsMustHaveEqualContent() {
     var two = Story.calm().told(1, 1, 7).told(2, 1, 8);
     two.sees(3, 2, sight(1, "up", 1, 5, "0.1.0", 7)).sees(3, 3, sight(1, "up", 1, 5, "0.1.0", 8));
     itself(two, BROKEN);
@@ -217,7 +217,7 @@ class MembershipCheckersTest {
   }
 
   @Test
-  void thatItFailedOthersConclude() {
+  void failureVerdictIsNotAForgery() {
     itself(Story.calm().sees(2, 2, 1, "up", 1, 0).sees(3, 2, sight(1, "down", 1, 0, "", 0)), HOLDS);
     itself(Story.calm(), UNKNOWN);
   }
@@ -229,7 +229,7 @@ class MembershipCheckersTest {
   }
 
   @Test
-  void inTheEndAllSeeTheSame() {
+  void finalViewsMustAgree() {
     agree(Story.calm(), HOLDS);
     agree(Story.calm().view(9, 2, "node-2", up(1, 0), up(2, 0), up(3, 0)), BROKEN);
     agree(Story.calm().view(9, 2, "node-1", up(1, 0), up(2, 0), up(3, 4)), BROKEN);
@@ -238,7 +238,7 @@ class MembershipCheckersTest {
   }
 
   @Test
-  void whoRunsIsUpAndSomebodyLeads() {
+  void runningNodesMustBeUpAndHaveALeader() {
     var story = new Story();
     for (int node = 1; node <= 3; node++) {
       story.view(0, node, "node-1", up(1, 0), up(2, 0), sight(3, "joining", 1, 1, "0.1.0", 0));
@@ -252,7 +252,7 @@ class MembershipCheckersTest {
   }
 
   @Test
-  void whatWasSaidBeforeTheLastFaultIsNotTheEnd() {
+  void viewsBeforeTheLastFaultAreNotFinal() {
     agree(Story.calm().fault(2, "paused", 2).fault(3, "resumed", 2), UNKNOWN);
     agree(Story.calm().fault(2, "paused", 2).fault(3, "resumed", 2).allSee(9, 0), HOLDS);
   }
@@ -264,7 +264,7 @@ class MembershipCheckersTest {
   }
 
   @Test
-  void fiftyKilobitsASecondAreTheMost() {
+  void trafficIsLimitedToFiftyKilobitsPerSecond() {
     budget(Story.calm().sent(10, 1, 10_000, 62_500), HOLDS);
     budget(Story.calm().sent(10, 1, 10_000, 10).sent(10, 2, 10_000, 62_600), BROKEN);
     budget(Story.calm().sent(10, 1, 9_000, 62_500), BROKEN);

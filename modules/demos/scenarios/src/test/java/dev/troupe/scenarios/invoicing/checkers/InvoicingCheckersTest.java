@@ -232,7 +232,7 @@ class InvoicingCheckersTest {
 
   @ParameterizedTest
   @MethodSource("table")
-  void judges(Row row) {
+  void givesTheExpectedVerdict(Row row) {
     History history = row.story().history();
     CheckResult once = new EveryInvoiceOnce().check(history);
     CheckResult writer = new OneWriterPerGeneration().check(history);
@@ -246,7 +246,7 @@ class InvoicingCheckersTest {
   }
 
   @Test
-  void aReadThatOverlapsAnAcknowledgementNeedNotShowIt() {
+  void readThatOverlapsAnAcknowledgementNeedNotShowIt() {
     Story story = new Story().ok("a/1");
     int submission = story.invoke("a/2");
     int read = story.invokeRead();
@@ -257,7 +257,7 @@ class InvoicingCheckersTest {
   }
 
   @Test
-  void aReadThatOverlapsASubmissionMayShowItBooked() {
+  void readThatOverlapsASubmissionMayShowItBooked() {
     Story story = new Story().ok("a/1");
     int read = story.invokeRead();
     int submission = story.invoke("a/2");
@@ -269,7 +269,7 @@ class InvoicingCheckersTest {
   }
 
   @Test
-  void theLastReadIsTheOneThatEndedLast() {
+  void lastReadIsTheOneThatEndedLast() {
     Story story = new Story().ok("a/1");
     int slow = story.invokeRead();
     story.read(ledger().due("a/1"));
@@ -279,7 +279,7 @@ class InvoicingCheckersTest {
   }
 
   @Test
-  void aRetryWithAnotherAmountMayBookEitherButNotAThird() {
+  void retryWithAnotherAmountMayBookEitherButNotAThird() {
     Story story = new Story();
     story.end(story.invoke("a/1", "Ada", 100), Type.UNKNOWN);
     story.end(story.invoke("a/1", "Ada", 200), Type.OK);
@@ -291,7 +291,7 @@ class InvoicingCheckersTest {
   }
 
   @Test
-  void aValueOfAnotherFormIsRefusedNamingTheOperation() {
+  void valueOfAnotherFormatIsRejectedNamingTheOperation() {
     History history = new History(List.of(new Operation(0, 0, 0, Type.INVOKE, "submit", null, "")));
     for (Checker checker : List.of(new EveryInvoiceOnce(), new NothingAcknowledgedIsLost())) {
       assertThatThrownBy(() -> checker.check(history))

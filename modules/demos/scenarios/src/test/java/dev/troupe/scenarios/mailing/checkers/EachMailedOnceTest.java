@@ -25,7 +25,7 @@ class EachMailedOnceTest {
   }
 
   @Test
-  void aSecondLetterIsOneTooManyWhoeverSentIt() {
+  void secondLetterIsBrokenFromAnySender() {
     assertThat(mailed(1, "a").mailed(2, "b").verdict()).isEqualTo(Verdict.HOLDS);
     assertThat(mailed(2, "b").verdict()).isEqualTo(Verdict.BROKEN);
   }
@@ -36,7 +36,7 @@ class EachMailedOnceTest {
   }
 
   @Test
-  void withoutALetterNothingIsKnown() {
+  void noLetterIsUnknown() {
     assertThat(verdict()).isEqualTo(Verdict.UNKNOWN);
   }
 }

@@ -38,7 +38,7 @@ class NotesTest {
   }
 
   @Test
-  void whatWasNotedIsThereAfterAStart() {
+  void acknowledgedNotesSurviveARestart() {
     var law = new NothingNotedIsLost();
     recovered("notes", "", 0);
     noted(10);
@@ -53,35 +53,35 @@ class NotesTest {
   }
 
   @Test
-  void aLostNoteIsFound() {
+  void lostNoteIsDetected() {
     noted(20);
     recovered("notes", "1-10", 10);
     assertThat(verdict(new NothingNotedIsLost())).isEqualTo(Verdict.BROKEN);
   }
 
   @Test
-  void aNoteThatIsThereTwiceIsFound() {
+  void noteThatIsThereTwiceIsDetected() {
     noted(20);
     looked("1-20 11-20");
     assertThat(verdict(new NothingNotedIsLost())).isEqualTo(Verdict.BROKEN);
   }
 
   @Test
-  void aNoteThatNobodyBroughtIsFound() {
+  void inventedNoteIsDetected() {
     noted(20);
     looked("1-40");
     assertThat(verdict(new NothingNotedIsLost())).isEqualTo(Verdict.BROKEN);
   }
 
   @Test
-  void halfOfWhatWasWrittenAtOnceIsFound() {
+  void partialBatchIsDetected() {
     noted(20);
     recovered("notes", "1-25", 25);
     assertThat(verdict(new NothingNotedIsLost())).isEqualTo(Verdict.BROKEN);
   }
 
   @Test
-  void aViewHasEachNoteOnceAndInOrder() {
+  void viewHasEachNoteOnceAndInOrder() {
     var law = new ViewMissesNothing();
     assertThat(verdict(law)).isEqualTo(Verdict.UNKNOWN);
     viewed("1-100");
@@ -92,7 +92,7 @@ class NotesTest {
   }
 
   @Test
-  void aStartReadsNoMoreWhenTheHistoryIsLong() {
+  void replayMustStayShortForALongHistory() {
     var law = new StartsStayShort();
     recovered("notes", "1-49", 49);
     assertThat(verdict(law)).isEqualTo(Verdict.UNKNOWN);
@@ -124,7 +124,7 @@ class NotesTest {
   }
 
   @Test
-  void aFullDiskIsReadAndWrittenAgainWhenItHasRoom() {
+  void fullDiskServesReadsAndAcceptsWritesOnceFreed() {
     disk(1, false); // it was slow before
     at(9, "noted");
     assertThat(verdict(new FullDiskOnlyRefuses())).isEqualTo(Verdict.UNKNOWN);
@@ -132,22 +132,22 @@ class NotesTest {
   }
 
   @Test
-  void aNodeThatEndsOnAFullDiskIsFound() {
+  void exitOnAFullDiskIsDetected() {
     assertThat(fullDisk(17, 11, 23)).isEqualTo(Verdict.BROKEN);
   }
 
   @Test
-  void aNodeThatSaysNothingOnAFullDiskIsFound() {
+  void silenceOnAFullDiskIsDetected() {
     assertThat(fullDisk(16, 24, 23)).isEqualTo(Verdict.BROKEN);
   }
 
   @Test
-  void aNodeThatNotesNothingAfterAFullDiskIsFound() {
+  void missingWritesAfterAFullDiskAreDetected() {
     assertThat(fullDisk(17, 24, 24)).isEqualTo(Verdict.BROKEN);
   }
 
   @Test
-  void anotherFormIsNamed() {
+  void anotherFormatIsReported() {
     noted(10);
     looked("all");
     assertThatThrownBy(() -> verdict(new NothingNotedIsLost()))
@@ -161,7 +161,7 @@ class NotesTest {
   }
 
   @Test
-  void everyNoteIsToldInTime() {
+  void everyNoteMustBeDeliveredInTime() {
     var law = new EveryNoteIsTold();
     lines.call(0, "noted", "{'node':'n1','to':20,'at':1000000}");
     assertThat(verdict(law)).isEqualTo(Verdict.UNKNOWN);

@@ -25,19 +25,19 @@ class OrderJudgesTest {
           new NothingAcknowledgedIsLost());
 
   @Test
-  void sayNothingOfAShopThatNobodyRead() {
+  void noReadIsUnknown() {
     var history = new Story().placed("c/1", Type.OK).history();
     assertThat(JUDGES).allMatch(judge -> judge.check(history).verdict() == UNKNOWN);
   }
 
   @Test
-  void sayNothingWhenNoOrderWasAcknowledged() {
+  void noAcknowledgedOrderIsUnknown() {
     var history = new Story().placed("c/1", Type.FAIL).read(new Shop()).history();
     assertThat(JUDGES).allMatch(judge -> judge.check(history).verdict() == UNKNOWN);
   }
 
   @Test
-  void sayNothingOfAnOrderThatWasAcknowledgedDuringTheRead() {
+  void orderAcknowledgedDuringTheReadIsUnknown() {
     var story = new Story();
     int order = story.invoke("c/1", "anvil", 2);
     int read = story.invokeRead();
@@ -46,7 +46,7 @@ class OrderJudgesTest {
   }
 
   @Test
-  void aChargeThatWaitsForItsParcelIsNotJudgedYet() {
+  void chargeThatWaitsForItsParcelIsNotCheckedYet() {
     var shop =
         new Shop().order("c/1", "running").pieces("reserved", "c/1", 2).money("charged", "c/1");
     var history = new Story().placed("c/1", Type.OK).read(shop).history();
@@ -55,7 +55,7 @@ class OrderJudgesTest {
   }
 
   @Test
-  void anOrderThatOnlyAnEarlierReadMissedIsLostToo() {
+  void orderThatOnlyAnEarlierReadMissedIsLostToo() {
     var history =
         new Story()
             .placed("c/1", Type.OK)
@@ -67,7 +67,7 @@ class OrderJudgesTest {
   }
 
   @Test
-  void stockThatWasNegativeMeanwhileIsFound() {
+  void stockThatWasNegativeMeanwhileIsDetected() {
     var shop = new Shop();
     shop.initial = 3;
     for (String order : List.of("c/1", "c/2")) {
@@ -80,7 +80,7 @@ class OrderJudgesTest {
   }
 
   @Test
-  void anEffectFromBeforeItsOrderIsFound() {
+  void effectFromBeforeItsOrderIsDetected() {
     var story = new Story().placed("c/1", Type.OK);
     story.read(new Shop().order("c/1", "parked").money("charged", "c/2"));
     var history = story.placed("c/2", Type.FAIL).history();
@@ -88,7 +88,7 @@ class OrderJudgesTest {
   }
 
   @Test
-  void refuseStatesAndEffectsThatTheyDoNotKnow() {
+  void unknownStatesAndEffectsAreRejected() {
     var shop = new Shop().order("c/1", "sold");
     var history = new Story().placed("c/1", Type.OK).read(shop).history();
     assertThatThrownBy(() -> new EveryOrderEnds().check(history))

@@ -86,7 +86,7 @@ class OrderLawsTest {
   }
 
   @Test
-  void passesShopsInWhichAllIsRight() {
+  void correctShopsPass() {
     for (int seed = 0; seed < SHOPS; seed++) {
       assertThat(play(seed).broken()).as("seed %d", seed).isEmpty();
     }
@@ -94,7 +94,7 @@ class OrderLawsTest {
 
   @ParameterizedTest
   @MethodSource("breaches")
-  void finds(Breach breach) {
+  void detectsTheInjectedViolation(Breach breach) {
     for (int seed = 0; seed < SHOPS; seed++) {
       Play play = play(seed);
       breach.wrong().accept(play);

@@ -27,12 +27,12 @@ class GroupCheckersTest {
   }
 
   @Test
-  void aMajorityThatWritesWithinTheBoundGoesOn() {
+  void timelyMajorityPasses() {
     assertThat(verdict(crashed().writes(6_000, 1, Type.OK, 250))).isEqualTo(Verdict.HOLDS);
   }
 
   @Test
-  void aMajorityThatIsSlowOrRefusesDoesNot() {
+  void slowOrRejectingMajorityIsBroken() {
     var late = writes(crashed().writes(6_000, 1, Type.OK, 251));
     assertThat(late.verdict()).isEqualTo(Verdict.BROKEN);
     assertThat(late.detail()).startsWith("20 of 20 writes");
@@ -52,13 +52,13 @@ class GroupCheckersTest {
   }
 
   @Test
-  void aSharedMachineIsGivenMoreTime() {
+  void sharedMachineIsGivenMoreTime() {
     assertThat(verdict(crashed().slack(100).writes(6_000, 1, Type.OK, 350)))
         .isEqualTo(Verdict.HOLDS);
   }
 
   @Test
-  void writesOfCalmTimesAndOfTheTimeOfAnElectionDoNotCount() {
+  void writesWithoutFaultsOrDuringAnElectionDoNotCount() {
     var story =
         Story.of(3, "node-1")
             .writes(100, 1, Type.OK, 5)
@@ -70,7 +70,7 @@ class GroupCheckersTest {
   }
 
   @Test
-  void nothingIsPromisedToWhoAsksOneThatIsAfflicted() {
+  void writesThroughAFaultyNodeDoNotCount() {
     assertThat(verdict(crashed().writes(6_000, 3, Type.FAIL, 5))).isEqualTo(Verdict.UNKNOWN);
     var cut = Story.of(3, "node-1").link(1_000, 2, 3, "drop");
     assertThat(verdict(cut.writes(6_000, 2, Type.FAIL, 5))).isEqualTo(Verdict.UNKNOWN);
@@ -79,7 +79,7 @@ class GroupCheckersTest {
   }
 
   @Test
-  void nothingIsPromisedWithoutAMajority() {
+  void writesWithoutAMajorityDoNotCount() {
     var story = crashed().fault(1_500, "paused", 2).writes(6_000, 1, Type.FAIL, 5);
     assertThat(verdict(story)).isEqualTo(Verdict.UNKNOWN);
     story.fault(7_000, "resumed", 2).writes(11_500, 1, Type.FAIL, 5);
@@ -88,14 +88,14 @@ class GroupCheckersTest {
 
   /** It may be the leader that reaches nobody, or two others: these ask in vain. */
   @Test
-  void whereItMayBeTheseOrThoseAllAreAfflicted() {
+  void ambiguousFaultMarksAllCandidatesAsFaulty() {
     var story = Story.of(5, "node-1").link(1_000, 1, 2, "drop").link(1_000, 1, 3, "drop");
     assertThat(verdict(story.writes(6_000, 2, Type.FAIL, 5))).isEqualTo(Verdict.UNKNOWN);
     assertThat(verdict(story.writes(6_500, 4, Type.FAIL, 5))).isEqualTo(Verdict.BROKEN);
   }
 
   @Test
-  void nothingIsPromisedWhileTheLeaderItselfIsSlow() {
+  void writesUnderASlowLeaderDoNotCount() {
     var story = Story.of(3, "node-1").link(1_000, 3, 1, "slow").link(1_000, 3, 2, "slow");
     assertThat(verdict(story.writes(6_000, 2, Type.OK, 300))).isEqualTo(Verdict.BROKEN);
     var slow =
@@ -129,7 +129,7 @@ class GroupCheckersTest {
   }
 
   @Test
-  void membersThatAreSilentOrNotAskedAreNoAgreement() {
+  void silentOrUnqueriedMembersAreUnknown() {
     assertThat(looks(Story.of(2, "node-1")).verdict()).isEqualTo(Verdict.UNKNOWN);
     var story = Story.of(2, "node-1").look(1, Type.OK, "a").look(2, Type.FAIL, null);
     assertThat(looks(story).verdict()).isEqualTo(Verdict.UNKNOWN);
@@ -138,7 +138,7 @@ class GroupCheckersTest {
   // Linearizable
 
   @Test
-  void onlyWhatClientsDidIsJudgedAndAnAcknowledgedWriteIsNotLost() {
+  void onlyClientCallsAreCheckedAndLostWritesDetected() {
     var value = JSON.objectNode().put("key", "k").put("value", "c1/1");
     var none = JSON.objectNode().put("key", "k").putNull("value");
     var checker = LinearizableClients.ofRegisters();

@@ -45,7 +45,7 @@ class MovingCheckersTest {
   }
 
   @Test
-  void keysMoveAtMostThreeTimesAsOftenAsTheyAreLacked() {
+  void transfersAreLimitedToThreeTimesTheDifferingKeys() {
     assertThat(verdict(new OnlyDifferencesMove())).isEqualTo(UNKNOWN);
     settled(0, 0, 1);
     assertThat(verdict(new OnlyDifferencesMove())).isEqualTo(UNKNOWN);
@@ -56,7 +56,7 @@ class MovingCheckersTest {
   }
 
   @Test
-  void aQuarterOfAllCopiesMoveAtMost() {
+  void atMostAQuarterOfAllReplicasMayMove() {
     assertThat(verdict(new OnlyTheShareMoves())).isEqualTo(UNKNOWN);
     for (int i = 0; i < 12; i++) {
       call(1, Type.OK, "partition-taken", JSON.objectNode().put("of", 16));
@@ -74,7 +74,7 @@ class MovingCheckersTest {
 
   /** Whoever was served begins to wait anew; another's luck is no help. */
   @Test
-  void nobodyTriesForLongerThanEightSeconds() {
+  void noClientMayGoUnservedForMoreThanEightSeconds() {
     assertThat(verdict(new EverybodyIsServed())).isEqualTo(UNKNOWN);
     put(1, Type.OK, "ada");
     put(5, Type.UNKNOWN, "ada");

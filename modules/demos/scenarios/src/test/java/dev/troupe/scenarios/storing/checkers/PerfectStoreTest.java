@@ -98,7 +98,7 @@ class PerfectStoreTest {
   }
 
   @Test
-  void aPerfectStoreIsNeverBlamed() {
+  void correctStoreAlwaysPasses() {
     for (int seed = 0; seed < HISTORIES; seed++) {
       var store = perfect(seed);
       String[] present = store.present.toArray(String[]::new);
@@ -109,7 +109,7 @@ class PerfectStoreTest {
   }
 
   @Test
-  void anAcknowledgedSiblingThatGoesIsMissed() {
+  void lostSiblingIsDetected() {
     int tried = 0;
     for (int seed = 0; seed < HISTORIES; seed++) {
       var store = perfect(seed);
@@ -137,7 +137,7 @@ class PerfectStoreTest {
   }
 
   @Test
-  void whatWasReplacedIsNoSibling() {
+  void replacedValueAsASiblingIsDetected() {
     int tried = 0;
     for (int seed = 0; seed < HISTORIES; seed++) {
       var store = perfect(seed);
@@ -165,7 +165,7 @@ class PerfectStoreTest {
   }
 
   @Test
-  void whatNobodyWroteIsInvented() {
+  void inventedValueIsDetected() {
     for (int seed = 0; seed < HISTORIES; seed++) {
       var store = perfect(seed);
       store.present.add("w");

@@ -28,27 +28,27 @@ class StoreCheckersTest {
   }
 
   @Test
-  void anAcknowledgedWriteIsThereInTheEnd() {
+  void acknowledgedWriteIsThereInTheEnd() {
     survives(new Story().put("a").look(1, "a"), HOLDS);
     survives(new Story().put("a").look(1), BROKEN);
     survives(new Story().put("a").look(1).look(2, "a"), HOLDS);
   }
 
   @Test
-  void whatReplacedItIsAsGoodByAnyNumberOfSteps() {
+  void transitiveReplacementCountsAsSurvival() {
     survives(new Story().put("a").put("b", "a").put("c", "b").look(1, "c"), HOLDS);
     survives(new Story().put("a").put("b").look(1, "b"), BROKEN);
   }
 
   @Test
-  void ofSiblingsNoneMayGo() {
+  void everySiblingMustSurvive() {
     var concurrent = new Story().put("a").put("b", "a").put("c", "a");
     survives(concurrent.look(1, "b"), BROKEN);
     survives(new Story().put("a").put("b", "a").put("c", "a").look(1, "b", "c"), HOLDS);
   }
 
   @Test
-  void whatMayHaveBeenDeletedMayBeGone() {
+  void possiblyDeletedWriteMayBeMissing() {
     for (Type outcome : List.of(Type.OK, Type.UNKNOWN)) {
       survives(new Story().put("a").write(outcome, "x", "one", true, "a").look(1), HOLDS);
     }
@@ -57,14 +57,14 @@ class StoreCheckersTest {
   }
 
   @Test
-  void whatIsNotAcknowledgedMayBeGone() {
+  void unacknowledgedWriteMayBeMissing() {
     for (Type outcome : List.of(Type.FAIL, Type.UNKNOWN)) {
       survives(new Story().put("a").write(outcome, "b", "one", false).look(1, "a"), HOLDS);
     }
   }
 
   @Test
-  void whatWasNotLookedForIsNotJudged() {
+  void keyWithoutAFinalReadIsUnknown() {
     survives(new Story(), UNKNOWN);
     survives(new Story().put("a"), UNKNOWN);
     survives(new Story().look(1).put("a"), UNKNOWN);
@@ -78,14 +78,14 @@ class StoreCheckersTest {
   }
 
   @Test
-  void eachNodeKnowsEachWrite() {
+  void everyReplicaMustHaveEveryWrite() {
     stale(new Story().put("a").put("b", "a").look(1, "b").look(2, "b"), HOLDS);
     stale(new Story().put("a").put("b", "a").look(1, "b").look(2, "a"), BROKEN);
     stale(new Story().put("a").look(1, "a").look(2), BROKEN);
   }
 
   @Test
-  void whatANodeAnswersLastCounts() {
+  void lastResponseOfANodeCounts() {
     stale(new Story().put("a").look(1).look(1, "a"), HOLDS);
     stale(new Story().put("a").look(1, "a").look(1), BROKEN);
     stale(new Story().put("a").look(1, Type.FAIL, Story.values()).look(1, "a"), HOLDS);
@@ -93,18 +93,18 @@ class StoreCheckersTest {
   }
 
   @Test
-  void whatWasReplacedIsNotShownBesideIt() {
+  void replicaMustNotKeepAReplacedValue() {
     stale(new Story().put("a").put("b", "a").look(1, "a", "b"), BROKEN);
     stale(new Story().put("a").write(Type.OK, "x", "one", true, "a").look(1, "a"), BROKEN);
   }
 
   @Test
-  void whatOnlyMayHaveReplacedItIsNoMatter() {
+  void unacknowledgedReplacementIsIgnored() {
     stale(new Story().put("a").write(Type.UNKNOWN, "b", "one", false, "a").look(1, "a"), HOLDS);
   }
 
   @Test
-  void whoGaveNoAnswerIsNotJudged() {
+  void nodeWithoutAResponseIsUnknown() {
     stale(new Story().put("a").look(1, "a").look(2, Type.FAIL, Story.values()), UNKNOWN);
     stale(new Story().look(1), UNKNOWN);
   }
@@ -131,7 +131,7 @@ class StoreCheckersTest {
   }
 
   @Test
-  void whatIsReadWasWritten() {
+  void readValueMustHaveBeenWritten() {
     invented(new Story().put("a").get("one", "a"), HOLDS);
     invented(new Story().put("a").get("one", "b"), BROKEN);
     invented(new Story().write(Type.UNKNOWN, "a", "one", false).look(1, "a"), HOLDS);
@@ -148,7 +148,7 @@ class StoreCheckersTest {
   }
 
   @Test
-  void quorumsMeet() {
+  void quorumReadMustSeeEarlierQuorumWrites() {
     quorums(new Story().put("a").get("quorum", "a"), HOLDS);
     quorums(new Story().put("a").get("quorum"), BROKEN);
     quorums(new Story().put("a").get("all"), BROKEN);
@@ -156,7 +156,7 @@ class StoreCheckersTest {
   }
 
   @Test
-  void oneIsNoQuorum() {
+  void levelOneGivesNoQuorumGuarantee() {
     quorums(new Story().put("a").get("one"), UNKNOWN);
     quorums(new Story().write(Type.OK, "a", "one", false).get("quorum"), UNKNOWN);
     quorums(new Story().write(Type.UNKNOWN, "a", "quorum", false).get("quorum"), UNKNOWN);
@@ -170,7 +170,7 @@ class StoreCheckersTest {
   }
 
   @Test
-  void whatWasPutIntoACartIsInItInTheEnd() {
+  void acknowledgedItemMustStayInTheCart() {
     var both = List.of("a", "b");
     items(new Story().item("x", "a").item("y", "b").cart(1, both, "x", "y"), HOLDS);
     items(new Story().item("x", "a").item("y", "b").cart(1, List.of("b"), "y"), BROKEN);
@@ -179,7 +179,7 @@ class StoreCheckersTest {
   }
 
   @Test
-  void otherFormsAreRefused() {
+  void otherFormatsAreRejected() {
     assertThatThrownBy(() -> new NoItemLost().check(new Story().put("a").put("a").history()))
         .isInstanceOf(HistoryException.class)
         .hasMessageContaining("a of k, as operation 0 did");

@@ -27,7 +27,7 @@ class HearingTest {
   private record Part(int from, int to, State state, int latency, int jitter) {}
 
   @Test
-  void noSilenceIsLongerThanTheBoundAndTheBoundIsNotIdle() {
+  void silenceBoundIsSoundAndNotVacuous() {
     long tight = 0;
     for (int seed = 0; seed < RUNS; seed++) {
       var random = new Random(seed);

@@ -76,7 +76,7 @@ class WatchBruteForceTest {
   }
 
   @Test
-  void theDeadAreFound() {
+  void crashesAreDetected() {
     agree(
         new TheDeadAreFound(),
         (random, events) -> {

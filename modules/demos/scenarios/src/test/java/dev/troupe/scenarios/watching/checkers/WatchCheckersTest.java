@@ -33,24 +33,24 @@ class WatchCheckersTest {
   }
 
   @Test
-  void whoRunsIsNotFailed() {
+  void runningNodeMustNotBeFailed() {
     needless(Story.calm().fails(10, 1, 2));
     needed(Story.calm().verdict(10, 1, 2, "healthy", "suspect"));
   }
 
   @Test
-  void aPauseOfThreeSecondsIsForgivenAndOneOfFiveIsNot() {
+  void threeSecondPauseIsToleratedAndFiveIsNot() {
     needless(Story.calm().fault(10, "paused", 2).fails(12.5, 1, 2).fault(13, "resumed", 2));
     needed(Story.calm().fault(10, "paused", 2).fails(14.6, 1, 2).fault(15, "resumed", 2));
   }
 
   @Test
-  void aPauseOfTheObserverIsNoExcuse() {
+  void observersOwnPauseJustifiesNoVerdict() {
     needless(Story.calm().fault(10, "paused", 1).fault(16, "resumed", 1).fails(16.1, 1, 2));
   }
 
   @Test
-  void aPauseOfTheObserverTooShortToBeNoticedIs() {
+  void unnoticeableObserverPauseMayJustifyAVerdict() {
     needed(
         Story.calm()
             .fault(10, "paused", 2)
@@ -61,7 +61,7 @@ class WatchCheckersTest {
   }
 
   @Test
-  void theDeadAndThoseCutOffOneWayMayBeFailed() {
+  void crashedAndOneWayPartitionedNodesMayBeFailed() {
     needed(Story.calm().fault(10, "crashed", 2).fails(14.6, 1, 2));
     needed(Story.calm().link(10, 2, 1, "drop").fails(14.6, 1, 2));
     needless(Story.calm().link(10, 1, 2, "drop").fails(14.6, 1, 2));
@@ -69,12 +69,12 @@ class WatchCheckersTest {
   }
 
   @Test
-  void whoWasOutOfReachLongAgoIsNotFailedNow() {
+  void oldOutageJustifiesNoFailure() {
     needless(Story.calm().fault(10, "crashed", 2).fault(20, "up", 2).fails(22, 1, 2));
   }
 
   @Test
-  void faultsInARowAddUpWhenNoBeatNeedComeBetween() {
+  void consecutiveFaultsAddUpWithoutAHeartbeatBetween() {
     var row = Story.calm().fault(10, "paused", 2).fault(12, "resumed", 2);
     needed(row.link(12.5, 2, 1, "stall").fails(14.6, 1, 2));
     var apart = Story.calm().fault(10, "paused", 2).fault(12, "resumed", 2);
@@ -82,14 +82,14 @@ class WatchCheckersTest {
   }
 
   @Test
-  void aSlowWayHoldsUpNoMoreThanItsSlowestMessage() {
+  void slowLinkDelaysByAtMostItsMaximumLatency() {
     needless(Story.calm().slow(10, 2, 1, 1000, 1000).fails(12.5, 1, 2));
     needless(Story.calm().slow(10, 2, 1, 1000, 1000).fails(30, 1, 2));
     needed(Story.calm().slow(10, 2, 1, 3000, 2000).fails(14.6, 1, 2));
   }
 
   @Test
-  void whoStartsAnewMustFindItsObserverByTheWayBack() {
+  void restartedPeerNeedsTheReverseLinkToFindItsObserver() {
     var cut = Story.calm().fault(10, "crashed", 2).fault(12, "up", 2).link(12, 1, 2, "stall");
     needed(cut.fails(14.7, 1, 2));
     var clear = Story.calm().fault(10, "crashed", 2).fault(12, "up", 2).link(13, 1, 2, "stall");
@@ -101,13 +101,13 @@ class WatchCheckersTest {
   }
 
   @Test
-  void whatWasUnderWayOnASlowWayMayBeLost() {
+  void heartbeatsInFlightOnASlowLinkMayBeLost() {
     needed(Story.calm().slow(5, 2, 1, 1000, 2000).link(20, 2, 1, "drop").fails(22.5, 1, 2));
     needless(Story.calm().slow(5, 2, 1, 1000, 2000).fault(20, "paused", 2).fails(22.5, 1, 2));
   }
 
   @Test
-  void afterASlowWayTheFirstBeatsWaitBehindTheLast() {
+  void heartbeatsAfterASlowLinkQueueBehindDelayedOnes() {
     var story = Story.calm().slow(10, 2, 1, 2000, 3000).link(10.5, 2, 1, "pass");
     needed(story.fails(14.6, 1, 2));
   }
@@ -119,7 +119,7 @@ class WatchCheckersTest {
   }
 
   @Test
-  void whoRunsIsNotSuspectedEitherNorForThePauseOfAnother() {
+  void runningNodeMustNotBeSuspectedForAnothersPause() {
     suspected(10, Story.calm(), BROKEN);
     suspected(13, Story.calm().fault(10, "paused", 1).fault(13, "resumed", 1), BROKEN);
     suspected(12, Story.calm().fault(10, "paused", 2), HOLDS);
@@ -127,7 +127,7 @@ class WatchCheckersTest {
   }
 
   @Test
-  void whoIsSuspectAlreadyMayStaySo() {
+  void existingSuspicionMayRemain() {
     judged(
         new NobodySuspectedNeedlessly(),
         Story.calm().verdict(10, 1, 2, "failed", "suspect").verdict(11, 1, 2, "unknown", "suspect"),
@@ -150,7 +150,7 @@ class WatchCheckersTest {
   }
 
   @Test
-  void deathIsFoundInTimeOrNot() {
+  void crashMustBeDetectedInTime() {
     judged(FOUND, death(22, 25).allSay(40, "failed"), HOLDS);
     judged(FOUND, death(23.1, 25).allSay(40, "failed"), BROKEN);
     judged(FOUND, death(22, 26.1).allSay(40, "failed"), BROKEN);
@@ -164,7 +164,7 @@ class WatchCheckersTest {
   }
 
   @Test
-  void whoFailsAtOnceHasSuspectedToo() {
+  void directFailureCountsAsSuspicion() {
     var story = Story.calm().fault(20, "crashed", 5);
     for (int node = 1; node <= 4; node++) {
       story.verdict(22, node, 5, "healthy", "failed");
@@ -173,7 +173,7 @@ class WatchCheckersTest {
   }
 
   @Test
-  void withoutADeathOfSixSecondsNothingIsKnown() {
+  void noCrashOfSixSecondsIsUnknown() {
     judged(FOUND, Story.calm().allSay(40, "healthy"), UNKNOWN);
     judged(
         FOUND,
@@ -183,7 +183,7 @@ class WatchCheckersTest {
   }
 
   @Test
-  void theTimesAreNotPromisedToWhoIsInTroubleHimself() {
+  void detectionTimesDoNotApplyToAFaultyObserver() {
     var missed = "%d detections checked";
     for (Story story :
         List.of(
@@ -203,7 +203,7 @@ class WatchCheckersTest {
   }
 
   @Test
-  void whatWasLongSilentIsNoRhythmAndANewLifeHasNone() {
+  void longSilenceAndRestartsDoNotMakeHeartbeatsIrregular() {
     for (Story story :
         List.of(
             Story.calm().link(1, 5, 1, "drop").link(6, 5, 1, "pass"),
@@ -229,7 +229,7 @@ class WatchCheckersTest {
   }
 
   @Test
-  void whoIsHealthyAgainDoesNotCountNorWhatAnEarlierLifeSaid() {
+  void recoveredPeersAndEarlierIncarnationsDoNotCountAsEvictions() {
     judged(
         CAPPED,
         Story.calm().fails(10, 1, 2).verdict(20, 1, 2, "failed", "healthy").fails(30, 1, 3),
@@ -241,7 +241,7 @@ class WatchCheckersTest {
   }
 
   @Test
-  void nobodyIsFailedWhileMostHaveVanished() {
+  void noPeerMayBeFailedWhileMostAreUnreachable() {
     judged(CAPPED, vanish(3), BROKEN);
     judged(CAPPED, vanish(2), HOLDS);
   }
@@ -269,7 +269,7 @@ class WatchCheckersTest {
   }
 
   @Test
-  void suspicionOfWhoIsOnlyLateIsOnceTooOften() {
+  void repeatedSuspicionOfALatePeerIsFlapping() {
     judged(FLAPPING, flap(Story.calm(), 20), HOLDS);
     judged(FLAPPING, flap(Story.calm(), 20, 30), BROKEN);
     judged(FLAPPING, flap(Story.calm().slow(5, 2, 1, 500, 500), 20, 30), BROKEN);
@@ -277,7 +277,7 @@ class WatchCheckersTest {
   }
 
   @Test
-  void suspicionOfWhoWasPausedOrCutOffIsNoFlapping() {
+  void suspicionOfAPausedOrPartitionedPeerIsNotFlapping() {
     judged(
         FLAPPING,
         flap(
@@ -302,7 +302,7 @@ class WatchCheckersTest {
   }
 
   @Test
-  void whoIsDownIsNotAskedNorAskedAbout() {
+  void downNodeIsExcludedFromTheFinalCheck() {
     var story = Story.calm().fault(10, "crashed", 5);
     for (int node = 1; node <= 4; node++) {
       story.says(40, node, "healthy");
@@ -318,7 +318,7 @@ class WatchCheckersTest {
   // all
 
   @Test
-  void anEmptyHistoryShowsNothing() {
+  void emptyHistoryIsUnknown() {
     for (Checker checker : all()) {
       assertThat(checker.check(new History(List.of())).verdict())
           .as(checker.name())
@@ -327,7 +327,7 @@ class WatchCheckersTest {
   }
 
   @Test
-  void anotherFormIsRefusedWithItsOperation() {
+  void anotherFormatIsRejectedWithItsOperation() {
     var story = Story.calm().verdict(3, 1, 2, "healthy", "dead");
     for (Checker checker : all()) {
       assertThatThrownBy(() -> checker.check(story.history()))

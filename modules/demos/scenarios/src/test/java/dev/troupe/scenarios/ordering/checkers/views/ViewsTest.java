@@ -32,7 +32,7 @@ class ViewsTest {
   }
 
   @Test
-  void whatIsCountedTwiceIsFound() {
+  void doubleCountIsDetected() {
     var law = new ViewEqualsEvents();
     assertThat(verdict(law)).isEqualTo(Verdict.UNKNOWN);
     read(2, 12);
@@ -42,7 +42,7 @@ class ViewsTest {
   }
 
   @Test
-  void whoSeesLessThanOthersHadSeenIsFound() {
+  void readThatGoesBackIsDetected() {
     var law = new ViewNeverGoesBack();
     lines.call(1, "report", "{}", "{'events':1}");
     assertThat(verdict(law)).isEqualTo(Verdict.UNKNOWN);
@@ -55,7 +55,7 @@ class ViewsTest {
   }
 
   @Test
-  void aLongSilenceIsFound() {
+  void longSilenceIsDetected() {
     var law = new ViewKeepsAnswering(Duration.ofNanos(5_000)); // a line takes 1,000
     lines.invoke(1, "report", "{}").fail(1);
     assertThat(verdict(law)).isEqualTo(Verdict.UNKNOWN);
