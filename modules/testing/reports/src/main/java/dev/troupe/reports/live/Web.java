@@ -30,7 +30,7 @@ final class Web {
           "live.js");
 
   private static final List<String> STYLES =
-      List.of("report/plot.css", "report/report.css", "live/live.css");
+      List.of("html/plot.css", "html/report.css", "live/live.css");
 
   private static final Map<String, String> FILES = new TreeMap<>();
 
@@ -71,7 +71,7 @@ final class Web {
   private static String read(String... names) {
     var all = new ByteArrayOutputStream();
     for (String name : names) {
-      try (InputStream in = Web.class.getResourceAsStream("/dev/troupe/harness/" + name)) {
+      try (InputStream in = Web.class.getResourceAsStream("/dev/troupe/reports/" + name)) {
         in.transferTo(all);
       } catch (IOException e) {
         throw new UncheckedIOException(e);

@@ -96,7 +96,9 @@ public final class SampleRun {
     for (var entry : booked) {
       String invoice = entry.get("invoice").asText();
       if (!seen.add(invoice)) {
-        duplicates.add(invoice + " booked 2 times");
+        duplicates.add(
+            "%s booked 2 times: by node-2 in generation 2, entry %s"
+                .formatted(invoice, entry.get("number")));
       }
     }
     return List.of(
