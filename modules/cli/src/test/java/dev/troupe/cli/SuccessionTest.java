@@ -8,7 +8,7 @@ import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.Target;
 import dev.troupe.mutants.ProjectCopy;
-import dev.troupe.scenarios.Player;
+import dev.troupe.scenarios.ScenarioRunner;
 import dev.troupe.scenarios.Scripts;
 import dev.troupe.scenarios.stage.SimulatedStage;
 import java.io.IOException;
@@ -50,7 +50,7 @@ class SuccessionTest {
   void successorLeadsWithinASecond(DemoCluster play, @TempDir Path folder) throws Exception {
     int nodes = script(play, List.of(), folder).nodes();
     var script = script(play, eachInTurn(nodes), folder);
-    var run = Player.pattern(script, SimulatedStage.fast(), 1).result().recording();
+    var run = ScenarioRunner.pattern(script, SimulatedStage.fast(), 1).result().recording();
     var millis = successions(run.events());
     assertThat(millis).isNotEmpty();
     // Where two stand for election at a time, it takes another round.

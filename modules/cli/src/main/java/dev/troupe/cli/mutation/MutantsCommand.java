@@ -3,11 +3,11 @@ package dev.troupe.cli.mutation;
 import dev.troupe.cli.support.Home;
 import dev.troupe.cli.support.OutputPaths;
 import dev.troupe.harness.script.Nearest;
-import dev.troupe.mutants.Hunt;
-import dev.troupe.mutants.Hunt.Tried;
 import dev.troupe.mutants.Mutant;
 import dev.troupe.mutants.MutantCatalog;
 import dev.troupe.mutants.MutantException;
+import dev.troupe.mutants.MutantRunner;
+import dev.troupe.mutants.MutantRunner.Tried;
 import dev.troupe.mutants.Table;
 import dev.troupe.reports.html.Outcome;
 import java.io.PrintWriter;
@@ -119,7 +119,7 @@ public final class MutantsCommand implements Callable<Integer> {
     Path folder = Home.newRun("mutants");
     out.print(Table.head());
     long begin = System.nanoTime();
-    List<Tried> tried = tryAll(mutants, new Hunt(Home.folder(), folder));
+    List<Tried> tried = tryAll(mutants, new MutantRunner(Home.folder(), folder));
     Duration took = Duration.ofNanos(System.nanoTime() - begin);
     Path markdown = folder.resolve("mutants.md");
     Table.writeMarkdown(tried, markdown);
@@ -134,7 +134,7 @@ public final class MutantsCommand implements Callable<Integer> {
   }
 
   /** Runs one mutant per core, and prints the results in catalog order. */
-  private List<Tried> tryAll(List<Mutant> mutants, Hunt hunt) {
+  private List<Tried> tryAll(List<Mutant> mutants, MutantRunner hunt) {
     var tried = new ArrayList<Tried>();
     try (var threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
       var running = mutants.stream().map(m -> threads.submit(() -> hunt.hunt(m))).toList();

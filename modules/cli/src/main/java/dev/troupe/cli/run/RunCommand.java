@@ -12,10 +12,10 @@ import dev.troupe.reports.html.Outcome;
 import dev.troupe.reports.html.RunVerdict;
 import dev.troupe.reports.html.Summary;
 import dev.troupe.reports.live.LivePage;
-import dev.troupe.scenarios.Player;
+import dev.troupe.scenarios.JobRegistry;
 import dev.troupe.scenarios.RaftTrace;
+import dev.troupe.scenarios.ScenarioRunner;
 import dev.troupe.scenarios.Scripts;
-import dev.troupe.scenarios.Words;
 import dev.troupe.scenarios.stage.ClusterStage;
 import dev.troupe.scenarios.stage.SimulatedStage;
 import dev.troupe.scenarios.stage.Stage;
@@ -197,7 +197,7 @@ public final class RunCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "--raft-trace goes with one --seed: a sweep writes no traces");
     }
-    if (Words.job(script).group().isEmpty()) {
+    if (JobRegistry.job(script).group().isEmpty()) {
       throw new ParameterException(
           spec.commandLine(),
           "--raft-trace: the nodes of %s have no replicated log".formatted(script.name()));
@@ -221,7 +221,7 @@ public final class RunCommand implements Callable<Integer> {
   private int playOne(Script script, Path folder, PrintWriter terminal) {
     long drawn = seed == null ? 1 : seed;
     boolean more = swarm == null ? world == World.sim && seed != null : swarm;
-    Script played = more ? Words.swarmed(script, drawn) : script;
+    Script played = more ? JobRegistry.swarmed(script, drawn) : script;
     Outcome outcome =
         switch (world) {
           case cluster -> playSeen(played, drawn, folder, terminal);
@@ -263,7 +263,7 @@ public final class RunCommand implements Callable<Integer> {
 
   private Outcome play(
       Script script, Stage stage, long drawn, Path folder, Consumer<String> progress) {
-    return Player.play(
+    return ScenarioRunner.play(
         script,
         stage,
         drawn,

@@ -4,7 +4,7 @@ import dev.troupe.cli.support.Home;
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.ScriptWriter;
-import dev.troupe.scenarios.Player;
+import dev.troupe.scenarios.ScenarioRunner;
 import dev.troupe.scenarios.shrink.Shrinker;
 import dev.troupe.scenarios.shrink.Shrunk;
 import dev.troupe.scenarios.shrink.Trial;
@@ -70,7 +70,7 @@ final class ShrinkRun {
         "%s run %s --world sim --seed %d --no-swarm"
             .formatted(Home.command(), small.source(), shrunk.seed());
     var outcome =
-        Player.play(
+        ScenarioRunner.play(
             small,
             new SimulatedStage(),
             shrunk.seed(),

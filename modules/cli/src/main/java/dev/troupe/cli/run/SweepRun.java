@@ -3,7 +3,7 @@ package dev.troupe.cli.run;
 import dev.troupe.cli.support.Home;
 import dev.troupe.harness.script.Script;
 import dev.troupe.reports.html.Outcome;
-import dev.troupe.scenarios.Words;
+import dev.troupe.scenarios.JobRegistry;
 import dev.troupe.scenarios.sweep.KeptSeeds;
 import dev.troupe.scenarios.sweep.SeedSweep;
 import dev.troupe.scenarios.sweep.SweepOutcome;
@@ -75,7 +75,7 @@ final class SweepRun {
     // Shrinking takes minutes, which a caller with a time budget has not planned for.
     if (!outcome.broken().isEmpty() && flags.timeBudget().isEmpty()) {
       long seed = outcome.broken().firstKey();
-      Script failed = flags.swarm() ? Words.swarmed(script, seed) : script;
+      Script failed = flags.swarm() ? JobRegistry.swarmed(script, seed) : script;
       new ShrinkRun(failed, seed, folder, out).ofPattern();
     }
     out.println("outcome of each seed: " + options.results().toAbsolutePath());

@@ -18,7 +18,7 @@ public final class ScenarioNode {
 
   public static void main(String[] args) {
     var twin = Optional.ofNullable(System.getProperty(TWIN));
-    NodeMain.run(args, roles(Words.job(System.getProperty(JOB)), twin));
+    NodeMain.run(args, roles(JobRegistry.job(System.getProperty(JOB)), twin));
   }
 
   /**

@@ -29,7 +29,7 @@ public final class Scripts {
     if (!Files.isRegularFile(file)) {
       throw new UnknownScenarioException(name, folder, names(folder));
     }
-    return new ScriptParser(Words.vocabulary()).parse(file);
+    return new ScriptParser(JobRegistry.vocabulary()).parse(file);
   }
 
   /**
@@ -38,7 +38,8 @@ public final class Scripts {
    * @throws dev.troupe.harness.script.ScriptException with every problem
    */
   public static Script written(Script script, Path file) {
-    return new ScriptParser(Words.vocabulary()).parse(ScriptWriter.write(script, file).source());
+    return new ScriptParser(JobRegistry.vocabulary())
+        .parse(ScriptWriter.write(script, file).source());
   }
 
   /**

@@ -7,7 +7,7 @@ import dev.troupe.checkers.Verdict;
 import dev.troupe.checkers.history.HistoryRecorder;
 import dev.troupe.harness.run.Run;
 import dev.troupe.harness.script.Script;
-import dev.troupe.reports.html.Judged;
+import dev.troupe.reports.html.RunResult;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.ClusterStage;
 import dev.troupe.scenarios.stage.Job;
@@ -22,11 +22,11 @@ final class ClusterRun {
   private ClusterRun() {}
 
   /** Plays it; all its checks hold, and no process is left. */
-  static Judged holds(Job job, Script script, Path folder) {
+  static RunResult holds(Job job, Script script, Path folder) {
     var side =
         new Stage.Side(
             job, ScenarioNode.cast(job, Optional.empty()), script.nodes(), 1, Optional.of(folder));
-    Judged judged;
+    RunResult judged;
     try (var scene = new ClusterStage().open(side, System.out::println);
         var history = HistoryRecorder.inMemory(() -> scene.world().now().toNanos())) {
       var result =
@@ -40,7 +40,7 @@ final class ClusterRun {
                   job.clients(ClientContext.of(scene, history, script.workload(), 1, job.slack())),
               Map.of(),
               System.out::println);
-      judged = Judgement.pattern(script, result);
+      judged = RunChecker.pattern(script, result);
     }
     System.out.println(judged);
     assertThat(judged.checks())
@@ -49,7 +49,7 @@ final class ClusterRun {
     return judged;
   }
 
-  static String detail(Judged judged, String check) {
+  static String detail(RunResult judged, String check) {
     return judged.checks().stream()
         .filter(it -> it.name().equals(check))
         .map(CheckResult::detail)

@@ -9,7 +9,7 @@ import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.ScriptException;
 import dev.troupe.harness.world.WorldException;
 import dev.troupe.reports.html.RunVerdict;
-import dev.troupe.scenarios.Player.Played;
+import dev.troupe.scenarios.ScenarioRunner.Played;
 import dev.troupe.scenarios.stage.ClusterStage;
 import dev.troupe.scenarios.stage.SimulatedStage;
 import dev.troupe.scenarios.stage.Stage;
@@ -86,7 +86,7 @@ class EnvironmentFaultsTest {
   void restartAppliesNewSettingsToRoles() throws IOException {
     String fault =
         "{ at = 1s, reconfigure = node-1, settings { troupe.heartbeat.nodes = [a, b] }, for = 1s }";
-    Played run = Player.pattern(script(CLIENTS, fault), STAGE, 1);
+    Played run = ScenarioRunner.pattern(script(CLIENTS, fault), STAGE, 1);
     assertThat(run.result().unplayed())
         .singleElement()
         .asString()
@@ -144,7 +144,7 @@ class EnvironmentFaultsTest {
   @Test
   void faultOfUserCodeIsRejectedForRealJvms() throws IOException {
     Script script = script(NOTES, "{ at = 2s, restart-actor = node-1 }");
-    assertThatThrownBy(() -> Player.pattern(script, new ClusterStage(), 1))
+    assertThatThrownBy(() -> ScenarioRunner.pattern(script, new ClusterStage(), 1))
         .isInstanceOf(WorldException.class)
         .hasMessageContaining("'restart-actor'", "--world sim");
   }
@@ -162,7 +162,7 @@ class EnvironmentFaultsTest {
         script(
             NOTES,
             "{ at = 1s, empty-disk = node-1, for = 1s }, { at = 3s, outage = 3d, for = 1s }");
-    var outcome = Player.play(script, STAGE, 1, folder, "again", line -> {});
+    var outcome = ScenarioRunner.play(script, STAGE, 1, folder, "again", line -> {});
     assertThat(Files.readString(Path.of(outcome.report())))
         .contains("give node-1 an empty disk, down for 1s at 1s", "down while its disk is replaced")
         .contains("outage of 3d, down for 1s at 3s", "outage of all nodes");
@@ -176,7 +176,7 @@ class EnvironmentFaultsTest {
   }
 
   private Played run(String workload, String faults) throws IOException {
-    Played run = Player.pattern(script(workload, faults), STAGE, 1);
+    Played run = ScenarioRunner.pattern(script(workload, faults), STAGE, 1);
     assertThat(run.result().unplayed()).isEmpty();
     return run;
   }

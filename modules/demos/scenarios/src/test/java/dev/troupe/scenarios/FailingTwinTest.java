@@ -12,7 +12,7 @@ class FailingTwinTest {
   @Test
   void actorOfANaiveTwinMayFailAndTheRunGoesOn() {
     var written = Scripts.named("two-bosses", Path.of("../../../conf/scenarios"));
-    var twin = Player.twin(Words.swarmed(written, 2), SimulatedStage.fast(), 2);
+    var twin = ScenarioRunner.twin(JobRegistry.swarmed(written, 2), SimulatedStage.fast(), 2);
     assertThat(twin.result().recording().events())
         .anyMatch(event -> event.toString().contains("cannot be replaced"));
   }

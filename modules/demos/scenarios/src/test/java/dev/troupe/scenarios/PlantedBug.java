@@ -22,7 +22,7 @@ public final class PlantedBug {
   /** Plays the pattern with the bug. */
   public static Trial trial(Stage stage) {
     var cast = new Cast(PlantedBug.class, List.of(), roles(), Map.of());
-    return (script, seed) -> Trial.seen(() -> Player.pattern(script, stage, seed, cast));
+    return (script, seed) -> Trial.seen(() -> ScenarioRunner.pattern(script, stage, seed, cast));
   }
 
   private static Roles roles() {

@@ -37,10 +37,11 @@ class SimulatedClusteringTest {
         new Cast(
             ScenarioNode.class,
             List.of(),
-            Words.job(script).roles(),
+            JobRegistry.job(script).roles(),
             Map.of(strategy, "keep-majority"));
-    assertThat(Player.pattern(restarted, stage, 1, keepMajority).judged().verdict())
+    assertThat(ScenarioRunner.pattern(restarted, stage, 1, keepMajority).judged().verdict())
         .isEqualTo(RunVerdict.BROKEN);
-    assertThat(Player.pattern(restarted, stage, 1).judged().verdict()).isEqualTo(RunVerdict.HOLDS);
+    assertThat(ScenarioRunner.pattern(restarted, stage, 1).judged().verdict())
+        .isEqualTo(RunVerdict.HOLDS);
   }
 }

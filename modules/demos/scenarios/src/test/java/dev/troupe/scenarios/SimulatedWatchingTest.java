@@ -16,7 +16,8 @@ class SimulatedWatchingTest {
   @Test
   void reportShowsFailureVerdicts() throws Exception {
     var script = Scripts.named("gc-pause", ScriptsTest.FOLDER);
-    var outcome = Player.play(script, SimulatedStage.fast(), 1, folder, "again", line -> {});
+    var outcome =
+        ScenarioRunner.play(script, SimulatedStage.fast(), 1, folder, "again", line -> {});
     assertThat(Files.readString(Path.of(outcome.report())))
         .contains("node-2 level-changed (peer node-1, from HEALTHY, to SUSPECT");
   }

@@ -27,7 +27,7 @@ class SimulatedZombieLeaderTest {
   @Test
   void zombieIsRejectedByTheFenceAndBooksTwiceWithoutIt() throws Exception {
     var progress = new ArrayList<String>();
-    Outcome outcome = Player.play(script, stage, 1, folder, "again", progress::add);
+    Outcome outcome = ScenarioRunner.play(script, stage, 1, folder, "again", progress::add);
     assertThat(outcome.exitCode()).isEqualTo(Outcome.HOLDS);
     assertThat(outcome.pattern().verdict()).isEqualTo(RunVerdict.HOLDS);
     assertThat(outcome.pattern().figures().get("refused").longValue()).isPositive();
@@ -54,17 +54,17 @@ class SimulatedZombieLeaderTest {
 
   @Test
   void seedGivesTheSameTraceAgainAndAnotherSeedAnother() {
-    var first = Player.judge(Words.swarmed(script, 7), stage, 7);
-    var again = Player.judge(Words.swarmed(script, 7), new SimulatedStage(), 7);
-    var other = Player.judge(Words.swarmed(script, 8), stage, 8);
+    var first = ScenarioRunner.judge(JobRegistry.swarmed(script, 7), stage, 7);
+    var again = ScenarioRunner.judge(JobRegistry.swarmed(script, 7), new SimulatedStage(), 7);
+    var other = ScenarioRunner.judge(JobRegistry.swarmed(script, 8), stage, 8);
     assertThat(again.toJson()).isEqualTo(first.toJson());
     assertThat(other.pattern().trace()).isNotEqualTo(first.pattern().trace());
   }
 
   @Test
   void watchingARunDoesNotChangeIt() {
-    var watched = Player.play(script, stage, 3, folder, "again", line -> {});
-    var unwatched = Player.judge(script, stage, 3);
+    var watched = ScenarioRunner.play(script, stage, 3, folder, "again", line -> {});
+    var unwatched = ScenarioRunner.judge(script, stage, 3);
     assertThat(unwatched.pattern().trace()).isEqualTo(watched.pattern().trace());
   }
 
@@ -72,7 +72,7 @@ class SimulatedZombieLeaderTest {
   void seedsChooseDifferentKindsOfFault() {
     var kinds =
         LongStream.rangeClosed(1, 40)
-            .mapToObj(seed -> Words.swarmed(script, seed).faults())
+            .mapToObj(seed -> JobRegistry.swarmed(script, seed).faults())
             .map(
                 faults ->
                     faults.stream()
@@ -83,6 +83,6 @@ class SimulatedZombieLeaderTest {
             .distinct()
             .count();
     assertThat(kinds).as("combinations of kinds in 40 seeds").isGreaterThan(10);
-    assertThat(Words.swarmed(script, 1).faults()).startsWith(script.faults().getFirst());
+    assertThat(JobRegistry.swarmed(script, 1).faults()).startsWith(script.faults().getFirst());
   }
 }

@@ -29,7 +29,7 @@ class ZombieLeaderTest {
     var script = Scripts.named("zombie-leader", ScriptsTest.FOLDER);
     var progress = new ArrayList<String>();
     Outcome outcome =
-        Player.play(
+        ScenarioRunner.play(
             script,
             new ClusterStage(),
             1,

@@ -97,7 +97,7 @@ public final class Node {
         createSystem(guardian, settings, messages, config, listener, metrics, instrumentation);
     Formation.start(system, config);
     var member = new CountDownLatch(1);
-    HandOver.install(system, context.join(), config);
+    ShutdownHandoff.install(system, context.join(), config);
     Cluster.get(system)
         .registerOnMemberUp(
             () -> {
@@ -153,8 +153,8 @@ public final class Node {
                     roles,
                     Formation.CONTACTS,
                     Formation.seeds(config),
-                    HandOver.PHASE,
-                    HandOver.phase(config)))
+                    ShutdownHandoff.PHASE,
+                    ShutdownHandoff.phase(config)))
             .withFallback(settings.data().plugins())
             .withFallback(config);
     try {

@@ -3,7 +3,7 @@ package dev.troupe.mutants;
 import static dev.troupe.harness.support.Tooling.JSON;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.mutants.Hunt.Tried;
+import dev.troupe.mutants.MutantRunner.Tried;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

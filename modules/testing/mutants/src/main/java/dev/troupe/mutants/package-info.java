@@ -12,12 +12,12 @@
  *   <li>{@link dev.troupe.mutants.Mutant} is a patch with its header. {@link
  *       dev.troupe.mutants.MutantCatalog} finds the patches in {@code src/test/mutants/PATTERN/} of
  *       each module, and {@link dev.troupe.mutants.MutantFile} parses them.
- *   <li>{@link dev.troupe.mutants.Mutagen} compiles a mutant into a scratch directory; the modules
- *       are never modified.
- *   <li>{@link dev.troupe.mutants.TestKilling} and {@link dev.troupe.mutants.SweepKilling} run a
+ *   <li>{@link dev.troupe.mutants.MutantCompiler} compiles a mutant into a scratch directory; the
+ *       modules are never modified.
+ *   <li>{@link dev.troupe.mutants.TestKiller} and {@link dev.troupe.mutants.SweepKiller} run a
  *       {@link dev.troupe.mutants.Killer} in a child JVM, with the class path and flags of its
  *       {@link dev.troupe.mutants.BuiltModule}.
- *   <li>{@link dev.troupe.mutants.Hunt} combines these steps into a {@link
+ *   <li>{@link dev.troupe.mutants.MutantRunner} combines these steps into a {@link
  *       dev.troupe.mutants.Verdict}, and {@link dev.troupe.mutants.Table} formats it.
  * </ul>
  *

@@ -18,7 +18,7 @@ class EveryMutantTest {
     assertThat(ALL)
         .allSatisfy(
             mutant ->
-                assertThat(Mutagen.misfit(ProjectCopy.HOME, mutant))
+                assertThat(MutantCompiler.misfit(ProjectCopy.HOME, mutant))
                     .as("%s: take the change up again, then git diff", mutant.file())
                     .isEmpty());
   }

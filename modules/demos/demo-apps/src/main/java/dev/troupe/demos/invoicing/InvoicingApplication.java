@@ -18,7 +18,7 @@ import dev.troupe.node.endpoints.EndpointGroup;
 import dev.troupe.node.endpoints.EndpointSettings;
 import dev.troupe.node.http.RequestTimeout;
 import dev.troupe.node.invoicing.Invoicing;
-import dev.troupe.node.invoicing.InvoicingKeeper;
+import dev.troupe.node.invoicing.InvoicingActor;
 import dev.troupe.node.invoicing.InvoicingSettings;
 import java.time.Duration;
 import java.util.List;
@@ -86,7 +86,7 @@ public final class InvoicingApplication implements Application {
       var member =
           spawner.spawn(
               Replicator.create(node, Invoicing.GROUP, NoCommands::new, settings), Invoicing.GROUP);
-      spawner.spawn(InvoicingKeeper.create(node, invoicing, member), "invoicing");
+      spawner.spawn(InvoicingActor.create(node, invoicing, member), "invoicing");
     };
   }
 }

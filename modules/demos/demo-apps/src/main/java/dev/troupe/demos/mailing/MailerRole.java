@@ -10,7 +10,7 @@ import dev.troupe.core.settings.Keys;
 import dev.troupe.node.Roles;
 import dev.troupe.node.Roles.Starter;
 import dev.troupe.node.mailing.Mailing;
-import dev.troupe.node.mailing.MailingKeeper;
+import dev.troupe.node.mailing.MailingActor;
 import dev.troupe.node.mailing.NextCustomer;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.Behavior;
@@ -37,7 +37,7 @@ public record MailerRole(Member member) implements Roles.Role {
     Duration pace = new Keys(config).duration("troupe.mailing.pace", Duration.ofMillis(1));
     return (node, spawner) -> {
       var group = spawner.spawn(member.create(node, settings), Mailing.GROUP);
-      spawner.spawn(MailingKeeper.create(node, pace, group), "round");
+      spawner.spawn(MailingActor.create(node, pace, group), "round");
     };
   }
 }

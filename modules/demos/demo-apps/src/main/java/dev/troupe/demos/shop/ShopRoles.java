@@ -16,7 +16,7 @@ import dev.troupe.node.orders.ShopSettings;
 import dev.troupe.node.orders.Stock;
 import dev.troupe.node.orders.report.PaymentsReport;
 import dev.troupe.node.orders.service.Business;
-import dev.troupe.node.orders.service.ServiceKeeper;
+import dev.troupe.node.orders.service.ServiceActor;
 import dev.troupe.node.orders.service.ServiceSettings;
 import dev.troupe.transactions.choreography.Ensemble;
 import dev.troupe.transactions.outbox.Sink;
@@ -107,7 +107,7 @@ public record ShopRoles(UnaryOperator<Sink> sinks) {
     var settings = ServiceSettings.from(config);
     var orders = OrdersSettings.from(config);
     return (node, spawner) -> {
-      spawner.spawn(ServiceKeeper.create(node, settings, business), name);
+      spawner.spawn(ServiceActor.create(node, settings, business), name);
       if (orders.choreographed()) {
         var ensemble = ensemble(orders, SagaSettings.from(config));
         spawner.spawn(ensemble.participant(node, name), name + "-events");

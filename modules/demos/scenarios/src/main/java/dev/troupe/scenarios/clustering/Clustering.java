@@ -5,7 +5,7 @@ import dev.troupe.harness.recording.Marks;
 import dev.troupe.harness.recording.Recording;
 import dev.troupe.harness.run.Clients;
 import dev.troupe.node.Roles;
-import dev.troupe.scenarios.clustering.Clerk.Right;
+import dev.troupe.scenarios.clustering.SigningSingleton.Right;
 import dev.troupe.scenarios.coordinating.checkers.CountsRise;
 import dev.troupe.scenarios.coordinating.checkers.OneLeader;
 import dev.troupe.scenarios.stage.Children;
@@ -37,7 +37,7 @@ public final class Clustering {
             "resolver",
             "a node that is unreachable for four seconds is downed, by either side",
             "pekko.cluster.downing-provider-class",
-            DownTheUnheard.class.getName());
+            NaiveDowning.class.getName());
   }
 
   /** A singleton with a lease signs, and the database checks its fencing token. */
@@ -56,7 +56,8 @@ public final class Clustering {
 
   private static Roles leased(boolean isFenced) {
     return clerks(
-        isFenced, (system, register) -> TroupeLease.ofSingleton(system, Clerk.NAME)::token);
+        isFenced,
+        (system, register) -> TroupeLease.ofSingleton(system, SigningSingleton.NAME)::token);
   }
 
   /** Customers on all nodes add to sharded counters. */
@@ -140,8 +141,8 @@ public final class Clustering {
   private static Job singleton(String name) {
     return new Job(name, context -> new Listener(context, "signed", "since"))
         .inCluster()
-        .group(Clerk.NAME)
-        .sharing(Register.SCHEMA)
+        .group(SigningSingleton.NAME)
+        .sharing(SignatureTable.SCHEMA)
         .judges(new OneLeader())
         .reached("another-singleton", Clustering::successors)
         .reached("stale-write-attempted", Clustering::stale)
@@ -150,18 +151,19 @@ public final class Clustering {
         .figures(Clustering::figures);
   }
 
-  private static Roles clerks(boolean isFenced, BiFunction<ActorSystem<?>, Register, Right> right) {
+  private static Roles clerks(
+      boolean isFenced, BiFunction<ActorSystem<?>, SignatureTable, Right> right) {
     return Roles.standard()
         .with(
             ROLE,
             (id, config) -> {
-              var register = Register.of(config, isFenced);
+              var register = SignatureTable.of(config, isFenced);
               return (node, spawner) ->
                   spawner.spawn(
                       Behaviors.<Void>setup(
                           context -> {
                             ActorSystem<?> system = context.getSystem();
-                            Clerk.start(
+                            SigningSingleton.start(
                                 context, node, register, () -> right.apply(system, register));
                             return Behaviors.empty();
                           }),
@@ -172,7 +174,7 @@ public final class Clustering {
   private static long successors(Recording run) {
     return run.later().stream()
         .filter(event -> event.what().equals("leader-elected"))
-        .filter(event -> event.text("group").equals(Clerk.NAME))
+        .filter(event -> event.text("group").equals(SigningSingleton.NAME))
         .count();
   }
 

@@ -1,16 +1,16 @@
 package dev.troupe.scenarios.clustering;
 
-import dev.troupe.scenarios.clustering.Clerk.Right;
+import dev.troupe.scenarios.clustering.SigningSingleton.Right;
 import java.sql.SQLException;
 import java.util.OptionalLong;
 
 /** An unconditional authority, with a number that only tells the singleton instances apart. */
 final class Term implements Right {
 
-  private final Register register;
+  private final SignatureTable register;
   private OptionalLong number = OptionalLong.empty();
 
-  Term(Register register) {
+  Term(SignatureTable register) {
     this.register = register;
   }
 

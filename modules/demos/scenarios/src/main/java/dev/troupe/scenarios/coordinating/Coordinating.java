@@ -17,8 +17,8 @@ import dev.troupe.scenarios.coordinating.checkers.OneLeader;
 import dev.troupe.scenarios.coordinating.checkers.TokensRise;
 import dev.troupe.scenarios.coordinating.checkers.WithinLimit;
 import dev.troupe.scenarios.registering.checkers.LinearizableClients;
-import dev.troupe.scenarios.stage.AskingClients;
 import dev.troupe.scenarios.stage.ClientContext;
+import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.scenarios.stage.Listener;
 import java.util.Map;
@@ -44,12 +44,12 @@ public final class Coordinating {
   public static Job locking() {
     return job("locking", LockingClients::new)
         .settings(Map.of(LEASE, Setting.DURATION, DEATHS, Setting.COUNT))
-        .twin("lease", "a lock never expires", lacking(Lacks.EXPIRY))
-        .twin("lock", "a release does not check who holds the lock", lacking(Lacks.OWNER))
+        .twin("lease", "a lock never expires", lacking(Defects.EXPIRY))
+        .twin("lock", "a release does not check who holds the lock", lacking(Defects.OWNER))
         .twin(
             "time",
             "leases expire by the wall clock",
-            roles((node, settings) -> Lacks.monotonicTime(node.wall())))
+            roles((node, settings) -> Defects.monotonicTime(node.wall())))
         .judges(
             new LinearizableClients("mutex", "acquire", "release"),
             new TokensRise(),
@@ -66,7 +66,7 @@ public final class Coordinating {
   /** Clients increment one counter. */
   public static Job counting() {
     return job("counting", CountingClients::new)
-        .twin("cas", "writes are unconditional", lacking(Lacks.CONDITION))
+        .twin("cas", "writes are unconditional", lacking(Defects.CONDITION))
         .judges(new NoUpdateLost())
         .reached("update-refused", run -> run.calls("add", Type.FAIL))
         .figures(run -> Map.of("added", run.calls("add", Type.OK)));
@@ -75,7 +75,8 @@ public final class Coordinating {
   /** Clients watch all changes. */
   public static Job following() {
     return job("following", FollowingClients::new)
-        .twin("config", "a watch reports only the latest value of each key", lacking(Lacks.HISTORY))
+        .twin(
+            "config", "a watch reports only the latest value of each key", lacking(Defects.HISTORY))
         .judges(new EveryChangeOnce())
         .figures(run -> Map.of("written", run.calls("write", Type.OK)));
   }
@@ -84,7 +85,7 @@ public final class Coordinating {
   public static Job working() {
     return job("working", WorkingClients::new)
         .settings(Map.of(DEATHS, Setting.COUNT))
-        .twin("jobs", "a job is deleted when a worker takes it", lacking(Lacks.VISIBILITY))
+        .twin("jobs", "a job is deleted when a worker takes it", lacking(Defects.VISIBILITY))
         .judges(new EachJobDone())
         .figures(run -> Map.of("done", run.calls("complete", Type.OK)));
   }
@@ -93,7 +94,7 @@ public final class Coordinating {
   public static Job limiting() {
     return job("limiting", LimitingClients::new)
         .settings(Map.of(LIMIT, Setting.COUNT))
-        .twin("ratelimit", "each node has the whole limit", lacking(Lacks.SHARES))
+        .twin("ratelimit", "each node has the whole limit", lacking(Defects.SHARES))
         .judges(new WithinLimit())
         .reached("request-refused", run -> run.calls("permit", Type.FAIL))
         .figures(run -> Map.of("let-through", run.calls("permit", Type.OK)));
@@ -114,7 +115,7 @@ public final class Coordinating {
 
   private static Job job(String name, Function<ClientContext, Clients> clients) {
     return new Job(name, clients)
-        .settings(AskingClients.SETTINGS)
+        .settings(FixedRateClients.SETTINGS)
         .group(Coordination.GROUP)
         .hosting("coordination")
         .keepingMembers()
@@ -128,7 +129,7 @@ public final class Coordinating {
         .tracePoints("leader-elected", "candidate", "stepped-down");
   }
 
-  private static Roles lacking(Lacks lack) {
+  private static Roles lacking(Defects lack) {
     return roles((node, settings) -> lack);
   }
 

@@ -3,9 +3,9 @@ package dev.troupe.scenarios.coordinating;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.troupe.harness.run.Clients;
-import dev.troupe.scenarios.stage.AskingClients;
 import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
+import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.NodeApi.Question;
 import dev.troupe.scenarios.stage.NodeApi.Reply;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** Clients that write three keys, and one watcher per node that follows all changes. */
-final class FollowingClients extends AskingClients {
+final class FollowingClients extends FixedRateClients {
 
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 

@@ -1,16 +1,16 @@
 package dev.troupe.scenarios.coordinating;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.troupe.scenarios.stage.AskingClients;
 import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
+import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.NodeApi.Question;
 import dev.troupe.scenarios.stage.NodeApi.Reply;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** Clients that request permits faster than the cluster's rate limit. */
-final class LimitingClients extends AskingClients {
+final class LimitingClients extends FixedRateClients {
 
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 

@@ -3,9 +3,9 @@ package dev.troupe.scenarios.coordinating;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.scenarios.stage.AskingClients;
 import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
+import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.NodeApi.Question;
 import dev.troupe.scenarios.stage.NodeApi.Reply;
 import java.time.Duration;
@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
  * Clients that obtain a lease, wait for the lock, hold it briefly and release it. Some crash while
  * they hold it. They count the lease's TTL from when they requested it.
  */
-final class LockingClients extends AskingClients {
+final class LockingClients extends FixedRateClients {
 
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
   private static final String LOCK = "/locks/till";

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.run.Clients;
 import dev.troupe.scenarios.stage.ClientContext;
-import dev.troupe.scenarios.stage.FaultNotes;
+import dev.troupe.scenarios.stage.FaultRecorder;
 import dev.troupe.scenarios.stage.NodeApi.Question;
 import dev.troupe.scenarios.stage.Rounds;
 import dev.troupe.scenarios.stage.Turns;
@@ -31,7 +31,7 @@ final class GossipingClients implements Clients {
   private static final Duration LATER = Duration.ofMillis(250);
 
   private final ClientContext context;
-  private final FaultNotes faults;
+  private final FaultRecorder faults;
   private final Turns turns;
   private final List<String> nodes;
   private final int seers;
@@ -51,7 +51,10 @@ final class GossipingClients implements Clients {
     this.seers = context.processes(nodes.size());
     var look =
         new Rounds.Look(
-            "view", Sights::view, said -> Sights.agree(said.values(), all.size()), Rounds.PAUSE);
+            "view",
+            MemberViews::view,
+            said -> MemberViews.agree(said.values(), all.size()),
+            Rounds.PAUSE);
     this.rounds = new Rounds(context, Rounds.of(nodes, LOOK), look);
     this.tellers = context.processes(nodes.size());
     faults.listen(this::see);
@@ -90,12 +93,12 @@ final class GossipingClients implements Clients {
     int process = tellers + nodes.indexOf(node);
     var history = context.history();
     var rumour = JSON.objectNode().put("node", node).put("at", faults.now());
-    history.invoke(process, "rumour", rumour.put(Sights.RUMOUR, turn));
+    history.invoke(process, "rumour", rumour.put(MemberViews.RUMOUR, turn));
     context
         .api()
         .ask(
             node,
-            describe(Sights.RUMOUR, String.valueOf(turn)),
+            describe(MemberViews.RUMOUR, String.valueOf(turn)),
             reply -> {
               telling.remove(node);
               if (rounds.settled()) {
@@ -111,7 +114,7 @@ final class GossipingClients implements Clients {
 
   private void see(TraceEvent event) {
     switch (event.what()) {
-      case "member-changed" -> byMember(event, "changed", Sights.changed(event));
+      case "member-changed" -> byMember(event, "changed", MemberViews.changed(event));
       case "gossip-traffic" -> byMember(event, "traffic", traffic(event));
       default -> {
         if (liarWasDown && !faults.isDown(Gossiping.LIAR)) {

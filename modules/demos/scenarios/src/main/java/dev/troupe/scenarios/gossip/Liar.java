@@ -59,7 +59,7 @@ final class Liar {
     this.timers = timers;
     this.random = node.random("gossip");
     this.peers = node.discovery().peers(Gossip.KEY);
-    var signer = new Gullible(Signer.of(settings.keys(), node.id(), node.wall()));
+    var signer = new UnverifyingSigner(Signer.of(settings.keys(), node.id(), node.wall()));
     this.lies = new Lies(node.id(), signer.seals());
     this.mind =
         new GossipState(

@@ -8,7 +8,7 @@ import dev.troupe.node.Roles;
 import dev.troupe.scenarios.invoicing.checkers.EveryInvoiceOnce;
 import dev.troupe.scenarios.invoicing.checkers.NothingAcknowledgedIsLost;
 import dev.troupe.scenarios.invoicing.checkers.OneWriterPerGeneration;
-import dev.troupe.scenarios.stage.AskingClients;
+import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.Job;
 
 /**
@@ -22,7 +22,7 @@ public final class Invoicing {
   /** Each node is a member of both groups. */
   public static Job job() {
     return new Job("invoicing", InvoicingClients::new)
-        .settings(AskingClients.SETTINGS)
+        .settings(FixedRateClients.SETTINGS)
         .group(GROUP)
         .hosting("contender", "ledger")
         .nodeSetting("troupe.replicated-log.voters", nodes -> nodes)

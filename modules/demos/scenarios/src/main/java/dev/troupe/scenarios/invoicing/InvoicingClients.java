@@ -3,9 +3,9 @@ package dev.troupe.scenarios.invoicing;
 import static dev.troupe.harness.support.Tooling.JSON;
 
 import dev.troupe.demos.invoicing.InvoiceRequest;
-import dev.troupe.scenarios.stage.AskingClients;
 import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
+import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.NodeApi.Question;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
  *
  * <p>In the history an invoice is {@code CLIENT/SEQUENCE}. These clients never retry.
  */
-final class InvoicingClients extends AskingClients {
+final class InvoicingClients extends FixedRateClients {
 
   private static final String[] CUSTOMERS = {"Ada", "Barbara", "Edsger", "Grace", "Leslie", "Tony"};
 

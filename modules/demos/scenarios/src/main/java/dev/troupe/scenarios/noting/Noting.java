@@ -89,7 +89,7 @@ public final class Noting {
                     .staying(Duration.ofSeconds(12)))
         .running(telling(true))
         .hosting(NOTES)
-        .others(List.of(new NodeSpec(Telling.READER, List.of(Telling.READER))))
+        .others(List.of(new NodeSpec(PagePublisher.READER, List.of(PagePublisher.READER))))
         .keepingMembers()
         .nodeSetting("troupe.journal.segment-size", "16KiB")
         .nodeSetting("troupe.journal.checkpoint-interval", "16KiB")
@@ -111,8 +111,9 @@ public final class Noting {
   private static Roles telling(boolean byOutbox) {
     return Roles.standard()
         .with(
-            Telling.READER,
-            (id, config) -> (node, spawner) -> spawner.spawn(Telling.reader(node), Telling.READER))
+            PagePublisher.READER,
+            (id, config) ->
+                (node, spawner) -> spawner.spawn(PagePublisher.reader(node), PagePublisher.READER))
         .with(
             NOTES,
             (id, config) ->
@@ -120,9 +121,9 @@ public final class Noting {
                   var book = spawner.spawn(notebook(node, true), NOTES);
                   var front = book;
                   if (byOutbox) {
-                    spawner.spawn(Telling.outbox(node), "outbox");
+                    spawner.spawn(PagePublisher.outbox(node), "outbox");
                   } else {
-                    front = spawner.spawn(Telling.once(node, book), "teller");
+                    front = spawner.spawn(PagePublisher.once(node, book), "teller");
                   }
                   spawner.spawn(Writer.create(node, front), "writer");
                 });

@@ -6,7 +6,7 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.node.Roles;
 import dev.troupe.node.orders.OrdersSettings;
-import dev.troupe.scenarios.ordering.CallsInARow.Ended;
+import dev.troupe.scenarios.ordering.SequentialCalls.Ended;
 import dev.troupe.scenarios.stage.Children;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.Saga.Abandon;
@@ -38,7 +38,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
- * Accepts orders like the saga orchestrator, but keeps them only in memory. {@link CallsInARow}
+ * Accepts orders like the saga orchestrator, but keeps them only in memory. {@link SequentialCalls}
  * executes each one.
  */
 final class NaiveOrchestrator extends AbstractBehavior<Object> {
@@ -121,10 +121,10 @@ final class NaiveOrchestrator extends AbstractBehavior<Object> {
     Instant now = node.wall().now();
     orders.put(id, new Order(id, SagaStatus.RUNNING, now, now));
     node.trace().emit("saga-started", "saga", id.toString(), "definition", "order");
-    var calls = new CallsInARow.Work(id, command.facts(), life, orders.size());
+    var calls = new SequentialCalls.Work(id, command.facts(), life, orders.size());
     Children.forOneRequest(
         getContext(),
-        CallsInARow.create(node, homes, patience, calls, getContext().getSelf().narrow()));
+        SequentialCalls.create(node, homes, patience, calls, getContext().getSelf().narrow()));
     command.replyTo().tell(new Started(id, 1));
   }
 

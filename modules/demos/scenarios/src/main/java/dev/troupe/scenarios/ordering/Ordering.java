@@ -13,8 +13,8 @@ import dev.troupe.scenarios.ordering.checkers.NothingAcknowledgedIsLost;
 import dev.troupe.scenarios.ordering.checkers.views.ViewEqualsEvents;
 import dev.troupe.scenarios.ordering.checkers.views.ViewKeepsAnswering;
 import dev.troupe.scenarios.ordering.checkers.views.ViewNeverGoesBack;
-import dev.troupe.scenarios.stage.AskingClients;
 import dev.troupe.scenarios.stage.ClientContext;
+import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.scenarios.storing.checkers.EverybodyIsServed;
 import dev.troupe.transactions.outbox.Receipt.Taken;
@@ -51,7 +51,7 @@ public final class Ordering {
         .twin(
             "idempotent",
             "the payment service generates the idempotency keys, so a retry is another payment",
-            Roles.standard().with("payments", OwnKeys::role));
+            Roles.standard().with("payments", RekeyingProxy::role));
   }
 
   /** The same without an orchestrator: services react to events. */
@@ -115,7 +115,7 @@ public final class Ordering {
         .twin(
             "cqrs",
             "the view's offset is saved once per second, separately from its rows",
-            Roles.standard().with("payments", new PaymentsRole(OffsetApart::create)))
+            Roles.standard().with("payments", new PaymentsRole(NonAtomicOffset::create)))
         .judges(
             new ViewEqualsEvents(),
             new ViewNeverGoesBack(),
@@ -128,7 +128,7 @@ public final class Ordering {
 
   private static Job shop(String name, Function<ClientContext, Clients> clients) {
     return new Job(name, clients)
-        .settings(AskingClients.SETTINGS)
+        .settings(FixedRateClients.SETTINGS)
         .nodeSetting("troupe.saga.owners.stock", "stock")
         .nodeSetting("troupe.saga.owners.payments", "payments")
         .nodeSetting("troupe.saga.owners.shipping", "shipping")

@@ -3,10 +3,10 @@ package dev.troupe.scenarios.ordering;
 import static dev.troupe.harness.support.Tooling.JSON;
 
 import dev.troupe.demos.shop.OrderRequest;
-import dev.troupe.scenarios.stage.AskingClients;
 import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.FinalReader;
+import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.NodeApi.Question;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
  *
  * <p>In the history an order is {@code CLIENT/SEQUENCE}.
  */
-class OrderingClients extends AskingClients {
+class OrderingClients extends FixedRateClients {
 
   /** One in this many orders has a bad card, a bad address, or is for ropes. */
   private static final int ODD = 8;

@@ -47,7 +47,7 @@ final class Group implements Clients {
     this.views =
         new Rounds(
             context,
-            Rounds.of(nodes, Questions.group()),
+            Rounds.of(nodes, RegisterRequests.group()),
             new Look("view", Group::view, Group::oneLeads, Rounds.PAUSE));
     this.looks =
         new Rounds(context, looked, new Look("look", Group::value, Group::allAgree, Rounds.PAUSE));
@@ -61,7 +61,8 @@ final class Group implements Clients {
   }
 
   private static Target target(String node, String key, String read, ObjectNode about) {
-    return new Target(node, Questions.get(key, read), about.put("key", key), Questions::read);
+    return new Target(
+        node, RegisterRequests.get(key, read), about.put("key", key), RegisterRequests::read);
   }
 
   private static ObjectNode view(JsonNode status) {
@@ -75,7 +76,7 @@ final class Group implements Clients {
   }
 
   private static ObjectNode value(JsonNode read) {
-    return JSON.objectNode().put("value", Questions.value(read).orElse(null));
+    return JSON.objectNode().put("value", RegisterRequests.value(read).orElse(null));
   }
 
   private static boolean allAgree(SortedMap<Integer, JsonNode> answers) {
@@ -83,7 +84,7 @@ final class Group implements Clients {
     return answers.values().stream()
         .allMatch(
             read -> {
-              var value = Questions.value(read);
+              var value = RegisterRequests.value(read);
               return byKey.computeIfAbsent(read.path("key").asText(), any -> value).equals(value);
             });
   }

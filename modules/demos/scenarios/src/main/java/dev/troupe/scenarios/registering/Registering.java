@@ -5,7 +5,7 @@ import dev.troupe.node.registers.Registers;
 import dev.troupe.scenarios.registering.checkers.LinearizableClients;
 import dev.troupe.scenarios.registering.checkers.MembersAgree;
 import dev.troupe.scenarios.registering.checkers.WritesGoOn;
-import dev.troupe.scenarios.stage.AskingClients;
+import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.Job;
 import java.time.Duration;
 import java.util.Map;
@@ -30,7 +30,7 @@ public final class Registering {
    */
   public static Job job() {
     return Twins.of(new Job("registering", RegisteringClients::new))
-        .settings(AskingClients.SETTINGS)
+        .settings(FixedRateClients.SETTINGS)
         .settings(Map.of(KEYS, Setting.COUNT, NODES, Setting.NUMBERS, UNTIL, Setting.DURATION))
         .group(Registers.GROUP)
         .hosting("registers")

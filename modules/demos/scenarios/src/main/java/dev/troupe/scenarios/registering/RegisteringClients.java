@@ -2,9 +2,9 @@ package dev.troupe.scenarios.registering;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.troupe.harness.world.WorldException;
-import dev.troupe.scenarios.stage.AskingClients;
 import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
+import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.NodeApi.Reply;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.random.RandomGenerator;
  * <p>In the history, process 0 records the faults. Next come the processes of the {@link Group},
  * and then the clients.
  */
-final class RegisteringClients extends AskingClients {
+final class RegisteringClients extends FixedRateClients {
 
   private static final Duration FOR_EVER = Duration.ofDays(1);
 
@@ -88,10 +88,10 @@ final class RegisteringClients extends AskingClients {
     caller.ask(
         "read",
         Values.keyed(key).putNull("value"),
-        Questions.get(key, "linearizable"),
-        Questions::read,
+        RegisterRequests.get(key, "linearizable"),
+        RegisterRequests::read,
         read -> {
-          see(caller, key, Questions.value(read));
+          see(caller, key, RegisterRequests.value(read));
           caller.ok(Values.answer(read));
         });
   }
@@ -101,7 +101,7 @@ final class RegisteringClients extends AskingClients {
     caller.ask(
         "write",
         Values.keyed(key).put("value", value),
-        Questions.put(key, value),
+        RegisterRequests.put(key, value),
         Reply::found,
         written -> {
           see(caller, key, Optional.of(value));
@@ -117,11 +117,11 @@ final class RegisteringClients extends AskingClients {
     caller.ask(
         "cas",
         cas,
-        Questions.compareAndSet(key, expect, value),
-        Questions::compared,
+        RegisterRequests.compareAndSet(key, expect, value),
+        RegisterRequests::compared,
         compared -> {
-          boolean same = Questions.isSame(compared);
-          see(caller, key, same ? Optional.of(value) : Questions.value(compared));
+          boolean same = RegisterRequests.isSame(compared);
+          see(caller, key, same ? Optional.of(value) : RegisterRequests.value(compared));
           caller.ok(Values.keyed(key).put("value", same));
         });
   }

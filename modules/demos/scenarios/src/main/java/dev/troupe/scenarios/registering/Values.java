@@ -27,6 +27,6 @@ final class Values {
 
   /** What a read found. */
   static ObjectNode answer(JsonNode read) {
-    return keyed(read.path("key").asText()).put("value", Questions.value(read).orElse(null));
+    return keyed(read.path("key").asText()).put("value", RegisterRequests.value(read).orElse(null));
   }
 }

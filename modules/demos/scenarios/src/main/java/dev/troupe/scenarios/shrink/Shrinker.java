@@ -3,7 +3,7 @@ package dev.troupe.scenarios.shrink;
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.Target;
-import dev.troupe.scenarios.Words;
+import dev.troupe.scenarios.JobRegistry;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.scenarios.stage.Turns;
 import java.time.Duration;
@@ -80,7 +80,7 @@ public final class Shrinker {
       faults();
       causes();
       nodes();
-      if (Words.job(script).settings().containsKey(Turns.TURNS)) {
+      if (JobRegistry.job(script).settings().containsKey(Turns.TURNS)) {
         clients();
         requests();
       }
@@ -96,7 +96,7 @@ public final class Shrinker {
 
   /** Tries the most informative trace points first. */
   private void causes() {
-    Job job = Words.job(script);
+    Job job = JobRegistry.job(script);
     for (int i = 0; i < script.faults().size(); i++) {
       replace(
           i,
@@ -107,7 +107,7 @@ public final class Shrinker {
 
   private void nodes() {
     firstThatFails(
-        IntStream.range(Words.job(script).fewest(), script.nodes())
+        IntStream.range(JobRegistry.job(script).fewest(), script.nodes())
             .filter(count -> count >= highestNode())
             .mapToObj(script::withNodes)
             .toList(),

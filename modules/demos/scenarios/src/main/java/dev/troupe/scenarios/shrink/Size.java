@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.shrink;
 
 import dev.troupe.harness.script.Script;
-import dev.troupe.scenarios.Words;
+import dev.troupe.scenarios.JobRegistry;
 import dev.troupe.scenarios.stage.Turns;
 import java.time.Duration;
 import java.util.Locale;
@@ -18,7 +18,7 @@ import java.util.Locale;
 public record Size(int faults, int nodes, int clients, int turns, Duration lasted) {
 
   static Size of(Script script, Duration lasted) {
-    boolean asked = Words.job(script).settings().containsKey(Turns.TURNS);
+    boolean asked = JobRegistry.job(script).settings().containsKey(Turns.TURNS);
     return new Size(
         script.faults().size(),
         script.nodes(),

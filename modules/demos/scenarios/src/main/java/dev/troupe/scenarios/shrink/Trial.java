@@ -3,8 +3,8 @@ package dev.troupe.scenarios.shrink;
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.Verdict;
 import dev.troupe.harness.script.Script;
-import dev.troupe.scenarios.Player;
-import dev.troupe.scenarios.Player.Played;
+import dev.troupe.scenarios.ScenarioRunner;
+import dev.troupe.scenarios.ScenarioRunner.Played;
 import dev.troupe.scenarios.stage.Stage;
 import dev.troupe.simulation.SimulationFailure;
 import java.time.Duration;
@@ -32,13 +32,13 @@ public interface Trial {
 
   /** Returns a trial of the pattern. */
   static Trial ofPattern(Stage stage) {
-    return (script, seed) -> seen(() -> Player.pattern(script, stage, seed));
+    return (script, seed) -> seen(() -> ScenarioRunner.pattern(script, stage, seed));
   }
 
   /** Returns a trial of the twin, which considers only the check that the twin must break. */
   static Trial ofTwin(Stage stage) {
     return (script, seed) -> {
-      Seen all = seen(() -> Player.twin(script, stage, seed));
+      Seen all = seen(() -> ScenarioRunner.twin(script, stage, seed));
       String mustBreak = script.twin().orElseThrow().mustBreak();
       return new Seen(all.broken().stream().filter(mustBreak::equals).toList(), all.lasted());
     };

@@ -20,7 +20,7 @@ public record ClientContext(
     World world,
     NodeApi api,
     HistoryRecorder history,
-    FaultNotes faults,
+    FaultRecorder faults,
     Workload workload,
     long seed,
     AtomicInteger taken) {
@@ -29,7 +29,7 @@ public record ClientContext(
       World world,
       NodeApi api,
       HistoryRecorder history,
-      FaultNotes faults,
+      FaultRecorder faults,
       Workload workload,
       long seed) {
     this(world, api, history, faults, workload, seed, new AtomicInteger(1));
@@ -46,7 +46,8 @@ public record ClientContext(
         scene.world(),
         NodeApi.of(scene, seed),
         history,
-        new FaultNotes(scene.world(), history, FaultNotes.Lives.of(scene), scene.slack(shared)),
+        new FaultRecorder(
+            scene.world(), history, FaultRecorder.Lives.of(scene), scene.slack(shared)),
         workload,
         seed);
   }

@@ -122,7 +122,7 @@ public interface NodeApi {
     return switch (scene.access()) {
       case Scene.Access.Http(var addresses) -> new HttpApi(scene.world(), addresses);
       case Scene.Access.Direct(var world, var settings) ->
-          new DeskApi(world, settings, new SplittableRandom(~seed));
+          new SimulatedApi(world, settings, new SplittableRandom(~seed));
     };
   }
 }

@@ -8,8 +8,8 @@
  * dev.troupe.scenarios.stage.SimulatedStage}). A {@link dev.troupe.scenarios.stage.Scene} is that
  * world together with the clients' access to it.
  *
- * <p>To add clients, extend {@link dev.troupe.scenarios.stage.AskingClients}, which sends requests
- * at a fixed rate through a pool of {@link dev.troupe.scenarios.stage.Caller}s. {@link
+ * <p>To add clients, extend {@link dev.troupe.scenarios.stage.FixedRateClients}, which sends
+ * requests at a fixed rate through a pool of {@link dev.troupe.scenarios.stage.Caller}s. {@link
  * dev.troupe.scenarios.stage.Rounds} polls all nodes before and after the workload until they reach
  * an expected state, and starts the recording of faults. A {@link
  * dev.troupe.scenarios.stage.FinalReader} reads the complete state once it no longer changes.

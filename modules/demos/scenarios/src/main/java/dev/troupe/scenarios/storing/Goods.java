@@ -98,7 +98,7 @@ enum Goods {
     var view = JSON.createObjectNode();
     var values = view.putArray("values");
     var items = new TreeSet<String>();
-    for (String value : Questions.texts(read.path("values"))) {
+    for (String value : StoreRequests.texts(read.path("values"))) {
       values.add(write(value));
       items.addAll(items(value));
     }

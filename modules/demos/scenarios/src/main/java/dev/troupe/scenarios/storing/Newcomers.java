@@ -49,10 +49,10 @@ final class Newcomers implements Clients {
 
   private static Clients everyKey(ClientContext context, Goods goods) {
     var targets = new ArrayList<Target>();
-    for (String key : Homes.keys(context, goods)) {
+    for (String key : ReplicaReader.keys(context, goods)) {
       for (String node : context.world().nodes()) {
         var about = JsonNodeFactory.instance.objectNode().put("node", node).put("key", key);
-        targets.add(new Target(node, Questions.get(key, "quorum"), about, Questions::read));
+        targets.add(new Target(node, StoreRequests.get(key, "quorum"), about, StoreRequests::read));
       }
     }
     return new Rounds(context, targets, new Look("look", goods::view, all -> true, Rounds.PAUSE));

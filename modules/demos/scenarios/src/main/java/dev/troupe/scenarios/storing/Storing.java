@@ -14,8 +14,8 @@ import dev.troupe.node.StoreRole;
 import dev.troupe.node.StoreRole.Parts;
 import dev.troupe.replication.antientropy.AntiEntropyKeeper;
 import dev.troupe.replication.store.Ring;
-import dev.troupe.scenarios.stage.AskingClients;
 import dev.troupe.scenarios.stage.ClientContext;
+import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.scenarios.stage.Listener;
 import dev.troupe.scenarios.storing.checkers.EveryWriteSurvives;
@@ -60,7 +60,7 @@ public final class Storing {
         .twin(
             "store",
             "one replica's reply is enough, at every consistency level",
-            Roles.standard().with("store", new StoreRole(Fronts::hasty)));
+            Roles.standard().with("store", new StoreRole(StoreProxies::hasty)));
   }
 
   /** {@code drifting}: like {@code storing}, with read repair instead of hints. */
@@ -107,7 +107,7 @@ public final class Storing {
         .twin(
             "store",
             "one replica's reply is enough, at every consistency level",
-            Roles.standard().with("store", new StoreRole(Fronts::hasty)));
+            Roles.standard().with("store", new StoreRole(StoreProxies::hasty)));
   }
 
   private static Job moving(String name, int coming, boolean goes, Duration pace) {
@@ -145,11 +145,11 @@ public final class Storing {
         .twin(
             "session",
             "nodes ignore the client's session",
-            Roles.standard().with("store", new StoreRole(Fronts::sessions)))
+            Roles.standard().with("store", new StoreRole(StoreProxies::sessions)))
         .twin(
             "store",
             "nodes cache replies for ten minutes, unless the client's session is newer",
-            Roles.standard().with("store", new StoreRole(Fronts::cached)));
+            Roles.standard().with("store", new StoreRole(StoreProxies::cached)));
   }
 
   /** {@code carting}: clients fill shared carts, and one replica's reply is enough. */
@@ -158,7 +158,7 @@ public final class Storing {
         .twin(
             "store",
             "writes need a majority of replicas, at every consistency level",
-            Roles.standard().with("store", new StoreRole(Fronts::strict)));
+            Roles.standard().with("store", new StoreRole(StoreProxies::strict)));
   }
 
   /** Disables read repair, so that only hints bring a replica up to date. */
@@ -204,7 +204,7 @@ public final class Storing {
 
   private static Job store(String name, Function<ClientContext, Clients> clients) {
     return new Job(name, clients)
-        .settings(AskingClients.SETTINGS)
+        .settings(FixedRateClients.SETTINGS)
         .settings(Map.of(KEYS, Setting.COUNT))
         .fewest(COPIES)
         .hosting("store")
@@ -222,7 +222,7 @@ public final class Storing {
   }
 
   private static Clients looks(ClientContext context, Goods goods) {
-    return Homes.looks(context, goods, ring(context));
+    return ReplicaReader.looks(context, goods, ring(context));
   }
 
   private static Ring ring(ClientContext context) {

@@ -3,9 +3,9 @@ package dev.troupe.scenarios.storing;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.troupe.harness.run.Clients;
-import dev.troupe.scenarios.stage.AskingClients;
 import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
+import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.NodeApi.Reply;
 import java.util.List;
 import java.util.Optional;
@@ -13,10 +13,10 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * Clients that read a key and then overwrite the version that they read. At the end, {@link Homes}
- * reads each key from each replica.
+ * Clients that read a key and then overwrite the version that they read. At the end, {@link
+ * ReplicaReader} reads each key from each replica.
  */
-final class StoringClients extends AskingClients {
+final class StoringClients extends FixedRateClients {
 
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
@@ -54,8 +54,8 @@ final class StoringClients extends AskingClients {
     caller.ask(
         "get",
         JSON.objectNode().put("key", key).put("level", goods.level()),
-        Questions.get(key, goods.level()),
-        Questions::read,
+        StoreRequests.get(key, goods.level()),
+        StoreRequests::read,
         read -> {
           caller.ok(goods.view(read));
           write(caller, key, read);
@@ -64,7 +64,7 @@ final class StoringClients extends AskingClients {
 
   private void write(Caller caller, String key, JsonNode read) {
     String write = caller.label();
-    List<String> siblings = Questions.texts(read.path("values"));
+    List<String> siblings = StoreRequests.texts(read.path("values"));
     var put = JSON.objectNode().put("key", key).put("value", write).put("level", goods.level());
     var over = put.putArray("over");
     siblings.forEach(sibling -> over.add(goods.write(sibling)));
@@ -74,7 +74,7 @@ final class StoringClients extends AskingClients {
     caller.ask(
         "put",
         put,
-        Questions.put(
+        StoreRequests.put(
             key, goods.level(), goods.value(write, siblings), read.path("context").asText()),
         Reply::found,
         written -> caller.ok());

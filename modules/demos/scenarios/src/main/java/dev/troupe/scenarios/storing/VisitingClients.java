@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.harness.run.Clients;
 import dev.troupe.replication.store.Ring;
-import dev.troupe.scenarios.stage.AskingClients;
 import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
+import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.NodeApi.Question;
 import dev.troupe.scenarios.stage.Rounds;
 import dev.troupe.scenarios.stage.Rounds.Look;
@@ -25,7 +25,7 @@ import java.util.random.RandomGenerator;
  * Visitors of a site. Each writes its own pages and reads all pages, through a different node each
  * time, and sends its session with each request.
  */
-final class VisitingClients extends AskingClients {
+final class VisitingClients extends FixedRateClients {
 
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
@@ -41,7 +41,8 @@ final class VisitingClients extends AskingClients {
   VisitingClients(ClientContext context, Ring ring) {
     super(
         context,
-        new InTurn(context, Homes.looks(context, Goods.NOTES, ring), everybodyReads(context)));
+        new InTurn(
+            context, ReplicaReader.looks(context, Goods.NOTES, ring), everybodyReads(context)));
     this.nodes = context.world().nodes();
     this.visitors = Turns.clients(context.workload());
     this.pages = pages(context);
@@ -58,7 +59,7 @@ final class VisitingClients extends AskingClients {
       for (int visitor = 1; visitor <= Turns.clients(context.workload()); visitor++) {
         for (int page = 1; page <= pages(context); page++) {
           String key = Goods.NOTES.key(visitor, page);
-          targets.add(new Target(node, read(key, ""), about(node, key), Questions::read));
+          targets.add(new Target(node, read(key, ""), about(node, key), StoreRequests::read));
         }
       }
     }
@@ -81,7 +82,7 @@ final class VisitingClients extends AskingClients {
   /** A page has a single writer, so the version with the higher number is newer. */
   private static ObjectNode view(JsonNode read) {
     var view = JSON.objectNode().put("key", read.path("key").asText());
-    Questions.texts(read.path("values")).stream()
+    StoreRequests.texts(read.path("values")).stream()
         .max(BY_NUMBER)
         .ifPresent(value -> view.put("value", value));
     return view;
@@ -112,7 +113,7 @@ final class VisitingClients extends AskingClients {
         "read",
         about(visitor.name(), key),
         read(key, session(visitor)),
-        Questions::read,
+        StoreRequests::read,
         read -> {
           sessions.put(visitor.number(), read.path("session").asText());
           visitor.ok(view(read));

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.harness.script.Script;
 import dev.troupe.reports.html.Outcome;
-import dev.troupe.scenarios.Judgement;
+import dev.troupe.scenarios.RunChecker;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ public final class SweepOutcome {
     }
     JsonNode pattern = outcome.path("pattern");
     for (JsonNode check : pattern.path("checks")) {
-      if (check.path("name").asText().equals(Judgement.FAULTS_PLAYED)) {
+      if (check.path("name").asText().equals(RunChecker.FAULTS_PLAYED)) {
         missed++;
         continue;
       }

@@ -3,9 +3,9 @@ package dev.troupe.scenarios.sweep;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.world.WorldException;
-import dev.troupe.scenarios.Player;
+import dev.troupe.scenarios.JobRegistry;
+import dev.troupe.scenarios.ScenarioRunner;
 import dev.troupe.scenarios.Scripts;
-import dev.troupe.scenarios.Words;
 import dev.troupe.scenarios.stage.SimulatedStage;
 import dev.troupe.scenarios.stage.Stage;
 import dev.troupe.simulation.SimulationFailure;
@@ -69,8 +69,8 @@ public final class SweepWorker {
 
   private String play(long seed) {
     try {
-      Script played = swarm ? Words.swarmed(script, seed) : script;
-      return Player.judge(played, stage, seed).toJsonLine();
+      Script played = swarm ? JobRegistry.swarmed(script, seed) : script;
+      return ScenarioRunner.judge(played, stage, seed).toJsonLine();
     } catch (SimulationFailure | WorldException defect) {
       return JsonNodeFactory.instance
               .objectNode()

@@ -55,8 +55,8 @@ public final class FaultTimeline {
   }
 
   private final NavigableSet<Long> moments = new TreeSet<>(List.of(Long.MIN_VALUE));
-  private final Map<String, Course<Condition>> nodes = new TreeMap<>();
-  private final Map<Ends, Course<Link>> links = new TreeMap<>();
+  private final Map<String, StateOverTime<Condition>> nodes = new TreeMap<>();
+  private final Map<Ends, StateOverTime<Link>> links = new TreeMap<>();
   private final Map<String, List<Long>> starts = new TreeMap<>();
   private final Map<String, List<Long>> deaths = new TreeMap<>();
   private final Map<Ends, List<Long>> losses = new TreeMap<>();
@@ -135,16 +135,16 @@ public final class FaultTimeline {
     return Collections.unmodifiableNavigableSet(moments);
   }
 
-  public Course<Condition> node(String node) {
-    return nodes.computeIfAbsent(node, any -> new Course<>(Condition.UP));
+  public StateOverTime<Condition> node(String node) {
+    return nodes.computeIfAbsent(node, any -> new StateOverTime<>(Condition.UP));
   }
 
-  public Course<Link> link(String from, String to) {
+  public StateOverTime<Link> link(String from, String to) {
     return link(new Ends(from, to));
   }
 
-  private Course<Link> link(Ends ends) {
-    return links.computeIfAbsent(ends, any -> new Course<>(Link.CLEAR));
+  private StateOverTime<Link> link(Ends ends) {
+    return links.computeIfAbsent(ends, any -> new StateOverTime<>(Link.CLEAR));
   }
 
   public boolean areAllUp(long moment) {

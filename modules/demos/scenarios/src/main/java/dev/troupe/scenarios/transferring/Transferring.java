@@ -4,7 +4,7 @@ import dev.troupe.checkers.bank.Bank;
 import dev.troupe.checkers.history.Operation.Type;
 import dev.troupe.demos.accounts.AccountsRole;
 import dev.troupe.node.Roles;
-import dev.troupe.scenarios.stage.AskingClients;
+import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.transactions.twophase.TwoPhase;
 import java.util.List;
@@ -20,7 +20,7 @@ public final class Transferring {
 
   public static Job job() {
     return new Job("transferring", TransferringClients::new)
-        .settings(AskingClients.SETTINGS)
+        .settings(FixedRateClients.SETTINGS)
         .group(TwoPhase.GROUP)
         .hosting("accounts")
         .keepingMembers()

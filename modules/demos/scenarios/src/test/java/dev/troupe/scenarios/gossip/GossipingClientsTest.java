@@ -10,8 +10,8 @@ import dev.troupe.checkers.history.Operation.Type;
 import dev.troupe.harness.run.FakeWorld;
 import dev.troupe.harness.script.Workload;
 import dev.troupe.scenarios.stage.ClientContext;
-import dev.troupe.scenarios.stage.FaultNotes;
-import dev.troupe.scenarios.stage.FaultNotes.Lives;
+import dev.troupe.scenarios.stage.FaultRecorder;
+import dev.troupe.scenarios.stage.FaultRecorder.Lives;
 import dev.troupe.scenarios.stage.NodeApi.Question;
 import dev.troupe.scenarios.stage.NodeApi.Reply;
 import java.time.Duration;
@@ -44,7 +44,7 @@ class GossipingClientsTest {
                 world.after(time, () -> then.accept(answer(node, question)));
               },
               history,
-              new FaultNotes(
+              new FaultRecorder(
                   world,
                   history,
                   new Lives("in-a-new-life", "reached-again"),

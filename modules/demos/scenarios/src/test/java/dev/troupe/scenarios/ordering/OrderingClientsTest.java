@@ -12,8 +12,8 @@ import dev.troupe.checkers.history.Operation.Type;
 import dev.troupe.harness.run.FakeWorld;
 import dev.troupe.harness.script.Workload;
 import dev.troupe.scenarios.stage.ClientContext;
-import dev.troupe.scenarios.stage.FaultNotes;
-import dev.troupe.scenarios.stage.FaultNotes.Lives;
+import dev.troupe.scenarios.stage.FaultRecorder;
+import dev.troupe.scenarios.stage.FaultRecorder.Lives;
 import dev.troupe.scenarios.stage.NodeApi.Question;
 import dev.troupe.scenarios.stage.NodeApi.Reply;
 import java.time.Duration;
@@ -46,7 +46,7 @@ class OrderingClientsTest {
               (node, question, then) ->
                   world.after(Duration.ofMillis(1), () -> then.accept(answer(node, question))),
               history,
-              new FaultNotes(world, history, new Lives("new-life", "up-again"), Duration.ZERO),
+              new FaultRecorder(world, history, new Lives("new-life", "up-again"), Duration.ZERO),
               new Workload("ordering", ConfigFactory.parseString("rate = 10/s, clients = 2")),
               1));
 

@@ -16,7 +16,7 @@ import dev.troupe.node.orders.service.Business;
 import dev.troupe.node.orders.service.Service;
 import dev.troupe.node.orders.service.Service.Level;
 import dev.troupe.node.orders.service.Service.Step;
-import dev.troupe.node.orders.service.ServiceKeeper;
+import dev.troupe.node.orders.service.ServiceActor;
 import dev.troupe.node.orders.service.ServiceSettings;
 import dev.troupe.simulation.Fault;
 import dev.troupe.simulation.Nemesis;
@@ -55,7 +55,7 @@ class ServiceChaosTest {
   private final Asker.Notes notes = new Asker.Notes();
 
   private static Behavior<Service.Command> service(NodeContext node, Supplier<Business> business) {
-    return ServiceKeeper.create(node, ServiceSettings.from(CONFIG), business);
+    return ServiceActor.create(node, ServiceSettings.from(CONFIG), business);
   }
 
   /** For two pieces, or twenty cents. */

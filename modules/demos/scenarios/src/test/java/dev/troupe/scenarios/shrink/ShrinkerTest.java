@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.Target;
+import dev.troupe.scenarios.JobRegistry;
 import dev.troupe.scenarios.PlantedBug;
 import dev.troupe.scenarios.Scripts;
 import dev.troupe.scenarios.ScriptsTest;
-import dev.troupe.scenarios.Words;
 import dev.troupe.scenarios.stage.SimulatedStage;
 import dev.troupe.scenarios.stage.Stage;
 import java.time.Duration;
@@ -30,7 +30,7 @@ class ShrinkerTest {
   private final Script script = Scripts.named("zombie-leader", ScriptsTest.FOLDER);
 
   private Script drawn(long seed) {
-    return Words.swarmed(script.withFaults(List.of()), seed);
+    return JobRegistry.swarmed(script.withFaults(List.of()), seed);
   }
 
   @Test

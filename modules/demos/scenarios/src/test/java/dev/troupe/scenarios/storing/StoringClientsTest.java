@@ -13,8 +13,8 @@ import dev.troupe.harness.run.FakeWorld;
 import dev.troupe.harness.script.Workload;
 import dev.troupe.replication.store.Ring;
 import dev.troupe.scenarios.stage.ClientContext;
-import dev.troupe.scenarios.stage.FaultNotes;
-import dev.troupe.scenarios.stage.FaultNotes.Lives;
+import dev.troupe.scenarios.stage.FaultRecorder;
+import dev.troupe.scenarios.stage.FaultRecorder.Lives;
 import dev.troupe.scenarios.stage.NodeApi.Question;
 import dev.troupe.scenarios.stage.NodeApi.Reply;
 import java.time.Duration;
@@ -46,12 +46,15 @@ class StoringClientsTest {
                   question.body().isPresent() ? time : Duration.ofMillis(1),
                   () -> then.accept(answer(node, question))),
           history,
-          new FaultNotes(world, history, new Lives("new-life", "up-again"), Duration.ZERO),
+          new FaultRecorder(world, history, new Lives("new-life", "up-again"), Duration.ZERO),
           new Workload("carting", ConfigFactory.parseString("rate = 1/s, clients = 2, keys = 1")),
           1);
   private final StoringClients clients =
       new StoringClients(
-          context, Goods.CARTS, Homes.looks(context, Goods.CARTS, new Ring(NODES, 1, 2)), false);
+          context,
+          Goods.CARTS,
+          ReplicaReader.looks(context, Goods.CARTS, new Ring(NODES, 1, 2)),
+          false);
 
   private Reply answer(String node, Question question) {
     assertThat(question.path()).isEqualTo("/store/cart-1?level=one");

@@ -7,12 +7,12 @@ import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.Verdict;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.Workload;
-import dev.troupe.reports.html.Judged;
+import dev.troupe.reports.html.RunResult;
 import dev.troupe.reports.html.RunVerdict;
-import dev.troupe.scenarios.Player;
+import dev.troupe.scenarios.JobRegistry;
+import dev.troupe.scenarios.ScenarioRunner;
 import dev.troupe.scenarios.Scripts;
 import dev.troupe.scenarios.ScriptsTest;
-import dev.troupe.scenarios.Words;
 import dev.troupe.scenarios.stage.SimulatedStage;
 import dev.troupe.scenarios.stage.Stage;
 import java.util.List;
@@ -50,9 +50,9 @@ class KeptSeedsTest {
   private static final Stage STAGE = SimulatedStage.fast();
   private static final Map<String, Sides> RUNS = new ConcurrentHashMap<>();
 
-  private record Side(Judged judged, SortedMap<String, Long> work) {
+  private record Side(RunResult judged, SortedMap<String, Long> work) {
 
-    static Side of(Script script, Player.Played run) {
+    static Side of(Script script, ScenarioRunner.Played run) {
       return new Side(run.judged(), Work.in(script, run.result().recording().history()));
     }
 
@@ -74,8 +74,8 @@ class KeptSeedsTest {
     static Sides of(Script script) {
       assertThat(script.twin()).as("the twin of %s", script.name()).isPresent();
       return new Sides(
-          Side.of(script, Player.pattern(script, STAGE, 1)),
-          Side.of(script, Player.twin(script, STAGE, 1)));
+          Side.of(script, ScenarioRunner.pattern(script, STAGE, 1)),
+          Side.of(script, ScenarioRunner.twin(script, STAGE, 1)));
     }
 
     Sides assertConclusive(String name) {
@@ -145,8 +145,8 @@ class KeptSeedsTest {
   @MethodSource("furtherSeeds")
   void patternHoldsWithKeptSeedsAndRandomFaults(Seed seed) {
     Script written = script(seed.script());
-    Script script = seed.swarm() ? Words.swarmed(written, seed.seed()) : written;
-    var pattern = Player.pattern(script, STAGE, seed.seed()).judged();
+    Script script = seed.swarm() ? JobRegistry.swarmed(written, seed.seed()) : written;
+    var pattern = ScenarioRunner.pattern(script, STAGE, seed.seed()).judged();
     assertThat(pattern.verdict()).as("%s: %s", seed, pattern.checks()).isEqualTo(RunVerdict.HOLDS);
   }
 

@@ -8,9 +8,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.world.WorldException;
 import dev.troupe.reports.html.Outcome;
-import dev.troupe.scenarios.Player;
+import dev.troupe.scenarios.JobRegistry;
+import dev.troupe.scenarios.ScenarioRunner;
 import dev.troupe.scenarios.Scripts;
-import dev.troupe.scenarios.Words;
 import dev.troupe.scenarios.stage.SimulatedStage;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -57,7 +57,8 @@ class SeedSweepTest {
       JsonNode there = JSON.readTree(line);
       long seed = there.get("seed").asLong();
       if (seed == 3) {
-        var here = Player.judge(Words.swarmed(script, seed), new SimulatedStage(), seed);
+        var here =
+            ScenarioRunner.judge(JobRegistry.swarmed(script, seed), new SimulatedStage(), seed);
         assertThat(there).isEqualTo(JSON.readTree(here.toJson()));
       }
     }

@@ -11,8 +11,8 @@ import dev.troupe.harness.run.Clients;
 import dev.troupe.harness.run.FakeWorld;
 import dev.troupe.harness.script.Workload;
 import dev.troupe.scenarios.stage.ClientContext;
-import dev.troupe.scenarios.stage.FaultNotes;
-import dev.troupe.scenarios.stage.FaultNotes.Lives;
+import dev.troupe.scenarios.stage.FaultRecorder;
+import dev.troupe.scenarios.stage.FaultRecorder.Lives;
 import dev.troupe.scenarios.stage.NodeApi.Reply;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ class WatchingClientsTest {
                 world.after(Duration.ofMillis(1), () -> then.accept(view(node)));
               },
               history,
-              new FaultNotes(
+              new FaultRecorder(
                   world, history, new Lives("in-a-new-life", "up-again"), Duration.ofMillis(7)),
               new Workload("watching", ConfigFactory.empty()),
               1));

@@ -20,7 +20,7 @@ final class EdnHistory implements Source {
   }
 
   @Override
-  public void read(Gathering into) throws IOException {
+  public void read(HistoryBuilder into) throws IOException {
     int end = opened();
     for (int c = values.peek(); c != end; c = values.peek()) {
       if (c == Text.END) {

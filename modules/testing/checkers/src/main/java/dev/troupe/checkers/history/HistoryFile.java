@@ -86,7 +86,7 @@ public record HistoryFile(
    */
   public static HistoryFile read(InputStream in, String name, Optional<Format> format) {
     try {
-      var chars = new BufferedReader(new Uncoloured(Utf8.reader(in)), HEAD);
+      var chars = new BufferedReader(new AnsiFilter(Utf8.reader(in)), HEAD);
       String head = head(chars);
       HistoryFile file = read(chars, name, format.orElseGet(() -> Format.of(head)));
       if (file.history().operations().isEmpty()) {
@@ -115,7 +115,7 @@ public record HistoryFile(
   }
 
   private static HistoryFile read(Reader in, String name, Format format) throws IOException {
-    Gathering into = new Gathering(format);
+    HistoryBuilder into = new HistoryBuilder(format);
     Source source =
         switch (format) {
           case JSON -> new JsonHistory(in);

@@ -46,7 +46,7 @@ final class JsonHistory implements Source {
   }
 
   @Override
-  public void read(Gathering into) throws IOException {
+  public void read(HistoryBuilder into) throws IOException {
     try {
       JsonToken token = next();
       boolean isList = token == JsonToken.START_ARRAY;

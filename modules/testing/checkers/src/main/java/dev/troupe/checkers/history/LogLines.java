@@ -58,7 +58,7 @@ final class LogLines implements Source {
   }
 
   @Override
-  public void read(Gathering into) throws IOException {
+  public void read(HistoryBuilder into) throws IOException {
     while (!text.isOver()) {
       String line = text.nextLine();
       int logger = line.indexOf(LOGGER);
@@ -92,7 +92,7 @@ final class LogLines implements Source {
     return text.isCut();
   }
 
-  private Gathering.Told told(String line, Matcher found) throws IOException {
+  private HistoryBuilder.Told told(String line, Matcher found) throws IOException {
     Operation.Type type = Jepsen.type(found.group("type"));
     String rest = line.substring(found.end()).strip();
     if (another.reset(rest).find()) {
@@ -126,7 +126,7 @@ final class LogLines implements Source {
       // The error of a failed or unknown call is free text, and often not EDN.
       error = rest;
     }
-    return new Gathering.Told(
+    return new HistoryBuilder.Told(
         OptionalLong.empty(),
         time(line.substring(0, found.start("process"))),
         OptionalInt.of(process(found.group("process"))),

@@ -24,7 +24,7 @@ final class Maps {
    * @param example a valid operation in this format, for errors
    * @throws HistoryException naming the invalid field
    */
-  static void add(JsonNode op, int line, String example, Gathering into) {
+  static void add(JsonNode op, int line, String example, HistoryBuilder into) {
     if (!op.isObject()) {
       throw new HistoryException("%s is no operation. %s".formatted(shown(op), example));
     }
@@ -39,7 +39,7 @@ final class Maps {
       throw Jepsen.noProcess(shown(process));
     }
     into.add(
-        new Gathering.Told(
+        new HistoryBuilder.Told(
             index(op),
             time(op.path("time")),
             isMissing ? OptionalInt.empty() : OptionalInt.of(process.intValue()),

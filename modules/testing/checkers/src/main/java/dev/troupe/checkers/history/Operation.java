@@ -54,7 +54,7 @@ public record Operation(
     Objects.requireNonNull(type, "type");
     Objects.requireNonNull(function, "function");
     // JSON trees are mutable, a history is not.
-    value = value == null ? NullNode.getInstance() : Fixed.of(value);
+    value = value == null ? NullNode.getInstance() : ImmutableJson.of(value);
     error = error == null ? "" : error;
     if (index < 0 || process < 0) {
       throw new HistoryException(

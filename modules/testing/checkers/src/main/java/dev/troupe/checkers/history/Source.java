@@ -10,7 +10,7 @@ interface Source {
    *
    * @throws HistoryException if the text is malformed at {@link #line}
    */
-  void read(Gathering into) throws IOException;
+  void read(HistoryBuilder into) throws IOException;
 
   /** Returns the line on which the last operation began, from 1. */
   int line();

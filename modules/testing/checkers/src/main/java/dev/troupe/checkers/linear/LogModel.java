@@ -139,6 +139,6 @@ record LogModel() implements Model<Sequence> {
 
   @Override
   public String show(Sequence state, Numbering values) {
-    return Shown.sequence(state, values);
+    return StateFormat.sequence(state, values);
   }
 }

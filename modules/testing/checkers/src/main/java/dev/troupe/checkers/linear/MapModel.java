@@ -182,6 +182,6 @@ record MapModel(JsonNode first) implements Model<Sequence> {
 
   @Override
   public String show(Sequence state, Numbering values) {
-    return Shown.sequence(state, values);
+    return StateFormat.sequence(state, values);
   }
 }

@@ -97,6 +97,6 @@ record QueueModel() implements Model<Sequence> {
 
   @Override
   public String show(Sequence state, Numbering values) {
-    return Shown.sequence(state, values);
+    return StateFormat.sequence(state, values);
   }
 }

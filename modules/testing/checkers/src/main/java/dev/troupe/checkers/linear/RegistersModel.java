@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param first the initial value of every register, or an object with one value per name
  */
-record RegistersModel(JsonNode first) implements Model<Cells> {
+record RegistersModel(JsonNode first) implements Model<PersistentArray> {
 
   /** A cell is 0 until its register is written, and then the value's number plus this. */
   private static final int WRITTEN = 1;
@@ -29,11 +29,11 @@ record RegistersModel(JsonNode first) implements Model<Cells> {
    */
   record Micro(boolean writes, int register, int value, int first) {}
 
-  record Transaction(List<Micro> steps) implements Action<Cells> {
+  record Transaction(List<Micro> steps) implements Action<PersistentArray> {
 
     @Override
-    public Optional<Cells> apply(Cells state) {
-      Cells after = state;
+    public Optional<PersistentArray> apply(PersistentArray state) {
+      PersistentArray after = state;
       for (Micro step : steps) {
         if (step.writes) {
           after = after.with(step.register, step.value + WRITTEN);
@@ -44,7 +44,7 @@ record RegistersModel(JsonNode first) implements Model<Cells> {
       return Optional.of(after);
     }
 
-    private static int held(Cells state, Micro step) {
+    private static int held(PersistentArray state, Micro step) {
       int cell = state.get(step.register);
       return cell == 0 ? step.first : cell - WRITTEN;
     }
@@ -74,12 +74,12 @@ record RegistersModel(JsonNode first) implements Model<Cells> {
   }
 
   @Override
-  public Cells initial() {
-    return Cells.empty();
+  public PersistentArray initial() {
+    return PersistentArray.empty();
   }
 
   @Override
-  public Optional<Action<Cells>> read(Call call, Numbering values) {
+  public Optional<Action<PersistentArray>> read(Call call, Numbering values) {
     if (!call.function().equals("txn")) {
       throw Answers.unknownFunction(this, call, "txn");
     }
@@ -111,7 +111,7 @@ record RegistersModel(JsonNode first) implements Model<Cells> {
   }
 
   @Override
-  public String show(Cells state, Numbering values) {
+  public String show(PersistentArray state, Numbering values) {
     return state
         .places()
         .mapToObj(place -> values.show(place) + "=" + values.show(state.get(place) - WRITTEN))

@@ -22,7 +22,7 @@ final class Search {
   private final Budget budget;
   private final List<Attempt> calls = new ArrayList<>(); // known calls first
   private final Timeline line;
-  private final Spare spare;
+  private final UnknownCalls spare;
   private final Visited visited;
   private final BitSet eager = new BitSet();
   private final BitSet nested;
@@ -58,7 +58,7 @@ final class Search {
     calls.addAll(unknown);
     visited = new Visited(budget);
     line = new Timeline(known);
-    spare = new Spare(unknown, known.size(), kind -> transitions.action(kind).blind());
+    spare = new UnknownCalls(unknown, known.size(), kind -> transitions.action(kind).blind());
     nested = nested(known, transitions.kinds());
     for (int call = 0; call < known.size(); call++) {
       eager.set(call, transitions.action(known.get(call).kind()).eager());

@@ -9,13 +9,13 @@ import java.util.Optional;
  * A set, initially empty: {@code add v}, {@code remove v}, {@code contains v → true | false}, and
  * {@code read → [v …]} in any order. The responses to add and remove are ignored.
  */
-record SetModel() implements Model<Cells> {
+record SetModel() implements Model<PersistentArray> {
 
-  sealed interface Step extends Action<Cells> {}
+  sealed interface Step extends Action<PersistentArray> {}
 
   record Put(int value, boolean in) implements Step {
     @Override
-    public Optional<Cells> apply(Cells state) {
+    public Optional<PersistentArray> apply(PersistentArray state) {
       return Optional.of(state.with(value, in ? 1 : 0));
     }
 
@@ -27,7 +27,7 @@ record SetModel() implements Model<Cells> {
 
   record Contains(int value, boolean in) implements Step {
     @Override
-    public Optional<Cells> apply(Cells state) {
+    public Optional<PersistentArray> apply(PersistentArray state) {
       return (state.get(value) == 1) == in ? Optional.of(state) : Optional.empty();
     }
 
@@ -42,9 +42,9 @@ record SetModel() implements Model<Cells> {
     }
   }
 
-  record Elements(Cells values) implements Step {
+  record Elements(PersistentArray values) implements Step {
     @Override
-    public Optional<Cells> apply(Cells state) {
+    public Optional<PersistentArray> apply(PersistentArray state) {
       return state.equals(values) ? Optional.of(state) : Optional.empty();
     }
 
@@ -65,12 +65,12 @@ record SetModel() implements Model<Cells> {
   }
 
   @Override
-  public Cells initial() {
-    return Cells.empty();
+  public PersistentArray initial() {
+    return PersistentArray.empty();
   }
 
   @Override
-  public Optional<Action<Cells>> read(Call call, Numbering values) {
+  public Optional<Action<PersistentArray>> read(Call call, Numbering values) {
     return switch (call.function()) {
       case "add" -> Optional.of(new Put(values.of(call.argument()), true));
       case "remove" -> Optional.of(new Put(values.of(call.argument()), false));
@@ -91,7 +91,7 @@ record SetModel() implements Model<Cells> {
     if (!answer.isArray()) {
       throw Answers.badAnswer(this, call, answer, "the list of elements");
     }
-    Cells elements = Cells.empty();
+    PersistentArray elements = PersistentArray.empty();
     for (JsonNode value : answer) {
       elements = elements.with(values.of(value), 1);
     }
@@ -102,7 +102,7 @@ record SetModel() implements Model<Cells> {
   }
 
   @Override
-  public String show(Cells state, Numbering values) {
-    return Shown.list(state.places(), state.filled(), values);
+  public String show(PersistentArray state, Numbering values) {
+    return StateFormat.list(state.places(), state.filled(), values);
   }
 }

@@ -99,7 +99,8 @@ class ModelsTest {
   void versionsThatShareAnArrayAreIndependent() {
     for (long seed = 0; seed < 300; seed++) {
       Random random = new Random(seed);
-      List<Cells> rows = new ArrayList<>(List.of(Cells.empty(), Cells.empty()));
+      List<PersistentArray> rows =
+          new ArrayList<>(List.of(PersistentArray.empty(), PersistentArray.empty()));
       List<int[]> expected = new ArrayList<>(List.of(new int[20], new int[20]));
       for (int i = 0; i < 100; i++) {
         int from = random.nextInt(rows.size());
@@ -111,7 +112,7 @@ class ModelsTest {
         rows.add(rows.get(from).with(place, value));
       }
       for (int i = 0; i < rows.size(); i++) {
-        Cells row = rows.get(i);
+        PersistentArray row = rows.get(i);
         assertThat(IntStream.range(0, 20).map(row::get)).containsExactly(box(expected.get(i)));
         assertThat(row.filled()).isEqualTo((int) row.places().count());
         for (int j = 0; j < rows.size(); j++) {

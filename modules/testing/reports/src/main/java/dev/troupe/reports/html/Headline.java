@@ -11,7 +11,7 @@ final class Headline {
   private Headline() {}
 
   /** Returns the reason for the verdict: the failed checks, what is missing, or what held. */
-  static String reason(Judged side) {
+  static String reason(RunResult side) {
     return switch (side.verdict()) {
       case BROKEN -> details(side, Verdict.BROKEN);
       case INCONCLUSIVE -> missing(side);
@@ -19,7 +19,7 @@ final class Headline {
     };
   }
 
-  private static String missing(Judged side) {
+  private static String missing(RunResult side) {
     List<String> parts = new ArrayList<>();
     for (Map.Entry<String, Long> reached : side.reached().entrySet()) {
       if (reached.getValue() == 0) {
@@ -34,7 +34,7 @@ final class Headline {
   }
 
   /** Returns only the first detail; the table of checks has all of them. */
-  private static String details(Judged side, Verdict verdict) {
+  private static String details(RunResult side, Verdict verdict) {
     return side.checks().stream()
         .filter(check -> check.verdict() == verdict)
         .map(CheckResult::detail)

@@ -58,8 +58,9 @@ final class MessagesSection {
 
   /** Draws the same scene ordered by Lamport clock. */
   private static DomContent byCause(Shown shown, Kinds kinds) {
-    Recording ordered = ByCause.of(shown.side().recording(), shown.axis(), shown.scene().anchor());
-    Axis axis = ByCause.axis(ordered);
+    Recording ordered =
+        CausalOrder.of(shown.side().recording(), shown.axis(), shown.scene().anchor());
+    Axis axis = CausalOrder.axis(ordered);
     Flights flights = Flights.of(ordered, shown.scene(), axis, Double.MAX_VALUE);
     Side side = Side.of(shown.side().role(), shown.side().judged(), ordered);
     return details(

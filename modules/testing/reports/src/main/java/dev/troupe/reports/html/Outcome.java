@@ -23,8 +23,8 @@ public record Outcome(
     String scenario,
     String world,
     long seed,
-    Judged pattern,
-    Optional<Judged> twin,
+    RunResult pattern,
+    Optional<RunResult> twin,
     String report) {
 
   /** The pattern holds, all conditions were reached, and the twin, if there is one, broke. */
@@ -92,7 +92,7 @@ public record Outcome(
     }
   }
 
-  private static ObjectNode judged(Judged side) {
+  private static ObjectNode judged(RunResult side) {
     ObjectNode node = JSON.createObjectNode();
     node.put("verdict", side.verdict().label());
     ArrayNode checks = node.putArray("checks");

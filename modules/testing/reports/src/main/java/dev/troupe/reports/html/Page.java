@@ -99,7 +99,7 @@ final class Page {
                     heading(side),
                     div(LaneChart.draw(side.recording(), side.timeline(), axis, peak))
                         .withClass("chart"),
-                    Moments.list(side))));
+                    EventList.list(side))));
   }
 
   private static DomContent latency(List<Side> sides, Axis axis) {

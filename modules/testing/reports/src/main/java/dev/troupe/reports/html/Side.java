@@ -7,8 +7,8 @@ import dev.troupe.harness.recording.Recording;
  *
  * @param role {@code Twin} or {@code Pattern}
  */
-record Side(String role, Judged judged, Recording recording, Timeline timeline) {
-  static Side of(String role, Judged judged, Recording recording) {
+record Side(String role, RunResult judged, Recording recording, Timeline timeline) {
+  static Side of(String role, RunResult judged, Recording recording) {
     return new Side(role, judged, recording, Timeline.of(recording));
   }
 }

@@ -12,7 +12,7 @@ final class Signs {
 
   /** Returns the symbol of an event, if it has one. */
   static Optional<Svg> of(Marks marks, Timeline.Mark mark, double x, double y) {
-    return marks.of(mark.event()).map(sign -> draw(sign, x, y).tip(Moments.text(mark)));
+    return marks.of(mark.event()).map(sign -> draw(sign, x, y).tip(EventList.text(mark)));
   }
 
   static Svg draw(Marks.Sign sign, double x, double y) {

@@ -34,7 +34,7 @@ public final class Summary {
     return summary.text.toString();
   }
 
-  private void side(String name, Judged side) {
+  private void side(String name, RunResult side) {
     line(
         "%-8s %s",
         name,

@@ -46,7 +46,7 @@ final class Tables {
         .withClass("checks cols-" + sides.size());
   }
 
-  private static DomContent check(Judged judged, String name) {
+  private static DomContent check(RunResult judged, String name) {
     return judged.checks().stream()
         .filter(check -> check.name().equals(name))
         .findFirst()

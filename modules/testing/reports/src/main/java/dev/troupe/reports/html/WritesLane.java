@@ -157,7 +157,7 @@ final class WritesLane implements LaneChart.Lane {
       // Draw a line only if it is distinguishable from the previous one; labels need more space.
       if (x - last > 3) {
         last = x;
-        tokens.with(Svg.line("token-line", x, y + 4, x, y + LINE).tip(Moments.text(mark)));
+        tokens.with(Svg.line("token-line", x, y + 4, x, y + LINE).tip(EventList.text(mark)));
       }
       String label = "token " + mark.event().number("token");
       boolean end = x > axis.right() - 60;

@@ -25,7 +25,7 @@ final class Feed {
   private static final int BACKLOG = 100;
 
   private final ObjectNode about;
-  private final Telling telling;
+  private final TraceConverter telling;
   private final Deque<TraceEvent> remembered = new ArrayDeque<>();
 
   /** The latest event of each lasting condition, however old. */
@@ -40,7 +40,7 @@ final class Feed {
    */
   Feed(ObjectNode about, List<String> untold) {
     this.about = about;
-    this.telling = new Telling(untold);
+    this.telling = new TraceConverter(untold);
   }
 
   synchronized void take(TraceEvent event) {
@@ -111,7 +111,7 @@ final class Feed {
 
   private ObjectNode message(long nowMicros, Collection<TraceEvent> events) {
     ObjectNode message = JSON.createObjectNode().put("now", nowMicros / 1000);
-    message.put("said", said).set("events", Telling.json(events, 0));
+    message.put("said", said).set("events", TraceConverter.json(events, 0));
     return message;
   }
 }

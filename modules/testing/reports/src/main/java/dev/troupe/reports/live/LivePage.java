@@ -74,11 +74,11 @@ public final class LivePage implements AutoCloseable {
   private static final Duration FAREWELL = Duration.ofMillis(300);
 
   private final List<Pattern> catalog;
-  private final Answers answers = new Answers();
+  private final NodeQueries answers = new NodeQueries();
   private final HttpServer server;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final String token;
-  private volatile Act act;
+  private volatile ShownWorld act;
 
   private LivePage(List<Pattern> catalog) throws IOException {
     this.catalog = catalog;
@@ -107,8 +107,8 @@ public final class LivePage implements AutoCloseable {
 
   /** Switches the page to this world. Updates are sent only while the world's loop runs. */
   public void show(World world, About about) {
-    Act before = act;
-    act = new Act(world, about);
+    ShownWorld before = act;
+    act = new ShownWorld(world, about);
     if (before != null) {
       before.end();
     }
@@ -116,7 +116,7 @@ public final class LivePage implements AutoCloseable {
 
   /** Sets the status line. Thread-safe. */
   public void say(String line) {
-    Act now = act;
+    ShownWorld now = act;
     if (now != null) {
       now.say(line);
     }
@@ -149,7 +149,7 @@ public final class LivePage implements AutoCloseable {
     }
   }
 
-  private void answer(HttpExchange request, String path, Act now) throws IOException {
+  private void answer(HttpExchange request, String path, ShownWorld now) throws IOException {
     switch (request.getRequestMethod() + " " + path) {
       case "GET /events" -> events(request, now);
       case "GET /patterns" -> json(request, catalog);
@@ -170,7 +170,7 @@ public final class LivePage implements AutoCloseable {
    * Queries all nodes for the state of a pattern: {@code ?pattern=Distributed+Lock&name=nightly}.
    * {@code &without=node-1,node-2} skips these nodes.
    */
-  private void ask(HttpExchange request, Act now) throws IOException {
+  private void ask(HttpExchange request, ShownWorld now) throws IOException {
     Map<String, String> query = Web.query(request);
     String name = query.getOrDefault("pattern", "");
     var asked = catalog.stream().filter(pattern -> pattern.name().equals(name)).findFirst();
@@ -179,20 +179,20 @@ public final class LivePage implements AutoCloseable {
       return;
     }
     String of = query.getOrDefault("name", "");
-    String question = Answers.question(asked.get(), of, now.about.group());
+    String question = NodeQueries.question(asked.get(), of, now.about.group());
     var nodes = new TreeMap<>(now.about.addresses());
     nodes.keySet().removeAll(List.of(query.getOrDefault("without", "").split(",")));
     json(request, answers.ask(nodes, question));
   }
 
-  private static ByHand byHand(Act now) {
+  private static ByHand byHand(ShownWorld now) {
     return now.about
         .byHand()
         .orElseThrow(
             () -> new IllegalArgumentException("this page is read-only while a scenario runs"));
   }
 
-  private void click(HttpExchange request, Act now) throws IOException {
+  private void click(HttpExchange request, ShownWorld now) throws IOException {
     byte[] given =
         ("" + request.getRequestHeaders().getFirst("Authorization"))
             .getBytes(StandardCharsets.UTF_8);
@@ -223,7 +223,7 @@ public final class LivePage implements AutoCloseable {
   }
 
   /** Runs the request on the world's loop. */
-  private static void reply(HttpExchange request, Act now, Supplier<String> task)
+  private static void reply(HttpExchange request, ShownWorld now, Supplier<String> task)
       throws IOException {
     var done = new CompletableFuture<String>();
     now.world.post(
@@ -249,7 +249,7 @@ public final class LivePage implements AutoCloseable {
   }
 
   /** The stream ends with the world. The browser then reconnects and gets the next one. */
-  private static void events(HttpExchange request, Act now) throws IOException {
+  private static void events(HttpExchange request, ShownWorld now) throws IOException {
     request.getResponseHeaders().set("Content-Type", "text/event-stream");
     request.getResponseHeaders().set("Cache-Control", "no-store");
     request.sendResponseHeaders(200, 0);

@@ -7,8 +7,8 @@ import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.Recording;
-import dev.troupe.reports.html.Judged;
 import dev.troupe.reports.html.ReportInput;
+import dev.troupe.reports.html.RunResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -106,16 +106,17 @@ public final class Replay {
     return all;
   }
 
-  private static ObjectNode side(String role, Judged judged, Recording run) {
+  private static ObjectNode side(String role, RunResult judged, Recording run) {
     ObjectNode side = JSON.createObjectNode().put("role", role);
     side.put("verdict", judged.verdict().label()).put("end", run.duration().toMillis());
-    side.set("about", Act.facts(run.title(), run.group().orElse(""), run.nodes(), run.marks()));
-    side.set("events", Telling.json(told(run), run.zeroMicros()));
+    side.set(
+        "about", ShownWorld.facts(run.title(), run.group().orElse(""), run.nodes(), run.marks()));
+    side.set("events", TraceConverter.json(told(run), run.zeroMicros()));
     return side;
   }
 
   private static List<TraceEvent> told(Recording run) {
-    var telling = new Telling(run.marks().untold());
+    var telling = new TraceConverter(run.marks().untold());
     var told = new ArrayList<TraceEvent>();
     long tick = Long.MIN_VALUE;
     for (TraceEvent event :

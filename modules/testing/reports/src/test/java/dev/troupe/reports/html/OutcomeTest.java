@@ -20,8 +20,8 @@ class OutcomeTest {
 
   @Test
   void exitCodeReflectsTheVerdicts() {
-    Judged holds = pattern(1, HOLDS);
-    Judged broke = twin(BROKEN);
+    RunResult holds = pattern(1, HOLDS);
+    RunResult broke = twin(BROKEN);
     assertThat(exit(holds, broke)).isEqualTo(0);
     assertThat(exit(holds)).isEqualTo(0);
     assertThat(exit(pattern(1, BROKEN), broke)).isEqualTo(1);
@@ -114,26 +114,26 @@ class OutcomeTest {
     assertThat(coloured).contains("\u001b[31m✗\u001b[0m").doesNotContain("\u001b[2J");
   }
 
-  private static int exit(Judged pattern, Judged... twin) {
+  private static int exit(RunResult pattern, RunResult... twin) {
     return outcome(pattern, twin).exitCode();
   }
 
-  private static Outcome outcome(Judged pattern, Judged... twin) {
-    Optional<Judged> naive = twin.length == 0 ? Optional.empty() : Optional.of(twin[0]);
+  private static Outcome outcome(RunResult pattern, RunResult... twin) {
+    Optional<RunResult> naive = twin.length == 0 ? Optional.empty() : Optional.of(twin[0]);
     return new Outcome("zombie-leader", "cluster", 42, pattern, naive, "r.html");
   }
 
-  private static Judged pattern(long stale, CheckResult... checks) {
+  private static RunResult pattern(long stale, CheckResult... checks) {
     Map<String, Long> reached = new LinkedHashMap<>();
     reached.put("stale-write-attempted", stale);
     Map<String, Number> figures = new LinkedHashMap<>();
     figures.put("members-up-ms", 4300);
     figures.put("run-s", 24.5);
-    return Judged.pattern(List.of(checks), reached, figures);
+    return RunResult.pattern(List.of(checks), reached, figures);
   }
 
-  private static Judged twin(CheckResult... checks) {
-    return Judged.twin(List.of(checks), new LinkedHashMap<>(), new LinkedHashMap<>(), "once");
+  private static RunResult twin(CheckResult... checks) {
+    return RunResult.twin(List.of(checks), new LinkedHashMap<>(), new LinkedHashMap<>(), "once");
   }
 
   private static List<String> evidence(int count) {

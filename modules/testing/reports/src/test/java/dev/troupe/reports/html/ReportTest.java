@@ -139,8 +139,8 @@ class ReportTest {
   @Test
   void brokenCheckShowsItsCounterexample() throws Exception {
     ReportInput sample = SampleRun.input();
-    Judged judged =
-        Judged.pattern(
+    RunResult judged =
+        RunResult.pattern(
             List.of(SampleCounterexample.result(SampleCounterexample.staleRead())),
             sample.outcome().pattern().reached(),
             new LinkedHashMap<>());
@@ -175,7 +175,7 @@ class ReportTest {
             "x",
             "sim",
             1,
-            Judged.pattern(List.of(), new LinkedHashMap<>(), new LinkedHashMap<>()),
+            RunResult.pattern(List.of(), new LinkedHashMap<>(), new LinkedHashMap<>()),
             Optional.empty(),
             "");
     assertThat(Report.html(new ReportInput(outcome, "s", List.of(), "r", full, Optional.empty())))
@@ -190,8 +190,8 @@ class ReportTest {
             "once",
             "all",
             Collections.nCopies(20_000, "c1/1 booked 2 times: " + "entry 1 ".repeat(12)));
-    Judged judged =
-        Judged.pattern(
+    RunResult judged =
+        RunResult.pattern(
             List.of(broken), sample.outcome().pattern().reached(), new LinkedHashMap<>());
     Outcome outcome = new Outcome("x", "cluster", 1, judged, Optional.empty(), "");
     String html =
@@ -214,7 +214,7 @@ class ReportTest {
             "empty",
             "cluster",
             1,
-            Judged.pattern(List.of(), new LinkedHashMap<>(), new LinkedHashMap<>()),
+            RunResult.pattern(List.of(), new LinkedHashMap<>(), new LinkedHashMap<>()),
             Optional.empty(),
             "");
     String html =

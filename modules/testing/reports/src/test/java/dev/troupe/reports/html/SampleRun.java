@@ -70,9 +70,9 @@ public final class SampleRun {
             "zombie-leader",
             "cluster",
             42,
-            Judged.pattern(fenced.checks(), reached(pattern), figures(4312)),
+            RunResult.pattern(fenced.checks(), reached(pattern), figures(4312)),
             java.util.Optional.of(
-                Judged.twin(unfenced.checks(), reached(twin), figures(4105), ONCE)),
+                RunResult.twin(unfenced.checks(), reached(twin), figures(4105), ONCE)),
             "data/runs/zombie-leader/report.html");
     return new ReportInput(
         outcome,

@@ -109,7 +109,7 @@ class TimelineTest {
                     event(2_000, "ledger", "write-accepted", "token", 1),
                     event(3_000, "n1", "fenced-off", "generation", 1))
                 .marks())
-        .extracting(Moments::text)
+        .extracting(EventList::text)
         .containsExactly("3 s: n1 fenced-off (generation 1)");
   }
 

@@ -131,8 +131,9 @@ class LivePageTest {
 
   @Test
   void onlyTheCatalogsPathsAreQueried() throws Exception {
-    assertThat(Answers.question(LOCK, "a/../b c?", "jobs")).isEqualTo("/locks/a%2F..%2Fb%20c%3F");
-    assertThat(Answers.question(LOCK, "", "jobs")).isEqualTo("/locks/nightly");
+    assertThat(NodeQueries.question(LOCK, "a/../b c?", "jobs"))
+        .isEqualTo("/locks/a%2F..%2Fb%20c%3F");
+    assertThat(NodeQueries.question(LOCK, "", "jobs")).isEqualTo("/locks/nightly");
     assertThat(send(request("/answers?pattern=Nothing")).statusCode()).isEqualTo(404);
     assertThat(send(request("/answers?pattern=Lock")).body()).contains("the node does not respond");
     assertThat(send(request("/answers?pattern=Lock&without=node-1,node-3")).body())

@@ -16,7 +16,7 @@
  *
  * <p><b>API.</b> {@link dev.troupe.node.orders.service.Service} is the protocol: {@code
  * Participant.Perform}, and {@code Read} for a page of the ledger. {@link
- * dev.troupe.node.orders.service.ServiceKeeper} is the actor, {@code ServiceState} its state, and a
+ * dev.troupe.node.orders.service.ServiceActor} is the actor, {@code ServiceState} its state, and a
  * {@link dev.troupe.node.orders.service.Business} supplies the rules of one service.
  *
  * <p><b>Persisted.</b> Each effect in one event with the key and reply of its request; refusals,

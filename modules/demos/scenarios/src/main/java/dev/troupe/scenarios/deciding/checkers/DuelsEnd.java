@@ -22,14 +22,14 @@ public final class DuelsEnd implements Checker {
 
   @Override
   public CheckResult check(History history) {
-    var decrees = Told.byDecree(history);
+    var decrees = DecreeCalls.byDecree(history);
     decrees.values().removeIf(told -> told.proposals().isEmpty());
     List<String> undecided =
         decrees.entrySet().stream()
             .filter(
                 decree ->
                     decree.getValue().proposals().stream()
-                        .allMatch(call -> Told.chosen(call).isEmpty()))
+                        .allMatch(call -> DecreeCalls.chosen(call).isEmpty()))
             .map(
                 decree ->
                     "none of the %d proposers of %s learned a chosen value"

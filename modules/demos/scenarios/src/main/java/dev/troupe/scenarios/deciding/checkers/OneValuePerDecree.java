@@ -21,7 +21,7 @@ public final class OneValuePerDecree implements Checker {
 
   @Override
   public CheckResult check(History history) {
-    var decrees = Told.byDecree(history);
+    var decrees = DecreeCalls.byDecree(history);
     List<String> evidence = new ArrayList<>();
     Sketch sketch = new Sketch();
     decrees.forEach((decree, told) -> judge(decree, told, evidence, sketch));
@@ -42,17 +42,17 @@ public final class OneValuePerDecree implements Checker {
   }
 
   private boolean told(Call call) {
-    return Told.chosen(call).isPresent();
+    return DecreeCalls.chosen(call).isPresent();
   }
 
-  private static Stream<Call> calls(Told told) {
+  private static Stream<Call> calls(DecreeCalls told) {
     return Stream.concat(told.proposals().stream(), told.asks().stream());
   }
 
-  private static void judge(String decree, Told told, List<String> evidence, Sketch sketch) {
+  private static void judge(String decree, DecreeCalls told, List<String> evidence, Sketch sketch) {
     Optional<Call> first = Optional.empty();
     for (Call call : calls(told).toList()) {
-      Optional<String> chosen = Told.chosen(call);
+      Optional<String> chosen = DecreeCalls.chosen(call);
       if (chosen.isEmpty()) {
         continue;
       }
@@ -69,13 +69,14 @@ public final class OneValuePerDecree implements Checker {
     }
   }
 
-  private static String problem(String decree, Told told, Optional<Call> first, String chosen) {
-    Optional<String> before = first.flatMap(Told::chosen);
+  private static String problem(
+      String decree, DecreeCalls told, Optional<Call> first, String chosen) {
+    Optional<String> before = first.flatMap(DecreeCalls::chosen);
     if (before.isPresent() && !before.get().equals(chosen)) {
       return "%s was reported as both %s and %s".formatted(decree, before.get(), chosen);
     }
     boolean proposed =
-        told.proposals().stream().anyMatch(call -> Told.proposed(call).equals(chosen));
+        told.proposals().stream().anyMatch(call -> DecreeCalls.proposed(call).equals(chosen));
     return proposed ? "" : "%s is %s, which was never proposed".formatted(decree, chosen);
   }
 }

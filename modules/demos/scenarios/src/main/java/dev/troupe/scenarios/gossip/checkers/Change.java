@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.gossip.checkers;
 
 /** A node's new view of a member, from a time in microseconds. */
-record Change(long at, String node, Sight sight) {
+record Change(long at, String node, MemberView sight) {
 
   @Override
   public String toString() {

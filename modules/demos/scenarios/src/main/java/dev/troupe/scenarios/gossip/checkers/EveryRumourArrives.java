@@ -108,7 +108,7 @@ public final class EveryRumourArrives implements Checker {
     }
     last.forEach(
         (node, view) -> {
-          Sight sight = view.members().get(rumour.member());
+          MemberView sight = view.members().get(rumour.member());
           if (sight == null || sight.rumour() < rumour.number()) {
             evidence.add(
                 "update %s, published by %s at %s, had not reached %s at the end; it had %s"

@@ -38,7 +38,7 @@ record MembershipHistory(
   record Rumour(long at, String member, long number, boolean said) {}
 
   /** A node's view of all members, including itself. */
-  record View(String leader, SortedMap<String, Sight> members) {}
+  record View(String leader, SortedMap<String, MemberView> members) {}
 
   static MembershipHistory of(History history) {
     var nodes =
@@ -50,7 +50,7 @@ record MembershipHistory(
     var changes =
         history.calls("changed").stream()
             .map(MembershipHistory::fields)
-            .map(it -> new Change(it.number("at"), it.text("node"), Sight.of(it)))
+            .map(it -> new Change(it.number("at"), it.text("node"), MemberView.of(it)))
             .sorted(Comparator.comparingLong(Change::at))
             .toList();
     var rumours =
@@ -89,9 +89,9 @@ record MembershipHistory(
 
   private static View view(Call call) {
     var result = new Fields(call.endIndex(), call.completion().orElseThrow().value(), FORM);
-    var members = new TreeMap<String, Sight>();
+    var members = new TreeMap<String, MemberView>();
     result.list("members").stream()
-        .map(Sight::of)
+        .map(MemberView::of)
         .forEach(sight -> members.put(sight.member(), sight));
     return new View(result.text("leader"), members);
   }
@@ -100,8 +100,8 @@ record MembershipHistory(
     return new Fields(call.invocation().index(), call.argument(), FORM);
   }
 
-  Reach reach() {
-    return new Reach(faults, nodes);
+  Reachability reach() {
+    return new Reachability(faults, nodes);
   }
 
   List<String> upInTheEnd() {

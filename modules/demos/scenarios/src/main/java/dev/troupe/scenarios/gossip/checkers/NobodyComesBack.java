@@ -29,7 +29,7 @@ public final class NobodyComesBack implements Checker {
     List<String> evidence = new ArrayList<>();
     long removals = 0;
     for (Change change : seen.changes()) {
-      Sight sight = change.sight();
+      MemberView sight = change.sight();
       var here = gone.computeIfAbsent(change.node(), any -> new TreeMap<>());
       Change before = here.get(sight.member());
       boolean thisLife =

@@ -41,7 +41,7 @@ public final class OnlyItself implements Checker {
     Map<Word, Change> words = new TreeMap<>();
     List<String> evidence = new ArrayList<>();
     for (Change change : own) {
-      Sight sight = change.sight();
+      MemberView sight = change.sight();
       String release = seen.releases().getOrDefault(sight.member(), sight.release());
       if (sight.isLeave()) {
         evidence.add(change + ", which was not told to leave");

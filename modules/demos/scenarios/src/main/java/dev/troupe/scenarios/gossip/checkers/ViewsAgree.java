@@ -37,7 +37,7 @@ public final class ViewsAgree implements Checker {
         .forEach(
             (node, view) -> {
               for (String up : seen.upInTheEnd()) {
-                Sight sight = view.members().get(up);
+                MemberView sight = view.members().get(up);
                 if (sight == null || !sight.status().equals("up")) {
                   evidence.add(
                       "%s sees %s, which runs, %s"

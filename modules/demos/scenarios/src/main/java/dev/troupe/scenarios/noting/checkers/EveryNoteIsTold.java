@@ -28,20 +28,21 @@ public final class EveryNoteIsTold implements Checker {
   public CheckResult check(History history) {
     var told = new TreeMap<String, Long>();
     for (Call call : history.calls("told")) {
-      var now = new Told(call);
+      var now = new NotesReport(call);
       if (now.lastPage().isEmpty()) {
         return broken(
             "from %s the reader received the pages %s".formatted(now.of(), now.pages()), call);
       }
       told.put(now.of(), now.lastPage().getAsLong());
     }
-    long end = history.calls().stream().mapToLong(call -> new Told(call).at()).max().orElse(0);
+    long end =
+        history.calls().stream().mapToLong(call -> new NotesReport(call).at()).max().orElse(0);
     var noted = new TreeMap<String, Call>();
     history.calls("noted").stream()
-        .filter(call -> new Told(call).at() < end - SOON)
-        .forEach(call -> noted.put(new Told(call).node(), call));
+        .filter(call -> new NotesReport(call).at() < end - SOON)
+        .forEach(call -> noted.put(new NotesReport(call).node(), call));
     for (Call call : noted.values()) {
-      var there = new Told(call);
+      var there = new NotesReport(call);
       long last = NothingNotedIsLost.AT_ONCE * told.getOrDefault(there.node(), 0L);
       if (last < there.number("to")) {
         return broken(

@@ -29,7 +29,7 @@ public final class FullDiskOnlyRefuses implements Checker {
     long times = 0;
     Optional<Call> full = Optional.empty();
     for (Call disk : history.calls("disk")) {
-      if (new Told(disk).isFull()) {
+      if (new NotesReport(disk).isFull()) {
         full = Optional.of(disk);
       } else if (full.isPresent()) {
         var judged = judge(history, full.get(), disk);
@@ -47,9 +47,9 @@ public final class FullDiskOnlyRefuses implements Checker {
   }
 
   private static Optional<CheckResult> judge(History history, Call full, Call room) {
-    String node = new Told(full).node();
-    long from = new Told(full).at();
-    long to = new Told(room).at();
+    String node = new NotesReport(full).node();
+    long from = new NotesReport(full).at();
+    long to = new NotesReport(room).at();
     if (between(history, "node-exited", node, from, to + SOON)) {
       return broken("%s exited because its disk was full", node, full, room);
     }
@@ -63,8 +63,9 @@ public final class FullDiskOnlyRefuses implements Checker {
 
   private static boolean between(
       History history, String function, String node, long from, long to) {
-    Predicate<Told> fits = told -> told.node().equals(node) && told.at() >= from && told.at() <= to;
-    return history.calls(function).stream().map(Told::new).anyMatch(fits);
+    Predicate<NotesReport> fits =
+        told -> told.node().equals(node) && told.at() >= from && told.at() <= to;
+    return history.calls(function).stream().map(NotesReport::new).anyMatch(fits);
   }
 
   private static Optional<CheckResult> broken(String what, String node, Call full, Call room) {

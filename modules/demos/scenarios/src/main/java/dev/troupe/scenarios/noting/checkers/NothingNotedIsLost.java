@@ -31,9 +31,9 @@ public final class NothingNotedIsLost implements Checker {
     long starts = 0;
     for (Call call : history.calls()) {
       switch (call.function()) {
-        case "noted" -> newest.put(new Told(call).node(), call);
+        case "noted" -> newest.put(new NotesReport(call).node(), call);
         case "looked", "recovered" -> {
-          var told = new Told(call);
+          var told = new NotesReport(call);
           if (call.function().equals("looked") || told.book().equals("notes")) {
             Call before = newest.put(told.node(), call);
             if (before != null && !follows(told.last(), last(before))) {
@@ -63,7 +63,7 @@ public final class NothingNotedIsLost implements Checker {
   }
 
   private static long last(Call call) {
-    var told = new Told(call);
+    var told = new NotesReport(call);
     return call.function().equals("noted") ? told.number("to") : told.last().orElse(0);
   }
 }

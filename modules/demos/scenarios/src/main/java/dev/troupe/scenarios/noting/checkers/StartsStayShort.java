@@ -27,7 +27,7 @@ public final class StartsStayShort implements Checker {
     long longest = 0;
     long most = 0;
     for (Call call : history.calls("recovered")) {
-      var told = new Told(call);
+      var told = new NotesReport(call);
       long notes = told.last().orElse(0);
       long replayed = told.number("replayed");
       if (replayed > MOST) {

@@ -21,7 +21,7 @@ public final class ViewMissesNothing implements Checker {
   public CheckResult check(History history) {
     var seen = new TreeMap<String, Long>();
     for (Call call : history.calls("viewed")) {
-      var told = new Told(call);
+      var told = new NotesReport(call);
       if (told.last().isEmpty()) {
         String story = "the view on %s processed the notes %s".formatted(told.node(), told.notes());
         return CheckResult.broken(NAME, story, List.of(story))

@@ -27,7 +27,7 @@ public final class NobodyIsStale implements Checker {
     var store = StoreHistory.of(history);
     List<String> evidence = new ArrayList<>();
     Sketch sketch = new Sketch();
-    for (Shown look : store.looks()) {
+    for (ReadResult look : store.looks()) {
       for (Written write : store.key(look.key()).acknowledged()) {
         if (write.call().endedBefore(look.call())) {
           stale(store.key(look.key()), look, write)
@@ -59,7 +59,7 @@ public final class NobodyIsStale implements Checker {
         NAME, "%d final reads, each with all acknowledged writes".formatted(store.looks().size()));
   }
 
-  private static Optional<String> stale(Replaced key, Shown look, Written write) {
+  private static Optional<String> stale(Replacements key, ReadResult look, Written write) {
     if (!key.covers(look.values(), write.value())) {
       return Optional.of(
           "lacks %s, acknowledged by operation %d"

@@ -26,7 +26,7 @@ public final class NothingInvented implements Checker {
     var store = StoreHistory.of(history);
     List<String> evidence = new ArrayList<>();
     int values = 0;
-    for (Shown read : store.reads()) {
+    for (ReadResult read : store.reads()) {
       values += read.values().size();
       for (String value : read.values()) {
         Written write = store.key(read.key()).find(value);

@@ -27,7 +27,7 @@ public final class OnlyConcurrentSiblings implements Checker {
     List<String> evidence = new ArrayList<>();
     Sketch sketch = new Sketch();
     int beside = 0;
-    for (Shown read : store.reads()) {
+    for (ReadResult read : store.reads()) {
       beside += read.values().size() > 1 ? 1 : 0;
       for (String wrong : wrong(store.key(read.key()), read)) {
         if (evidence.isEmpty()) {
@@ -51,7 +51,7 @@ public final class OnlyConcurrentSiblings implements Checker {
                 .formatted(store.reads().size(), beside));
   }
 
-  private static List<String> wrong(Replaced key, Shown read) {
+  private static List<String> wrong(Replacements key, ReadResult read) {
     var wrong = new ArrayList<String>();
     if (new LinkedHashSet<>(read.values()).size() < read.values().size()) {
       wrong.add("has a value twice");

@@ -26,7 +26,7 @@ public final class QuorumReadsSeeWrites implements Checker {
     List<String> evidence = new ArrayList<>();
     Sketch sketch = new Sketch();
     long judged = 0;
-    for (Shown read : store.gets()) {
+    for (ReadResult read : store.gets()) {
       if (!read.byQuorum()) {
         continue;
       }

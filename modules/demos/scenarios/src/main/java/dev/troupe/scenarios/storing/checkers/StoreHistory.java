@@ -22,25 +22,28 @@ import java.util.TreeMap;
  * @param unanswered the final reads whose last attempt got no response
  */
 record StoreHistory(
-    Map<String, Replaced> keys, List<Shown> gets, List<Shown> looks, List<Call> unanswered) {
+    Map<String, Replacements> keys,
+    List<ReadResult> gets,
+    List<ReadResult> looks,
+    List<Call> unanswered) {
 
   static final String FORM = "store";
 
   static StoreHistory of(History history) {
-    var keys = new LinkedHashMap<String, Replaced>();
+    var keys = new LinkedHashMap<String, Replacements>();
     for (Call call : history.calls("put")) {
       Written write = Written.of(call);
-      Written first = keys.computeIfAbsent(write.key(), any -> new Replaced()).add(write);
+      Written first = keys.computeIfAbsent(write.key(), any -> new Replacements()).add(write);
       if (first != null) {
         throw new HistoryException(
             "operation %d: writes %s, as operation %d did; write each value once, so that a read names its write"
                 .formatted(call.invocation().index(), write, first.call().invocation().index()));
       }
     }
-    var gets = history.calls("get").stream().filter(Values::ok).map(Shown::get).toList();
+    var gets = history.calls("get").stream().filter(Values::ok).map(ReadResult::get).toList();
     var last = new TreeMap<String, Call>();
     history.calls("look").forEach(call -> last.put(place(call), call));
-    var looks = last.values().stream().filter(Values::ok).map(Shown::look).toList();
+    var looks = last.values().stream().filter(Values::ok).map(ReadResult::look).toList();
     var unanswered = last.values().stream().filter(call -> !Values.ok(call)).toList();
     return new StoreHistory(keys, gets, looks, unanswered);
   }
@@ -55,18 +58,18 @@ record StoreHistory(
   }
 
   /** Returns all reads, with the final ones last. */
-  List<Shown> reads() {
+  List<ReadResult> reads() {
     var all = new ArrayList<>(gets);
     all.addAll(looks);
     return all;
   }
 
-  List<Shown> looksAt(String key) {
+  List<ReadResult> looksAt(String key) {
     return looks.stream().filter(look -> look.key().equals(key)).toList();
   }
 
-  Replaced key(String name) {
-    return keys.getOrDefault(name, new Replaced());
+  Replacements key(String name) {
+    return keys.getOrDefault(name, new Replacements());
   }
 
   static Fields argument(Call call) {

@@ -21,6 +21,6 @@ record Change(long index, long at, String node, String peer, Level from, Level t
   @Override
   public String toString() {
     return "%s: %s called %s %s"
-        .formatted(Promise.seconds(at), node, peer, to.name().toLowerCase(Locale.ROOT));
+        .formatted(DetectorBounds.seconds(at), node, peer, to.name().toLowerCase(Locale.ROOT));
   }
 }

@@ -28,7 +28,7 @@ public final class EvictionsAreCapped implements Checker {
     if (watched.nodes().isEmpty()) {
       return CheckResult.unknown(NAME, "nothing to check: no node was asked for its peers");
     }
-    int cap = Promise.mostFailures(watched.nodes().size() - 1);
+    int cap = DetectorBounds.mostFailures(watched.nodes().size() - 1);
     var levels = new Levels(watched);
     List<String> evidence = new ArrayList<>();
     int failures = 0;
@@ -57,10 +57,11 @@ public final class EvictionsAreCapped implements Checker {
         continue;
       }
       var held = levels.of(failure.node(), peer, failure.at());
-      boolean recent = held.level() == Level.FAILED && failure.at() - held.since() < Promise.WINDOW;
+      boolean recent =
+          held.level() == Level.FAILED && failure.at() - held.since() < DetectorBounds.WINDOW;
       boolean there = held.level() == Level.HEALTHY || held.level() == Level.SUSPECT;
       boolean mute =
-          watched.hearing(peer, failure.node()).muteFor(failure.at()) >= Promise.SUSPECTED;
+          watched.hearing(peer, failure.node()).muteFor(failure.at()) >= DetectorBounds.SUSPECTED;
       failed += recent ? 1 : 0;
       vanished += recent || held.level() == Level.SUSPECT && mute ? 1 : 0;
       of += recent || there ? 1 : 0;

@@ -26,7 +26,8 @@ final class Levels {
               view ->
                   view.levels()
                       .forEach(
-                          (peer, level) -> levels.put(peer, new Held(level, -Promise.WINDOW))));
+                          (peer, level) ->
+                              levels.put(peer, new Held(level, -DetectorBounds.WINDOW))));
       held.put(node, levels);
     }
   }

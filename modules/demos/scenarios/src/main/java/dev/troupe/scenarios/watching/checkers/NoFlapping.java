@@ -54,7 +54,7 @@ public final class NoFlapping implements Checker {
   }
 
   private static boolean isOnlyLate(WatchHistory watched, Change change) {
-    long from = change.at() - Promise.CALM;
+    long from = change.at() - DetectorBounds.CALM;
     return watched.hearing(change.peer(), change.node()).isOpen(from, change.at())
         && watched.hearing(change.node(), change.peer()).isOpen(from, change.at());
   }

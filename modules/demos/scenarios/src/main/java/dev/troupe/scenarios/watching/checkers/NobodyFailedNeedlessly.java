@@ -21,6 +21,6 @@ public final class NobodyFailedNeedlessly implements Checker {
 
   @Override
   public CheckResult check(History history) {
-    return new Needless(NAME, Change::isFailure, Promise.FORGIVEN).check(history);
+    return new UnjustifiedVerdicts(NAME, Change::isFailure, DetectorBounds.FORGIVEN).check(history);
   }
 }

@@ -20,6 +20,7 @@ public final class NobodySuspectedNeedlessly implements Checker {
 
   @Override
   public CheckResult check(History history) {
-    return new Needless(NAME, Change::isSuspicion, Promise.ACCEPTABLE).check(history);
+    return new UnjustifiedVerdicts(NAME, Change::isSuspicion, DetectorBounds.ACCEPTABLE)
+        .check(history);
   }
 }

@@ -55,7 +55,7 @@ public final class TheDeadAreFound implements Checker {
                 observer,
                 "suspected",
                 suspected,
-                Promise.SUSPECTED + watched.faults().slack(),
+                DetectorBounds.SUSPECTED + watched.faults().slack(),
                 evidence);
             late(
                 dead,
@@ -63,7 +63,7 @@ public final class TheDeadAreFound implements Checker {
                 observer,
                 "failed",
                 failed,
-                Promise.FAILED + watched.faults().slack(),
+                DetectorBounds.FAILED + watched.faults().slack(),
                 evidence);
             slowest = Math.max(slowest, failed.orElse(death) - death);
           }
@@ -75,7 +75,7 @@ public final class TheDeadAreFound implements Checker {
     }
     String counted =
         "%d crashes, %d detections checked, the slowest after %s"
-            .formatted(deaths, judged, Promise.seconds(slowest));
+            .formatted(deaths, judged, DetectorBounds.seconds(slowest));
     return evidence.isEmpty()
         ? CheckResult.holds(NAME, counted)
         : CheckResult.broken(NAME, counted + ", %d late".formatted(evidence.size()), evidence);
@@ -83,7 +83,7 @@ public final class TheDeadAreFound implements Checker {
 
   private static boolean lasts(WatchHistory watched, String dead, long death) {
     var course = watched.faults().node(dead);
-    long due = death + Promise.FAILED + watched.faults().slack();
+    long due = death + DetectorBounds.FAILED + watched.faults().slack();
     boolean diedThen = course.since(death) == death && course.at(death - 1) != Condition.DOWN;
     boolean stays =
         course.at(due) == Condition.DOWN
@@ -93,8 +93,8 @@ public final class TheDeadAreFound implements Checker {
 
   private static boolean isJudged(
       WatchHistory watched, Levels levels, String dead, long death, String observer) {
-    long from = death - Promise.CALM;
-    long due = death + Promise.FAILED + watched.faults().slack();
+    long from = death - DetectorBounds.CALM;
+    long due = death + DetectorBounds.FAILED + watched.faults().slack();
     for (String other : watched.others(observer)) {
       long until = other.equals(dead) ? death : due;
       boolean calm =
@@ -135,11 +135,17 @@ public final class TheDeadAreFound implements Checker {
       long limit,
       List<String> evidence) {
     if (at.isEmpty() || at.getAsLong() - death > limit) {
-      String when = at.isEmpty() ? "never" : "after " + Promise.seconds(at.getAsLong() - death);
+      String when =
+          at.isEmpty() ? "never" : "after " + DetectorBounds.seconds(at.getAsLong() - death);
       evidence.add(
           "%s: %s died; %s %s it %s, not within %s"
               .formatted(
-                  Promise.seconds(death), dead, observer, what, when, Promise.seconds(limit)));
+                  DetectorBounds.seconds(death),
+                  dead,
+                  observer,
+                  what,
+                  when,
+                  DetectorBounds.seconds(limit)));
     }
   }
 }

@@ -85,8 +85,8 @@ record WatchHistory(
     }
   }
 
-  Hearing hearing(String peer, String observer) {
-    return new Hearing(faults, peer, observer);
+  Silence hearing(String peer, String observer) {
+    return new Silence(faults, peer, observer);
   }
 
   /** All but this one. */

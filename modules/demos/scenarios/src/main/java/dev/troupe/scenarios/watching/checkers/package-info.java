@@ -16,9 +16,9 @@
  *       the faults heal.
  * </ul>
  *
- * <p>{@code Hearing} computes from the recorded faults an upper bound on how long an observer had
+ * <p>{@code Silence} computes from the recorded faults an upper bound on how long an observer had
  * received nothing from a peer. Verdicts are compared with that, never with another detector.
- * {@code Promise} has the times of the default profile.
+ * {@code DetectorBounds} has the times of the default profile.
  *
  * <p><b>Format.</b> {@code verdict} has {@code {"at":1200000,"node":"node-2","peer":"node-1",
  * "from":"healthy","to":"suspect"}}. {@code peers} with {@code {"node":"node-1"}} is read at the

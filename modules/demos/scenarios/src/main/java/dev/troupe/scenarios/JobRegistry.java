@@ -1,0 +1,133 @@
+package dev.troupe.scenarios;
+
+import dev.troupe.checkers.Checker;
+import dev.troupe.harness.cluster.NodeSpec;
+import dev.troupe.harness.run.Swarm;
+import dev.troupe.harness.script.Script;
+import dev.troupe.harness.script.Vocabulary;
+import dev.troupe.scenarios.calling.Calling;
+import dev.troupe.scenarios.calling.Spreading;
+import dev.troupe.scenarios.clustering.Clustering;
+import dev.troupe.scenarios.coordinating.Coordinating;
+import dev.troupe.scenarios.dating.Dating;
+import dev.troupe.scenarios.deciding.Deciding;
+import dev.troupe.scenarios.gossip.Gossiping;
+import dev.troupe.scenarios.invoicing.Invoicing;
+import dev.troupe.scenarios.mailing.Mailing;
+import dev.troupe.scenarios.noting.Noting;
+import dev.troupe.scenarios.ordering.Ordering;
+import dev.troupe.scenarios.registering.Registering;
+import dev.troupe.scenarios.stage.Job;
+import dev.troupe.scenarios.stage.Turns;
+import dev.troupe.scenarios.storing.Storing;
+import dev.troupe.scenarios.transferring.Transferring;
+import dev.troupe.scenarios.watching.Watching;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+
+/** The registry of jobs, and of the names that a script can use with each. */
+public final class JobRegistry {
+
+  private static final List<Job> JOBS =
+      List.of(
+          Invoicing.job(),
+          Watching.job(),
+          Gossiping.honest(),
+          Gossiping.poisoned(),
+          Storing.notes(),
+          Storing.carts(),
+          Storing.drifting(),
+          Storing.comparing(),
+          Storing.roaming(),
+          Storing.growing(),
+          Storing.churning(),
+          Storing.visiting(),
+          Ordering.job(),
+          Ordering.reporting(),
+          Ordering.choreographed(),
+          Ordering.moving(),
+          Registering.job(),
+          Deciding.job(),
+          Mailing.job(),
+          Transferring.job(),
+          Coordinating.locking(),
+          Coordinating.counting(),
+          Coordinating.following(),
+          Coordinating.working(),
+          Coordinating.limiting(),
+          Coordinating.leading(),
+          Clustering.clustering(),
+          Clustering.leasing(),
+          Clustering.sharding(),
+          Clustering.filling(),
+          Dating.talking(),
+          Dating.signing(),
+          Noting.job(),
+          Noting.telling(),
+          Calling.calling(),
+          Calling.depending(),
+          Calling.overloading(),
+          Spreading.balancing(),
+          Spreading.gathering());
+
+  private JobRegistry() {}
+
+  static Vocabulary vocabulary() {
+    var kinds = new LinkedHashMap<String, Vocabulary.Words>();
+    JOBS.forEach(job -> kinds.put(job.name(), words(job)));
+    return new Vocabulary(kinds);
+  }
+
+  private static Vocabulary.Words words(Job job) {
+    return new Vocabulary.Words(
+        job.settings(),
+        job.checkers().stream().map(Checker::name).toList(),
+        List.copyOf(job.reached().keySet()),
+        job.tracePoints(),
+        List.copyOf(job.twins().keySet()),
+        roles(job),
+        faults(job));
+  }
+
+  private static List<String> faults(Job job) {
+    var faults = new ArrayList<String>();
+    if (job.settings().containsKey(Turns.TURNS)) {
+      faults.add(Vocabulary.IDLE);
+    }
+    job.userCodeFaults().forEach(fault -> faults.add(fault.key()));
+    return faults;
+  }
+
+  private static List<String> roles(Job job) {
+    var roles = new ArrayList<String>();
+    if (job.group().isPresent()) {
+      roles.addAll(List.of("leader", "followers"));
+    }
+    roles.addAll(others(job));
+    roles.add("all");
+    if (!job.tracePoints().isEmpty()) {
+      roles.add("there");
+    }
+    return roles;
+  }
+
+  /** Returns the nodes besides {@code node-1} to {@code node-N}. */
+  private static List<String> others(Job job) {
+    return job.others().stream().map(NodeSpec::id).toList();
+  }
+
+  /** Returns the script with this seed's random faults added. */
+  public static Script swarmed(Script script, long seed) {
+    return Swarm.over(script, others(job(script)), seed);
+  }
+
+  /** Returns the job that the script's workload names. */
+  public static Job job(Script script) {
+    return job(script.workload().kind());
+  }
+
+  static Job job(String kind) {
+    return JOBS.stream().filter(job -> job.name().equals(kind)).findFirst().orElseThrow();
+  }
+}

@@ -1,0 +1,89 @@
+package dev.troupe.scenarios.gossip.checkers;
+
+import dev.troupe.scenarios.timeline.FaultTimeline;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * Computes which nodes could reach each other, directly or indirectly.
+ *
+ * @param nodes the nodes that relay gossip
+ */
+record Reachability(FaultTimeline faults, List<String> nodes) {
+
+  /**
+   * Returns the end of the first period of this length, from this time on, in which all were
+   * connected.
+   */
+  OptionalLong connected(long moment, long length) {
+    long from = moment;
+    for (long change : faults.moments()) {
+      if (change >= from + length) {
+        break;
+      }
+      if (!areConnected(change)) {
+        from = Math.max(from, next(change));
+      } else if (faults.isReset(change)) {
+        from = Math.max(from, change);
+      }
+    }
+    return from == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(from + length);
+  }
+
+  /** Returns the time of the next change. */
+  private long next(long change) {
+    Long next = faults.moments().higher(change);
+    return next == null ? Long.MAX_VALUE : next;
+  }
+
+  private boolean areConnected(long moment) {
+    return faults.areAllUp(moment) && reaches(moment, false) && reaches(moment, true);
+  }
+
+  /** Returns whether the first node can reach all others, or all others can reach it. */
+  private boolean reaches(long moment, boolean backwards) {
+    var unreached = new ArrayList<>(nodes);
+    var reached = new ArrayList<String>();
+    nodes.stream().limit(1).forEach(reached::add);
+    unreached.removeAll(reached);
+    for (int i = 0; i < reached.size(); i++) {
+      String here = reached.get(i);
+      var next =
+          unreached.stream()
+              .filter(
+                  there -> backwards ? carries(there, here, moment) : carries(here, there, moment))
+              .toList();
+      reached.addAll(next);
+      unreached.removeAll(next);
+    }
+    return unreached.isEmpty();
+  }
+
+  private boolean carries(String from, String to, long moment) {
+    return faults.link(from, to).at(moment).open();
+  }
+
+  /** Returns the total time in this interval during which a node was faulty. */
+  long troubled(String node, long from, long to) {
+    long sum = 0;
+    for (long change : faults.moments()) {
+      if (!faults.isReachable(node, change)) {
+        sum += Math.max(0, Math.min(to, next(change)) - Math.max(from, change));
+      }
+    }
+    return sum;
+  }
+
+  /** Returns when the node's incarnation at this time started; the minimum value for the first. */
+  long bornBefore(String node, long moment) {
+    return faults.starts(node).stream()
+        .filter(start -> start <= moment)
+        .reduce(Long.MIN_VALUE, Math::max);
+  }
+
+  /** Returns whether the node restarted in this interval. */
+  boolean restarted(String node, long after, long until) {
+    return bornBefore(node, until) > after;
+  }
+}

@@ -1,0 +1,143 @@
+package dev.troupe.scenarios.stage;
+
+import dev.troupe.core.live.ClusterDiscovery;
+import dev.troupe.core.live.LiveNode;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.harness.simulated.SimulatedWorld;
+import dev.troupe.node.api.Answer;
+import dev.troupe.node.api.Endpoints;
+import dev.troupe.node.api.Json;
+import dev.troupe.node.endpoints.EndpointSettings;
+import dev.troupe.node.endpoints.NodeEndpoints;
+import dev.troupe.simulation.network.Latency;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * Calls a simulated node's endpoints as its HTTP server would. Requests and responses have latency.
+ * A request to a node that is down is not sent; if the node crashes meanwhile, the request times
+ * out.
+ */
+final class SimulatedApi implements NodeApi {
+
+  private static final Latency LATENCY =
+      Latency.exponential(Duration.ofNanos(200_000), Duration.ofNanos(500_000));
+
+  /** A request that completes once; later responses are ignored. */
+  private static final class Asked {
+    private final Consumer<Reply> then;
+    private boolean answered;
+
+    Asked(Consumer<Reply> then) {
+      this.then = then;
+    }
+
+    void end(Reply reply) {
+      if (!answered) {
+        answered = true;
+        then.accept(reply);
+      }
+    }
+  }
+
+  /** The endpoints of one incarnation of a node. */
+  private record Served(ActorSystem<?> system, Endpoints endpoints) {}
+
+  private static final byte[] NOTHING = {};
+
+  private final SimulatedWorld world;
+  private final Map<String, EndpointSettings> settings;
+  private final Map<String, Served> served = new TreeMap<>();
+  private final RandomGenerator random;
+
+  /** The nodes whose guardian has stopped, and with it their API. */
+  private final Set<String> exited = new TreeSet<>();
+
+  /**
+   * @param settings each node's settings, by id
+   * @param random chooses the latency of requests and responses
+   */
+  SimulatedApi(
+      SimulatedWorld world, Map<String, EndpointSettings> settings, RandomGenerator random) {
+    this.world = world;
+    this.settings = settings;
+    this.random = random;
+    world.onTrace(
+        event -> {
+          switch (event.what()) {
+            case "node-exited" -> exited.add(event.node());
+            case "restarted" -> exited.remove(event.node());
+            default -> {}
+          }
+        });
+  }
+
+  @Override
+  public void ask(String node, Question question, Consumer<Reply> then) {
+    var asked = new Asked(then);
+    Duration back = latency();
+    world.after(latency(), () -> arrive(node, question, back, asked));
+    world.after(
+        PATIENCE,
+        () -> asked.end(new Reply.Lost("no answer within " + PATIENCE.toSeconds() + " s")));
+  }
+
+  private void arrive(String node, Question question, Duration back, Asked asked) {
+    var host = world.node(node);
+    boolean taken =
+        !exited.contains(node)
+            && host.call(
+                question.what(),
+                system ->
+                    endpoints(node, system, host)
+                        .ask(question.method(), question.path(), body(question))
+                        .thenAccept(
+                            answer -> world.after(back, () -> asked.end(answered(answer)))));
+    if (!taken) {
+      asked.end(new Reply.NotSent(node + " is down"));
+    }
+  }
+
+  private Endpoints endpoints(String node, ActorSystem<?> system, NodeContext host) {
+    var now = served.get(node);
+    if (now == null || now.system() != system) {
+      now = new Served(system, NodeEndpoints.of(system, found(host, system), settings.get(node)));
+      served.put(node, now);
+    }
+    return now.endpoints();
+  }
+
+  /** A cluster member uses the receptionist to find services that move between nodes. */
+  private static NodeContext found(NodeContext host, ActorSystem<?> system) {
+    return system.settings().config().getString("pekko.actor.provider").equals("cluster")
+        ? new LiveNode(
+            host.id(),
+            host.monotonic(),
+            host.wall(),
+            new ClusterDiscovery(system, host.id()),
+            host.trace())
+        : host;
+  }
+
+  private static byte[] body(Question question) {
+    return question
+        .body()
+        .map(json -> json.toString().getBytes(StandardCharsets.UTF_8))
+        .orElse(NOTHING);
+  }
+
+  private static Reply answered(Answer answer) {
+    return new Reply.Answered(answer.status(), Json.tree(answer));
+  }
+
+  private Duration latency() {
+    return Duration.ofNanos(LATENCY.nanos(random));
+  }
+}

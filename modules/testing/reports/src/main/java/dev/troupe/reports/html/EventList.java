@@ -1,0 +1,71 @@
+package dev.troupe.reports.html;
+
+import static j2html.TagCreator.a;
+import static j2html.TagCreator.details;
+import static j2html.TagCreator.each;
+import static j2html.TagCreator.p;
+import static j2html.TagCreator.summary;
+import static j2html.TagCreator.table;
+import static j2html.TagCreator.tbody;
+import static j2html.TagCreator.td;
+import static j2html.TagCreator.tr;
+
+import dev.troupe.reports.html.Timeline.Mark;
+import j2html.tags.DomContent;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** A collapsible list of a run's notable events. */
+final class EventList {
+  private static final int MOST = 150;
+
+  private EventList() {}
+
+  /** Each timestamp links to that time in the replay page next to the report. */
+  static DomContent list(Side side) {
+    List<Mark> marks = side.timeline().marks();
+    return details()
+        .with(summary(Texts.count(marks.size(), "moment") + " in words"))
+        .with(
+            table()
+                .withClass("moments")
+                .with(
+                    tbody(
+                        each(
+                            marks.subList(0, Math.min(MOST, marks.size())),
+                            mark -> row(side, mark)))))
+        .condWith(
+            marks.size() > MOST,
+            p("and " + (marks.size() - MOST) + " more in the trace").withClass("note"));
+  }
+
+  /**
+   * Formats an event: {@code 8.08 s node-1 stepped-down (generation 1, reason newer generation)}.
+   */
+  static String text(Mark mark) {
+    String said = said(mark);
+    return "%s s: %s %s%s"
+        .formatted(
+            Texts.number(mark.at()),
+            mark.event().node(),
+            mark.event().what(),
+            said.isEmpty() ? "" : " (" + said + ")");
+  }
+
+  private static DomContent row(Side side, Mark mark) {
+    String at = String.format(Locale.ROOT, "%.3f", mark.at());
+    String moment = "replay.html#side=%s&t=%s".formatted(side.role().toLowerCase(Locale.ROOT), at);
+    return tr(
+        td(a(at + " s").withHref(moment)).withClass("number"),
+        td(Texts.clean(mark.event().node())),
+        td(Texts.clean(mark.event().what())).withClass("what"),
+        td(Texts.clean(said(mark))));
+  }
+
+  private static String said(Mark mark) {
+    return mark.event().details().entrySet().stream()
+        .map(entry -> entry.getKey() + " " + entry.getValue())
+        .collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,68 @@
+package dev.troupe.reports.live;
+
+import static dev.troupe.harness.support.Tooling.JSON;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.troupe.core.trace.TraceEvent;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Converts a trace for the page. Writes are too frequent to list, so they are counted per node. */
+final class TraceConverter {
+
+  private final List<String> untold;
+  private final List<TraceEvent> news = new ArrayList<>();
+  private final Map<String, long[]> writes = new LinkedHashMap<>();
+
+  /**
+   * @param untold events that are too frequent to show
+   */
+  TraceConverter(List<String> untold) {
+    this.untold = untold;
+  }
+
+  void take(TraceEvent event) {
+    switch (event.what()) {
+      case "write-accepted" -> writes.computeIfAbsent(event.node(), node -> new long[2])[0]++;
+      case "write-refused" -> writes.computeIfAbsent(event.node(), node -> new long[2])[1]++;
+      default -> {
+        if (!untold.contains(event.what())) {
+          news.add(event);
+        }
+      }
+    }
+  }
+
+  /**
+   * Returns the events since the last call, with the write counts as events of the current time.
+   */
+  List<TraceEvent> since(long nowMicros) {
+    writes.forEach(
+        (node, count) ->
+            news.add(
+                TraceEvent.of(
+                    nowMicros, node, "writes", "accepted", count[0], "refused", count[1])));
+    var all = List.copyOf(news);
+    news.clear();
+    writes.clear();
+    return all;
+  }
+
+  /**
+   * Returns the page's format, with times in milliseconds.
+   *
+   * @param zeroMicros the origin of those times
+   */
+  static ArrayNode json(Collection<TraceEvent> events, long zeroMicros) {
+    var told = JSON.createArrayNode();
+    for (TraceEvent event : events) {
+      long at = Math.round((event.atMicros() - zeroMicros) / 1e3);
+      var one = told.addObject().put("at", at).put("node", event.node());
+      one.put("what", event.what()).putPOJO("details", event.details());
+    }
+    return told;
+  }
+}
