@@ -22,18 +22,18 @@ final class Models {
    * @param line a one-line description
    * @param functions the functions that it checks, if it ignores others; a linearizability model
    *     rejects them instead
-   * @param judge creates its checker from the limits and the initial value
+   * @param factory creates its checker from the limits and the initial value
    */
-  record Model(String name, String line, Set<String> functions, Judge judge) {
+  record Model(String name, String line, Set<String> functions, Factory factory) {
 
     /** Returns empty if an initial value is given but the model takes none. */
     Optional<Checker> checker(Limits limits, Optional<JsonNode> initial) {
-      return judge.of(limits, initial);
+      return factory.of(limits, initial);
     }
   }
 
   /** Creates a checker. */
-  private interface Judge {
+  private interface Factory {
     Optional<Checker> of(Limits limits, Optional<JsonNode> initial);
   }
 

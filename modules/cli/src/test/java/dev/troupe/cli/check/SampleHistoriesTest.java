@@ -162,7 +162,7 @@ class SampleHistoriesTest {
             "checked against " + row.model());
   }
 
-  /** One history, three ways to write it: the judge is told the same. */
+  /** The same history in three formats gets the same verdict. */
   @ParameterizedTest
   @CsvSource({"register-valid, 0", "register-broken, 1"})
   void verdictDoesNotDependOnTheFormat(String sample, int code) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What clients are told about transfers and accounts, by a node with real sockets and disk. */
+/** The endpoints for transfers and accounts, on a node with real sockets and disk. */
 @Tag("cluster")
 class AccountsClusterTest {
 

@@ -35,7 +35,7 @@ class NodeClusterTest {
         cluster.await(id, "/ready", 200, "\"ready\":true");
       }
       assertThat(cluster.get("node-1", "/members").body()).contains("node-3").contains("Up");
-      whatOneSaysOfItselfAllKnow(cluster);
+      gossipSpreadsEachProfile(cluster);
 
       String body = "{\"client\":\"shop\",\"sequence\":1,\"customer\":\"Ada\",\"cents\":1200}";
       assertThat(cluster.post("node-2", "/invoices", body).statusCode()).isEqualTo(202);
@@ -71,7 +71,7 @@ class NodeClusterTest {
     }
   }
 
-  private static void whatOneSaysOfItselfAllKnow(LocalCluster cluster) throws Exception {
+  private static void gossipSpreadsEachProfile(LocalCluster cluster) throws Exception {
     for (String id : new String[] {"node-1", "node-2", "node-3"}) {
       cluster.await("node-1", "/gossip", 200, "{\"member\":\"%s\",\"status\":\"up\"".formatted(id));
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A shop on two nodes, in one JVM but over real sockets and disks. Its carrier takes longer than
- * anybody waits, so whoever gets that far is parked.
+ * the timeout, so every order that reaches shipping is parked.
  */
 @Tag("cluster")
 class ShopClusterTest {
@@ -45,9 +45,9 @@ class ShopClusterTest {
       // a's orders are on node-2, b's on node-1
       cluster.await("node-1", "/stock", 200, "\"left\":10");
 
-      whoRefusesIsTheEndOfAnOrder(cluster);
-      whatIsParkedIsResumed(cluster);
-      whatIsParkedIsAbandoned(cluster);
+      rejectedStepCompensatesTheOrder(cluster);
+      parkedOrderIsResumed(cluster);
+      parkedOrderIsAbandoned(cluster);
       badRequestsAreRefused(cluster);
       assertThat(cluster.get("node-1", "/metrics").body())
           .contains("troupe_disk_forces_total{folder=\"journal\"}")
@@ -74,7 +74,7 @@ class ShopClusterTest {
     assertThat(cluster.get("node-1", "/sagas").statusCode()).isEqualTo(503);
   }
 
-  private static void whoRefusesIsTheEndOfAnOrder(LocalCluster cluster) throws Exception {
+  private static void rejectedStepCompensatesTheOrder(LocalCluster cluster) throws Exception {
     String[][] refused = {
       {order("a", 1, "anvil", 11, "good"), "/orders/a/1", "out of stock"},
       {order("b", 1, "anvil", 1, "bad"), "/orders/b/1", "card declined"},
@@ -97,7 +97,7 @@ class ShopClusterTest {
     assertThat(page).doesNotContain("\"id\":\"a/1\"");
   }
 
-  private static void whatIsParkedIsResumed(LocalCluster cluster) throws Exception {
+  private static void parkedOrderIsResumed(LocalCluster cluster) throws Exception {
     String body = order("a", 2, "anvil", 2, "good");
     assertThat(cluster.post("node-2", "/orders", body).statusCode()).isEqualTo(202);
     assertThat(cluster.post("node-1", "/orders", body).statusCode()).as("again").isEqualTo(202);
@@ -125,12 +125,12 @@ class ShopClusterTest {
         .isEqualTo(409);
   }
 
-  private static void whatIsParkedIsAbandoned(LocalCluster cluster) throws Exception {
+  private static void parkedOrderIsAbandoned(LocalCluster cluster) throws Exception {
     cluster.post("node-1", "/orders", order("b", 3, "rope", 1, "good"));
     cluster.await("node-2", "/sagas/b/3", 200, "\"state\":\"parked\"");
     String path = "/sagas/b/3/abandon";
     assertThat(cluster.post("node-2", path, "{\"by\":\"ada\",\"reason\":\" \"}").body())
-        .contains("reason: say what was put right by hand");
+        .contains("reason: describe what was repaired by hand");
     assertThat(cluster.post("node-2", path, "{\"by\":\"ada\",\"reason\":\"sent it\"}").statusCode())
         .isEqualTo(202);
     assertThat(cluster.get("node-2", "/sagas/b/3").body())
@@ -164,7 +164,7 @@ class ShopClusterTest {
     assertThat(cluster.post("node-1", "/sagas/a/77/resume", "{\"by\":\"ada\"}").statusCode())
         .isEqualTo(404);
     assertThat(cluster.post("node-1", "/sagas/a/2/resume", "{\"by\":\"\"}").body())
-        .contains("by: say who you are");
+        .contains("by: give the operator's name");
   }
 
   @Test

@@ -36,9 +36,9 @@ public final class ScenarioRunner {
    * The run of either the pattern or the twin.
    *
    * @param result the recording
-   * @param judged the verdicts
+   * @param verdicts the verdicts
    */
-  public record Played(Run.Result result, RunResult judged) {}
+  public record Played(Run.Result result, RunResult verdicts) {}
 
   private final Script script;
   private final Job job;
@@ -145,7 +145,7 @@ public final class ScenarioRunner {
 
   private Outcome outcome(Played pattern, Optional<Played> twin, String report) {
     return new Outcome(
-        script.name(), stage.world(), seed, pattern.judged(), twin.map(Played::judged), report);
+        script.name(), stage.world(), seed, pattern.verdicts(), twin.map(Played::verdicts), report);
   }
 
   private Played playTwin(Script.Twin twin) {

@@ -41,7 +41,7 @@ class EnvironmentFaultsTest {
   @Test
   void emptyDiskLosesAllData() throws IOException {
     Played run = run(NOTES, "{ at = 2s, empty-disk = node-1, for = 1s }");
-    assertThat(run.judged().verdict()).isEqualTo(RunVerdict.BROKEN);
+    assertThat(run.verdicts().verdict()).isEqualTo(RunVerdict.BROKEN);
     assertThat(recoveries(run)).singleElement().matches(event -> event.number("replayed") == 0);
   }
 
@@ -49,7 +49,7 @@ class EnvironmentFaultsTest {
   void oldDiskHasTheDataOfItsBackup() throws IOException {
     Played run =
         run(NOTES, "{ at = 1s, backup-disk = node-1 }, { at = 3s, old-disk = node-1, for = 1s }");
-    assertThat(run.judged().verdict()).isEqualTo(RunVerdict.BROKEN);
+    assertThat(run.verdicts().verdict()).isEqualTo(RunVerdict.BROKEN);
     long acknowledged =
         events(run, "noted").stream()
             .filter(event -> seconds(run, event) < 1)
@@ -64,7 +64,7 @@ class EnvironmentFaultsTest {
   void nodeWithBitRotFailsLoudlyAndReturnsNoWrongData() throws IOException {
     String rot = "{ at = 2s, bit-rot = node-1 },".repeat(10);
     Played run = run(NOTES + ", settle = 1s", rot + "{ at = 2001ms, crash = node-1, for = 1s }");
-    assertThat(run.judged().verdict()).as("%s", run.judged()).isNotEqualTo(RunVerdict.BROKEN);
+    assertThat(run.verdicts().verdict()).as("%s", run.verdicts()).isNotEqualTo(RunVerdict.BROKEN);
     assertThat(events(run, "node-exited")).as("%s", run.result().recording().later()).isNotEmpty();
   }
 
@@ -104,7 +104,7 @@ class EnvironmentFaultsTest {
   @Test
   void outageRestartsAllNodesDaysLater() throws IOException {
     Played run = run(CLOCKS, "{ at = 2s, outage = 3d, for = 1s }");
-    assertThat(run.judged().verdict()).isEqualTo(RunVerdict.HOLDS);
+    assertThat(run.verdicts().verdict()).isEqualTo(RunVerdict.HOLDS);
     assertThat(events(run, "restarted")).hasSize(2);
     assertThat(timestampRange(run, "node-1").toDays()).isEqualTo(3);
     assertThat(timestampRange(run, "node-2").toDays()).isEqualTo(3);
@@ -114,7 +114,7 @@ class EnvironmentFaultsTest {
   void idleClientsSendNothingAndThenContinue() throws IOException {
     Played run = run(CLIENTS, "{ at = 1100ms, idle = clients, for = 20s }");
     var recording = run.result().recording();
-    assertThat(run.judged().verdict()).isEqualTo(RunVerdict.HOLDS);
+    assertThat(run.verdicts().verdict()).isEqualTo(RunVerdict.HOLDS);
     assertThat(recording.history().calls("add"))
         .extracting(Call::invocation)
         .extracting(call -> Duration.ofNanos(call.timeNanos() - recording.zeroNanos()).toSeconds())
@@ -126,7 +126,7 @@ class EnvironmentFaultsTest {
   @ValueSource(strings = {"callback-throws", "callback-hangs"})
   void outboxRetriesWhileItsSinkFails(String fault) throws IOException {
     Played run = run(OUTBOX, "{ at = 1s, %s = node-1, for = 3s }".formatted(fault));
-    assertThat(run.judged().verdict()).as("%s", run.judged()).isEqualTo(RunVerdict.HOLDS);
+    assertThat(run.verdicts().verdict()).as("%s", run.verdicts()).isEqualTo(RunVerdict.HOLDS);
     assertThat(events(run, "outbox-failed")).isNotEmpty();
     assertThat(events(run, "told"))
         .extracting(event -> seconds(run, event))
@@ -136,7 +136,7 @@ class EnvironmentFaultsTest {
   @Test
   void actorRestartedByItsSupervisorRecoversWhileTheNodeRunsOn() throws IOException {
     Played run = run(NOTES, "{ at = 2s, restart-actor = node-1 }");
-    assertThat(run.judged().verdict()).as("%s", run.judged()).isEqualTo(RunVerdict.HOLDS);
+    assertThat(run.verdicts().verdict()).as("%s", run.verdicts()).isEqualTo(RunVerdict.HOLDS);
     assertThat(recoveries(run)).hasSize(1);
     assertThat(events(run, "restarted")).isEmpty();
   }

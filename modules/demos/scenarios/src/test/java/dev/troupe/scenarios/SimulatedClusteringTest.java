@@ -39,9 +39,9 @@ class SimulatedClusteringTest {
             List.of(),
             JobRegistry.job(script).roles(),
             Map.of(strategy, "keep-majority"));
-    assertThat(ScenarioRunner.pattern(restarted, stage, 1, keepMajority).judged().verdict())
+    assertThat(ScenarioRunner.pattern(restarted, stage, 1, keepMajority).verdicts().verdict())
         .isEqualTo(RunVerdict.BROKEN);
-    assertThat(ScenarioRunner.pattern(restarted, stage, 1).judged().verdict())
+    assertThat(ScenarioRunner.pattern(restarted, stage, 1).verdicts().verdict())
         .isEqualTo(RunVerdict.HOLDS);
   }
 }

@@ -12,7 +12,7 @@ class SimulatedRegisteringTest {
   @Test
   void snapshotsAreInstalledAndLeadersReplacedAndNothingIsLost() {
     var script = Scripts.named("torn-cluster", ScriptsTest.FOLDER);
-    var pattern = ScenarioRunner.pattern(script, new SimulatedStage(), 1).judged();
+    var pattern = ScenarioRunner.pattern(script, new SimulatedStage(), 1).verdicts();
     assertThat(pattern.verdict()).as("%s", pattern.checks()).isEqualTo(RunVerdict.HOLDS);
     assertThat(pattern.figures().get("elections").longValue()).isGreaterThan(2);
     double leaderless = pattern.figures().get("next-leader-after-crash-p50-ms").doubleValue();

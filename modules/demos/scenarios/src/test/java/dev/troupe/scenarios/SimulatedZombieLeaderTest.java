@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The same script, classes, judges and report as on real JVMs, in the simulation. */
+/** The same script, classes, checkers and report as on real JVMs, in the simulation. */
 class SimulatedZombieLeaderTest {
 
   @TempDir Path folder;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The pattern alone, on three real JVMs: one stands still for 3 s, then one is killed. */
+/** The pattern alone, on three real JVMs: one is paused for 3 s, then one is killed. */
 @Tag("cluster")
 @Timeout(300)
 class WatchingClusterTest {

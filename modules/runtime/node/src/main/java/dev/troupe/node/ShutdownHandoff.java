@@ -92,7 +92,7 @@ final class ShutdownHandoff {
           patience.toSeconds());
     } else if (done.get().left() > 0) {
       LOG.warn(
-          "Nobody is there to take {} hints: they stay on disk, and are replayed when this node is back",
+          "No node is available to take {} hints: they stay on disk, and are replayed when this node is back",
           done.get().left());
     }
   }

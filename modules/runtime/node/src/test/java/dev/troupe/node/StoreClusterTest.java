@@ -30,7 +30,7 @@ class StoreClusterTest {
   void siblingsAreMergedAndMissedWritesAreReplayed() throws Exception {
     try (var cluster = new LocalCluster(folder, SETTINGS)) {
       cluster.start("node-1", 1, "store");
-      whoIsAloneWritesAtLevelOne(cluster);
+      loneNodeWritesAtLevelOne(cluster);
       cluster.start("node-2", 2, "store");
       cluster.await("node-2", "/ready", 200, "\"ready\":true");
       cluster.await("node-1", "/peers", 200, "\"level\":\"healthy\"");
@@ -42,7 +42,7 @@ class StoreClusterTest {
     }
   }
 
-  private static void whoIsAloneWritesAtLevelOne(LocalCluster cluster) throws Exception {
+  private static void loneNodeWritesAtLevelOne(LocalCluster cluster) throws Exception {
     cluster.await("node-1", "/store/alone?level=one", 503, "\"copying\":[\"node-1\"]");
     var one =
         cluster.put("node-1", "/store/alone?level=one", "{\"value\":\"first\",\"context\":\"\"}");

@@ -24,7 +24,7 @@ public final class Variations {
 
   private Variations() {}
 
-  /** Judges generated histories twice; both verdicts must be met in at least a tenth of them. */
+  /** Checks generated histories twice; both verdicts must be met in at least a tenth of them. */
   public static void agree(
       Checker checker,
       int seeds,

@@ -33,7 +33,7 @@ public final class ProjectCopy {
 
   /**
    * @param names of the patches in the test's resources that the module gets
-   * @return its home
+   * @return the project's root directory
    */
   public static Path with(Path folder, List<String> names) throws IOException {
     for (String linked : LINKED) {

@@ -93,7 +93,7 @@ public final class InvoiceEndpoints {
                     status.term(),
                     "lease_ms",
                     status.lease().toMillis()))
-        .orElseGet(() -> Answer.error(503, "nobody is known to lead now; ask again"));
+        .orElseGet(() -> Answer.error(503, "no leader is known; try again"));
   }
 
   private CompletionStage<Answer> submit(InvoiceRequest submission) {

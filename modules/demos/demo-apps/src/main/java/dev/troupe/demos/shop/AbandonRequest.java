@@ -14,8 +14,8 @@ public record AbandonRequest(String by, String reason) {
    * @throws BadRequest naming the invalid field
    */
   AbandonRequest checked() {
-    ResumeRequest.text("by", by, 64, "say who you are");
-    ResumeRequest.text("reason", reason, 500, "say what was put right by hand");
+    ResumeRequest.text("by", by, 64, "give the operator's name");
+    ResumeRequest.text("reason", reason, 500, "describe what was repaired by hand");
     return this;
   }
 }

@@ -38,7 +38,7 @@ public record FailoverShopRole(SortedMap<String, Roles.Role> parts) implements R
       throw SettingsException.of(
           config,
           JOURNAL,
-          "who has the role shop finds on its disk what another node has written: use troupe.cluster-journal, or a database's");
+          "the role shop needs a journal that all nodes share: use troupe.cluster-journal or a database plugin");
     }
     var homes = homes(config);
     return (node, spawner) -> spawner.spawn(moving(node, homes), NAME);
@@ -55,7 +55,7 @@ public record FailoverShopRole(SortedMap<String, Roles.Role> parts) implements R
       throw SettingsException.of(
           config,
           "troupe.orders.choreographed",
-          "a shop that moves has an orchestrator: set it to false, or give the nodes the roles orders, stock, payments and shipping");
+          "the role shop supports only orchestrated orders: set it to false, or give the nodes the roles orders, stock, payments and shipping");
     }
     var homes = new TreeMap<NodeId, List<Starter>>();
     orders.homes().forEach(home -> add("orders", home, config, homes));

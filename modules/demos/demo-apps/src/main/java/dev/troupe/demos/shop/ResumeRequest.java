@@ -13,7 +13,7 @@ public record ResumeRequest(String by) {
    * @throws BadRequest if it is invalid
    */
   String checked() {
-    return text("by", by, 64, "say who you are");
+    return text("by", by, 64, "give the operator's name");
   }
 
   /** Checks that a field is not blank and has at most {@code most} characters. */

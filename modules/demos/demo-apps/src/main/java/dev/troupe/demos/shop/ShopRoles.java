@@ -102,7 +102,8 @@ public record ShopRoles(UnaryOperator<Sink> sinks) {
       throw SettingsException.of(
           RenamedSettings.apply(config),
           "troupe.saga.owners." + name,
-          "there is one %s: take that role from %s, or name it here".formatted(name, id));
+          "only one node can run the %s: remove that role from %s, or name that node here"
+              .formatted(name, id));
     }
     var settings = ServiceSettings.from(config);
     var orders = OrdersSettings.from(config);

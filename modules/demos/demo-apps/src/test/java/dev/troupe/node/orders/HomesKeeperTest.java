@@ -73,7 +73,7 @@ class HomesKeeperTest {
     return answer;
   }
 
-  /** By another number of homes, or another order of them, a client's orders are elsewhere. */
+  /** Changing the number or order of the owners would route a client's orders elsewhere. */
   @Test
   void ordersDoNotStartWithChangedOwners() {
     assertThat(start(shop("n1, n2", STOCK))).isEqualTo("orders go on");

@@ -83,7 +83,7 @@ public final class Calling {
             "retry",
             "each service makes three attempts of one second each, without a retry budget",
             roles(wants, (system, node, settings) -> new Naive(system), Services.WIDE))
-        .judges(new RetriesStayFew(), Served.inTheEnd());
+        .checkedBy(new RetriesStayFew(), Served.inTheEnd());
   }
 
   /** Half of the calls need only the first service. */
@@ -97,7 +97,7 @@ public final class Calling {
             "bulkhead",
             "no bulkhead or circuit breaker: calls to the next service use up all capacity",
             roles(wants, Calling::exposed, room))
-        .judges(Served.others(), Served.inTheEnd());
+        .checkedBy(Served.others(), Served.inTheEnd());
   }
 
   /** The load exceeds the capacity. */
@@ -106,6 +106,6 @@ public final class Calling {
     return job("overloading", roles(wants, Calling::guarded, new Room(20, Services.LONG)))
         .twin(
             "waitinglist", "every request is queued", roles(wants, Calling::guarded, Services.WIDE))
-        .judges(new WorkIsOfUse());
+        .checkedBy(new WorkIsOfUse());
   }
 }

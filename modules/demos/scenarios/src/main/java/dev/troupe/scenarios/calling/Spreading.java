@@ -32,7 +32,7 @@ public final class Spreading {
     return Services.job("balancing", balanced(Policy.POWER_OF_TWO_CHOICES))
         .fewest(FEWEST)
         .twin("balance", "backends are chosen round-robin", balanced(Policy.ROUND_ROBIN))
-        .judges(Served.most());
+        .checkedBy(Served.most());
   }
 
   private static Roles balanced(Policy policy) {
@@ -57,7 +57,7 @@ public final class Spreading {
             "gather",
             "there is no reply until all partitions have replied",
             Services.fan(wants, Spreading::whole))
-        .judges(Served.most());
+        .checkedBy(Served.most());
   }
 
   private static Others whatComes(

@@ -71,7 +71,7 @@ public final class Clustering {
             "wal",
             "an increment is acknowledged at once, and saved once per second",
             counters(false))
-        .judges(new OneLeader(), new CountsRise())
+        .checkedBy(new OneLeader(), new CountsRise())
         .reached("counter-moved", run -> Moves.of(run).moved())
         .tracePoints("member-up")
         .marks(Marks.GENERAL.line("counted", "signed").untold("counted"))
@@ -107,7 +107,7 @@ public final class Clustering {
         .nodeSetting("troupe.cluster-journal.nodes", nodes -> nodes)
         .nodeSetting("troupe.cluster-journal.groups", 2)
         .twin("journal", "each node has only a local journal", carts("troupe.journal"))
-        .judges(new CountsRise())
+        .checkedBy(new CountsRise())
         .reached("cart-moved", run -> Moves.of(run).moved())
         .tracePoints("member-up", "signed")
         .marks(Marks.GENERAL.line("counted", "signed").untold("counted"))
@@ -143,7 +143,7 @@ public final class Clustering {
         .inCluster()
         .group(SigningSingleton.NAME)
         .sharing(SignatureTable.SCHEMA)
-        .judges(new OneLeader())
+        .checkedBy(new OneLeader())
         .reached("another-singleton", Clustering::successors)
         .reached("stale-write-attempted", Clustering::stale)
         .tracePoints("signing")

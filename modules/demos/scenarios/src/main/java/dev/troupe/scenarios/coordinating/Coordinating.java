@@ -50,7 +50,7 @@ public final class Coordinating {
             "time",
             "leases expire by the wall clock",
             roles((node, settings) -> Defects.monotonicTime(node.wall())))
-        .judges(
+        .checkedBy(
             new LinearizableClients("mutex", "acquire", "release"),
             new TokensRise(),
             new LockGoesOn())
@@ -67,7 +67,7 @@ public final class Coordinating {
   public static Job counting() {
     return job("counting", CountingClients::new)
         .twin("cas", "writes are unconditional", lacking(Defects.CONDITION))
-        .judges(new NoUpdateLost())
+        .checkedBy(new NoUpdateLost())
         .reached("update-refused", run -> run.calls("add", Type.FAIL))
         .figures(run -> Map.of("added", run.calls("add", Type.OK)));
   }
@@ -77,7 +77,7 @@ public final class Coordinating {
     return job("following", FollowingClients::new)
         .twin(
             "config", "a watch reports only the latest value of each key", lacking(Defects.HISTORY))
-        .judges(new EveryChangeOnce())
+        .checkedBy(new EveryChangeOnce())
         .figures(run -> Map.of("written", run.calls("write", Type.OK)));
   }
 
@@ -86,7 +86,7 @@ public final class Coordinating {
     return job("working", WorkingClients::new)
         .settings(Map.of(DEATHS, Setting.COUNT))
         .twin("jobs", "a job is deleted when a worker takes it", lacking(Defects.VISIBILITY))
-        .judges(new EachJobDone())
+        .checkedBy(new EachJobDone())
         .figures(run -> Map.of("done", run.calls("complete", Type.OK)));
   }
 
@@ -95,7 +95,7 @@ public final class Coordinating {
     return job("limiting", LimitingClients::new)
         .settings(Map.of(LIMIT, Setting.COUNT))
         .twin("ratelimit", "each node has the whole limit", lacking(Defects.SHARES))
-        .judges(new WithinLimit())
+        .checkedBy(new WithinLimit())
         .reached("request-refused", run -> run.calls("permit", Type.FAIL))
         .figures(run -> Map.of("let-through", run.calls("permit", Type.OK)));
   }
@@ -109,7 +109,7 @@ public final class Coordinating {
             "each node follows the first node that appears alive",
             Roles.standard().with("boss", Bosses::firstAlive))
         .hosting("coordination", "boss")
-        .judges(new OneLeader())
+        .checkedBy(new OneLeader())
         .figures(run -> Map.of("signed", run.history().calls("signed").size()));
   }
 

@@ -28,7 +28,7 @@ public final class Dating {
             Roles.standard().with("dating", Talk::byTheWall))
         .nodeSetting(
             "troupe.clock.max-offset", "1500ms") // one clock repeats a second before another
-        .judges(new AnswersAfterQuestions(), new DatesRise())
+        .checkedBy(new AnswersAfterQuestions(), new DatesRise())
         .figures(run -> Map.of("said", run.history().calls("said").size()));
   }
 
@@ -40,7 +40,7 @@ public final class Dating {
             "bounded",
             "no commit wait: a write is acknowledged before its timestamp has passed",
             Roles.standard().with("dating", Writer::atOnce))
-        .judges(new LaterIsLater())
+        .checkedBy(new LaterIsLater())
         .figures(run -> Map.of("written", run.history().calls("written").size()));
   }
 

@@ -37,7 +37,7 @@ public final class Deciding {
             "paxos",
             "a rejected proposer retries immediately",
             Roles.standard().with("decrees", new DecreesRole(Deciding::impatient)))
-        .judges(new OneValuePerDecree(), new DuelsEnd())
+        .checkedBy(new OneValuePerDecree(), new DuelsEnd())
         .reached("node-crashed", run -> run.later("crashed"))
         .reached(
             "duel-fought",

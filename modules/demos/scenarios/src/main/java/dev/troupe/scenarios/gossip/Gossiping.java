@@ -70,7 +70,7 @@ public final class Gossiping {
             .hosting("member")
             .keepingMembers()
             .slack(SHARED_MACHINE)
-            .judges(
+            .checkedBy(
                 new EveryRumourArrives(),
                 new OnlyItself(),
                 new NobodyFailedNeedlessly(),

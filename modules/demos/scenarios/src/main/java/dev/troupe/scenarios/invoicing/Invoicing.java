@@ -30,7 +30,7 @@ public final class Invoicing {
             "fencing",
             "the ledger does not check fencing tokens",
             Roles.standard().with("ledger", new LedgerRole(OpenGate.lowered())))
-        .judges(
+        .checkedBy(
             new EveryInvoiceOnce(), new OneWriterPerGeneration(), new NothingAcknowledgedIsLost())
         .reached("second-generation-elected", run -> new RunStatistics(run).elections())
         .reached("stale-write-attempted", run -> new RunStatistics(run).staleWrites())

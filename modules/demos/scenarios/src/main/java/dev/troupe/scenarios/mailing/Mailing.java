@@ -40,7 +40,7 @@ public final class Mailing {
             "election",
             "a majority of the reachable nodes elects a leader",
             Roles.standard().with("mailer", new MailerRole(Mailing::selfMadeBoss)))
-        .judges(new EachMailedOnce())
+        .checkedBy(new EachMailedOnce())
         .reached("node-crashed", run -> run.later("crashed"))
         .reached("second-generation-elected", run -> run.later("leader-elected"))
         .tracePoints("mailed", "leader-elected", "candidate", "stepped-down")

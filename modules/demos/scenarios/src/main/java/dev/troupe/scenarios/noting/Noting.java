@@ -60,7 +60,7 @@ public final class Noting {
         .twin("segment", "no snapshots: each recovery replays all events", roles(Lack.SNAPSHOTS))
         .twin("watermark", "the view does not report its offset", roles(Lack.MARK))
         .twin("reserve", "the journal reserves no disk space", "troupe.journal.reserve", 0)
-        .judges(
+        .checkedBy(
             new NothingNotedIsLost(),
             new StartsStayShort(),
             new ViewMissesNothing(),
@@ -99,7 +99,7 @@ public final class Noting {
             "outbox",
             "a node persists an event and then sends it once, without retries",
             telling(false))
-        .judges(new EveryNoteIsTold())
+        .checkedBy(new EveryNoteIsTold())
         .reached("node-crashed", run -> run.later("crashed"))
         .reached("told-again", run -> run.later("outbox-failed"))
         .tracePoints("told")

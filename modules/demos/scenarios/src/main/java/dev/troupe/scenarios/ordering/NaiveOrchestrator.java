@@ -55,27 +55,27 @@ final class NaiveOrchestrator extends AbstractBehavior<Object> {
 
   private final NodeContext node;
   private final SortedMap<String, NodeId> homes;
-  private final Duration patience;
+  private final Duration timeout;
   private final String life;
   private final SortedMap<RequestKey, Order> orders = new TreeMap<>(BY_ID);
 
   /** Replaces the role {@code orders}. */
   static Roles.Starter role(NodeId id, Config config) {
-    var patience = OrdersSettings.from(config).retry().patience();
+    var timeout = OrdersSettings.from(config).retry().patience();
     var homes = SagaSettings.from(config).homes();
-    return (node, spawner) -> spawner.spawn(create(node, homes, patience), "sagas");
+    return (node, spawner) -> spawner.spawn(create(node, homes, timeout), "sagas");
   }
 
   /**
    * @param homes the owner node of each service
-   * @param patience the timeout of a call
+   * @param timeout the timeout of a call
    */
   private static Behavior<Saga.Command> create(
-      NodeContext node, SortedMap<String, NodeId> homes, Duration patience) {
+      NodeContext node, SortedMap<String, NodeId> homes, Duration timeout) {
     return Behaviors.setup(
             (ActorContext<Object> context) -> {
               node.discovery().announce(Saga.KEY, context.getSelf().narrow());
-              return new NaiveOrchestrator(node, homes, patience, context);
+              return new NaiveOrchestrator(node, homes, timeout, context);
             })
         .narrow();
   }
@@ -83,12 +83,12 @@ final class NaiveOrchestrator extends AbstractBehavior<Object> {
   private NaiveOrchestrator(
       NodeContext node,
       SortedMap<String, NodeId> homes,
-      Duration patience,
+      Duration timeout,
       ActorContext<Object> context) {
     super(context);
     this.node = node;
     this.homes = homes;
-    this.patience = patience;
+    this.timeout = timeout;
     this.life = "naive-%s-%d".formatted(node.id(), node.wall().now().toEpochMilli());
   }
 
@@ -124,7 +124,7 @@ final class NaiveOrchestrator extends AbstractBehavior<Object> {
     var calls = new SequentialCalls.Work(id, command.facts(), life, orders.size());
     Children.forOneRequest(
         getContext(),
-        SequentialCalls.create(node, homes, patience, calls, getContext().getSelf().narrow()));
+        SequentialCalls.create(node, homes, timeout, calls, getContext().getSelf().narrow()));
     command.replyTo().tell(new Started(id, 1));
   }
 

@@ -76,7 +76,7 @@ public final class Ordering {
   /** Orders and services run on any node, and fail over. */
   public static Job moving() {
     return orders("moving", MovingClients::new)
-        .judges(new EverybodyIsServed("place", "order", LONGEST_MOVE))
+        .checkedBy(new EverybodyIsServed("place", "order", LONGEST_MOVE))
         .inCluster()
         .electingRarely()
         .fewest(3)
@@ -101,7 +101,7 @@ public final class Ordering {
 
   private static Job orders(String name, Function<ClientContext, Clients> clients) {
     return shop(name, clients)
-        .judges(
+        .checkedBy(
             new NoParcelWithoutPayment(),
             new NoPaymentWithoutParcel(),
             new EveryOrderEnds(),
@@ -116,7 +116,7 @@ public final class Ordering {
             "cqrs",
             "the view's offset is saved once per second, separately from its rows",
             Roles.standard().with("payments", new PaymentsRole(NonAtomicOffset::create)))
-        .judges(
+        .checkedBy(
             new ViewEqualsEvents(),
             new ViewNeverGoesBack(),
             new ViewKeepsAnswering(LONGEST_SILENCE))

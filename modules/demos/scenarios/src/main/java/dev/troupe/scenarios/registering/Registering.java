@@ -43,7 +43,7 @@ public final class Registering {
         .nodeSetting(LOG + "snapshot-every-entries", 40)
         .nodeSetting(LOG + "trailing-entries", 10)
         .nodeSetting("troupe.registers.timeout", "1500ms")
-        .judges(LinearizableClients.ofRegisters(), new MembersAgree(), new WritesGoOn())
+        .checkedBy(LinearizableClients.ofRegisters(), new MembersAgree(), new WritesGoOn())
         .reached("node-crashed", run -> run.later("crashed"))
         .reached("leader-crashed", run -> new RunStatistics(run).leaderCrashes())
         .reached("second-generation-elected", run -> run.later("leader-elected"))

@@ -49,7 +49,7 @@ public interface Trial {
     try {
       Played played = play.get();
       return new Seen(
-          played.judged().checks().stream()
+          played.verdicts().checks().stream()
               .filter(check -> check.verdict() == Verdict.BROKEN)
               .map(CheckResult::name)
               .toList(),

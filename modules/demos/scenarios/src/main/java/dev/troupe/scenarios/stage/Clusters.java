@@ -19,7 +19,7 @@ public final class Clusters {
   private Clusters() {}
 
   /**
-   * Of nodes that do what any node does.
+   * Returns the specification of a cluster with the standard roles.
    *
    * @param folder of the run
    * @param job what the nodes do

@@ -156,7 +156,7 @@ public final class Job {
     return this;
   }
 
-  /** What the nodes run; default what any node does. */
+  /** Sets the roles that the nodes run; by default the standard ones. */
   public Job running(Roles pattern) {
     roles = pattern;
     return this;
@@ -178,14 +178,14 @@ public final class Job {
     return this;
   }
 
-  /** Nodes that run the same, which is told before, and lack a pattern by a setting. */
+  /** Adds a twin that runs the roles set so far, with one setting that disables a pattern. */
   public Job twin(String pattern, String difference, String path, Object value) {
     twins.put(pattern, new Twin(roles, Map.of(path, value), difference));
     return this;
   }
 
-  /** Judges of its histories, beside those that it has. */
-  public Job judges(Checker... some) {
+  /** Adds checkers for the job's histories. */
+  public Job checkedBy(Checker... some) {
     checkers.addAll(List.of(some));
     return this;
   }

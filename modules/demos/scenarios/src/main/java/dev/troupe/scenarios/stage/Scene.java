@@ -30,9 +30,10 @@ public record Scene(
     /**
      * Directly through each node's endpoints.
      *
-     * @param desks each node's endpoint settings, by id
+     * @param endpoints each node's endpoint settings, by id
      */
-    record Direct(SimulatedWorld world, Map<String, EndpointSettings> desks) implements Access {}
+    record Direct(SimulatedWorld world, Map<String, EndpointSettings> endpoints)
+        implements Access {}
   }
 
   /**

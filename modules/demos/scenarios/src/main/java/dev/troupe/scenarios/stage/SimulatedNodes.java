@@ -22,11 +22,11 @@ final class SimulatedNodes {
 
   private final Stage.Side side;
   private final Map<String, Prepared> nodes = new LinkedHashMap<>();
-  private final Map<String, EndpointSettings> desks;
+  private final Map<String, EndpointSettings> endpoints;
 
-  SimulatedNodes(Stage.Side side, Config config, Map<String, EndpointSettings> desks) {
+  SimulatedNodes(Stage.Side side, Config config, Map<String, EndpointSettings> endpoints) {
     this.side = side;
-    this.desks = new TreeMap<>(desks);
+    this.endpoints = new TreeMap<>(endpoints);
     side.nodes().forEach(node -> nodes.put(node.id(), prepare(node, config)));
   }
 
@@ -38,8 +38,8 @@ final class SimulatedNodes {
   }
 
   /** Returns a live view of each node's endpoint settings. */
-  Map<String, EndpointSettings> desks() {
-    return Collections.unmodifiableMap(desks);
+  Map<String, EndpointSettings> endpoints() {
+    return Collections.unmodifiableMap(endpoints);
   }
 
   /**
@@ -51,7 +51,7 @@ final class SimulatedNodes {
   Config reconfigure(String id, Config changes) {
     Prepared before = nodes.get(id);
     Prepared after = prepare(before.spec(), changes.withFallback(before.config()));
-    desks.put(id, EndpointSettings.from(after.config(), after.spec().roles()));
+    endpoints.put(id, EndpointSettings.from(after.config(), after.spec().roles()));
     nodes.put(id, after);
     return SimulatedMember.journal(changes).withFallback(changes);
   }

@@ -41,12 +41,12 @@ public final class SimulatedStage implements Stage {
   private final Messages messages;
 
   /** The parsed settings. */
-  private record Settings(Config config, Map<String, EndpointSettings> desks) {
+  private record Settings(Config config, Map<String, EndpointSettings> endpoints) {
 
     static Settings of(Config config, List<NodeSpec> nodes) {
-      var desks = new TreeMap<String, EndpointSettings>();
-      nodes.forEach(node -> desks.put(node.id(), EndpointSettings.from(config, node.roles())));
-      return new Settings(config, desks);
+      var endpoints = new TreeMap<String, EndpointSettings>();
+      nodes.forEach(node -> endpoints.put(node.id(), EndpointSettings.from(config, node.roles())));
+      return new Settings(config, endpoints);
     }
   }
 
@@ -93,7 +93,7 @@ public final class SimulatedStage implements Stage {
                 url ->
                     settings.config().withValue(PAYMENTS, url).withValue(SharedDatabase.URL, url))
             .orElse(settings.config());
-    var prepared = new SimulatedNodes(side, config, settings.desks());
+    var prepared = new SimulatedNodes(side, config, settings.endpoints());
     var world =
         new SimulatedWorld(side.seed(), LinkSettings.LOCAL_NETWORK, messages, prepared.guardians());
     world.onReconfigure(prepared::reconfigure);
@@ -117,7 +117,7 @@ public final class SimulatedStage implements Stage {
     }
     return new Scene(
         world,
-        new Scene.Access.Direct(world, prepared.desks()),
+        new Scene.Access.Direct(world, prepared.endpoints()),
         () -> Optional.of(world.hash()),
         database);
   }

@@ -55,7 +55,7 @@ public final class Storing {
     return store(
             "roaming",
             context -> new StoringClients(context, Goods.NOTES, looks(context, Goods.NOTES), true))
-        .judges(judges(new QuorumReadsSeeWrites()))
+        .checkedBy(checkedBy(new QuorumReadsSeeWrites()))
         .nodeSetting(REPAIR, "off")
         .twin(
             "store",
@@ -93,7 +93,7 @@ public final class Storing {
   /** {@code growing}: a node joins while clients read and write. */
   public static Job growing() {
     return moving("growing", 1, false, Duration.ofSeconds(5))
-        .judges(judges(new QuorumReadsSeeWrites(), new OnlyTheShareMoves()))
+        .checkedBy(checkedBy(new QuorumReadsSeeWrites(), new OnlyTheShareMoves()))
         .twin(
             "partition",
             "a key's placement is its hash modulo the number of nodes",
@@ -103,7 +103,7 @@ public final class Storing {
   /** {@code churning}: two nodes join, and then the first node leaves. */
   public static Job churning() {
     return moving("churning", 2, true, Duration.ofSeconds(25))
-        .judges(judges(new QuorumReadsSeeWrites()))
+        .checkedBy(checkedBy(new QuorumReadsSeeWrites()))
         .twin(
             "store",
             "one replica's reply is enough, at every consistency level",
@@ -136,7 +136,7 @@ public final class Storing {
   /** {@code visiting}: clients with sessions use a different node for each request. */
   public static Job visiting() {
     return store("visiting", context -> new VisitingClients(context, ring(context)))
-        .judges(
+        .checkedBy(
             new SessionGuarantee(Guarantee.READ_YOUR_WRITES),
             new SessionGuarantee(Guarantee.MONOTONIC_READS),
             SessionGuarantee.all(),
@@ -188,10 +188,10 @@ public final class Storing {
               listening.accept(context);
               return new StoringClients(context, goods, looks(context, goods), false);
             })
-        .judges(judges(judges));
+        .checkedBy(checkedBy(judges));
   }
 
-  private static Checker[] judges(Checker... more) {
+  private static Checker[] checkedBy(Checker... more) {
     return Stream.concat(
             Stream.of(
                 new EveryWriteSurvives(),

@@ -32,7 +32,7 @@ public final class Transferring {
             "twophase",
             "only the coordinator knows the outcome; a participant that cannot reach it aborts",
             Roles.standard().with("accounts", new AccountsRole(Memory::create)))
-        .judges(new Bank(false))
+        .checkedBy(new Bank(false))
         .reached("transaction-in-doubt", run -> run.later("transaction-in-doubt"))
         .tracePoints("transaction-promised", "transaction-decided", "leader-elected")
         .figures(

@@ -33,7 +33,7 @@ public final class Watching {
         .slack(SHARED_MACHINE)
         .twin("heartbeat", difference, naive)
         .twin("phi", difference, naive)
-        .judges(
+        .checkedBy(
             new NobodyFailedNeedlessly(),
             new NobodySuspectedNeedlessly(),
             new TheDeadAreFound(),

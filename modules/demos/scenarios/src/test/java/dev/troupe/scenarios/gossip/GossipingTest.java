@@ -33,7 +33,7 @@ class GossipingTest {
     return event(second, "liar", "lie-told", "kind", kind, "about", "node-1");
   }
 
-  /** Told so many seconds after the begin. */
+  /** Creates an event this many seconds after the start. */
   private static List<Operation> rumour(double second, boolean said) {
     var history = HistoryRecorder.inMemory(() -> 0);
     history.invoke(

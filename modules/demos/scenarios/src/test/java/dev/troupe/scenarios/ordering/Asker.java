@@ -32,7 +32,7 @@ final class Asker extends AbstractBehavior<Object> {
     READ
   }
 
-  /** What it wants, and was told; it outlives the asker. */
+  /** The client's requests and replies, which survive its restart. */
   static final class Notes {
     final Map<RequestKey, Perform> wanted = new LinkedHashMap<>();
     final Map<RequestKey, String> services = new LinkedHashMap<>();

@@ -34,7 +34,7 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
 
-/** Services that crash, pause and lose answers, and one who asks until he is answered. */
+/** Services that crash, pause and lose replies, and a client that retries until it gets one. */
 class ServiceChaosTest {
 
   private static final Duration CHAOS = Duration.ofSeconds(15);

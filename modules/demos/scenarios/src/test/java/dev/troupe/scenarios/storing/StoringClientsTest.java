@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
-/** Shoppers at two homes of one cart, whose answers a test makes up. */
+/** Clients of one cart on two replicas, whose responses the test supplies. */
 class StoringClientsTest {
 
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;

@@ -53,7 +53,7 @@ class KeptSeedsTest {
   private record Side(RunResult judged, SortedMap<String, Long> work) {
 
     static Side of(Script script, ScenarioRunner.Played run) {
-      return new Side(run.judged(), Work.in(script, run.result().recording().history()));
+      return new Side(run.verdicts(), Work.in(script, run.result().recording().history()));
     }
 
     double figure(String name) {
@@ -146,7 +146,7 @@ class KeptSeedsTest {
   void patternHoldsWithKeptSeedsAndRandomFaults(Seed seed) {
     Script written = script(seed.script());
     Script script = seed.swarm() ? JobRegistry.swarmed(written, seed.seed()) : written;
-    var pattern = ScenarioRunner.pattern(script, STAGE, seed.seed()).judged();
+    var pattern = ScenarioRunner.pattern(script, STAGE, seed.seed()).verdicts();
     assertThat(pattern.verdict()).as("%s: %s", seed, pattern.checks()).isEqualTo(RunVerdict.HOLDS);
   }
 

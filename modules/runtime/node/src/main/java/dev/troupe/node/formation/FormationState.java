@@ -38,7 +38,7 @@ final class FormationState {
   }
 
   private final List<String> contacts;
-  private final Duration patience;
+  private final Duration timeout;
   private final Duration stable;
   private final Map<String, Heard> heard = new LinkedHashMap<>();
   private List<String> waiting = List.of();
@@ -56,12 +56,12 @@ final class FormationState {
 
   /**
    * @param contacts the addresses of the seed nodes, in the same order on all nodes
-   * @param patience how long a majority waits for the remaining contacts
+   * @param timeout how long a majority waits for the remaining contacts
    * @param stable how long a larger cluster must be seen before this node exits
    */
-  FormationState(List<String> contacts, Duration patience, Duration stable) {
+  FormationState(List<String> contacts, Duration timeout, Duration stable) {
     this.contacts = List.copyOf(contacts);
-    this.patience = patience;
+    this.timeout = timeout;
     this.stable = stable;
   }
 
@@ -127,7 +127,7 @@ final class FormationState {
       waitingSince = now;
     }
     boolean complete = here.size() == contacts.size();
-    if (complete || isEnough(here) && now.minus(waitingSince).compareTo(patience) >= 0) {
+    if (complete || isEnough(here) && now.minus(waitingSince).compareTo(timeout) >= 0) {
       choose(here.getFirst(), now);
     }
     founded = isEnough(here.stream().filter(it -> isFor(self.address(), it)).toList());

@@ -74,7 +74,8 @@ final class ClusterView {
         .thenApply(
             served -> {
               if (!served) {
-                return Optional.of("the store: enough homes that know what they keep");
+                return Optional.of(
+                    "the store: a quorum of replicas that have taken over their partitions");
               }
               hasServed = true;
               return Optional.empty();

@@ -25,7 +25,7 @@ import org.apache.pekko.persistence.testkit.javadsl.EventSourcedBehaviorTestKit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a client is told: one node that is there, of a ring of two. */
+/** The store's endpoints, on the only running node of a ring of two. */
 class StoreEndpointsTest {
   private static final Optional<String> NONE = Optional.empty();
   private static final Optional<String> ONE = Optional.of("one");

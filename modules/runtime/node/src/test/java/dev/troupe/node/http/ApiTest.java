@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What HTTP itself refuses is told like all else: in JSON, with the limit. */
+/** Requests that the HTTP server rejects also get a JSON error, which names the limit. */
 class ApiTest {
 
   record Value(String value) {}
@@ -137,7 +137,7 @@ class ApiTest {
     assertThat(answer.body()).contains("the address: at most ");
   }
 
-  /** Who has given up is not served, and nobody waits for longer than he said. */
+  /** An expired request is not served, and no request waits beyond its deadline. */
   @Test
   void clientSetsItsOwnDeadline() throws Exception {
     String header = "grpc-timeout";

@@ -15,7 +15,7 @@ import org.apache.pekko.http.javadsl.settings.ServerSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Of a request that HTTP itself answers, since it is under way for too long, nobody knows. */
+/** A request that the HTTP server times out has an unknown outcome. */
 class RequestTimeoutTest {
 
   private static final String PATH = "pekko.http.server";

@@ -150,7 +150,7 @@ public record HistoryFile(
   private static String remedy(Source source) throws IOException {
     return source.isCut()
         ? "The text ends there: if the recorder was killed while writing it, delete the line."
-        : "Mend the line, or what wrote it.";
+        : "Fix the line, or the program that wrote it.";
   }
 
   private static HistoryException unreadable(String name, IOException e) {

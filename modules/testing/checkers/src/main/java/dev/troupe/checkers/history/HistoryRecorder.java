@@ -161,7 +161,7 @@ public final class HistoryRecorder implements AutoCloseable {
 
   private static UncheckedIOException unwritable(String place, IOException e) {
     return new UncheckedIOException(
-        "the history %s cannot be written: %s. Name a folder that exists, is writable and has room."
+        "the history %s cannot be written: %s. Name a folder that exists, is writable and has free space."
             .formatted(place, e.getMessage()),
         e);
   }

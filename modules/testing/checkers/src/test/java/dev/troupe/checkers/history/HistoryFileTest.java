@@ -292,7 +292,7 @@ class HistoryFileTest {
 
   // Near misses
 
-  /** Whoever skips one of these turns a verdict around. */
+  /** Skipping any of these lines would change the verdict. */
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -106,8 +106,8 @@ class HistoryRecorderTest {
     String good = "{\"index\":0,\"time\":1,\"process\":0,\"type\":\"invoke\",\"f\":\"a\"}";
     String next = "{\"index\":1,\"time\":2,\"process\":0,\"type\":\"ok\",\"f\":\"a\"}";
     refused(List.of(good, "{\"index\":1,\"ti"), "line 2: no JSON", "delete the line");
-    refused(List.of(good, "nonsense", next), "line 2: no JSON", "Mend the line");
-    refused(List.of(good, "{\"index\":1,", next), "line 2: no JSON", "Mend the line");
+    refused(List.of(good, "nonsense", next), "line 2: no JSON", "Fix the line");
+    refused(List.of(good, "{\"index\":1,", next), "line 2: no JSON", "Fix the line");
     refused(List.of(good, "[]"), "line 2: [] is no operation");
     refused(List.of(good, good), "line 2: index 0 after 0: a line is doubled");
     refused(List.of(good.replace("invoke", "maybe")), "must be invoke, ok, fail", "is 'maybe'");

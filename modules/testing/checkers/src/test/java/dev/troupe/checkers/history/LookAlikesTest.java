@@ -99,7 +99,7 @@ class LookAlikesTest {
   void nanAndInfinityAreRead() {
     assertThat(last(read(JSON.replace("}", ",\"value\":NaN,\"took\":-Infinity}"))).value())
         .hasToString("\"NaN\"");
-    refused(JSON.replace("0", "+1"), "plus signs). Mend the line");
+    refused(JSON.replace("0", "+1"), "plus signs). Fix the line");
   }
 
   /** Short ones too, which the parser has read to their end. */

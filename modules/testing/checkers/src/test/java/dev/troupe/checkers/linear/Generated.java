@@ -16,7 +16,7 @@ import java.util.Random;
 final class Generated {
   private final Spec spec;
   private final Random random;
-  private final int damage; // one in so many calls; 0 for none
+  private final int damage; // one in this many calls; 0 for none
   private final Lines lines = new Lines();
   private final List<Doing> pending = new ArrayList<>();
   private final List<Doing> late = new ArrayList<>();
@@ -42,7 +42,7 @@ final class Generated {
     this.state = spec.initial();
   }
 
-  /** Up to so many calls by two to four processes. */
+  /** Generates at most this many calls by two to four processes. */
   static History history(Spec spec, Random random, int mostCalls, int damage) {
     return new Generated(spec, random, damage)
         .run(1 + random.nextInt(mostCalls), 2 + random.nextInt(3), 2 + random.nextInt(6));

@@ -37,7 +37,7 @@ public final class FaultyClocks {
         // reported below
       }
       throw new SettingsException(
-          "'%s' is no change of clocks: give a duration and a rate above 0, such as PT-30S 1.05"
+          "'%s' is not a clock change: give a duration and a rate above 0, such as PT-30S 1.05"
               .formatted(line));
     }
 

@@ -63,7 +63,7 @@ public final class FaultyDisk {
         // reported below
       }
       throw new SettingsException(
-          "'%s' says nothing of a disk: give a line such as disk full=true failing=false latency=PT0.2S"
+          "'%s' is not a disk condition: give a line such as disk full=true failing=false latency=PT0.2S"
               .formatted(line));
     }
 
@@ -228,7 +228,7 @@ public final class FaultyDisk {
         LockSupport.parkNanos(now.latency().toNanos());
       }
       if (now.failing()) {
-        throw new IOException(describe() + ": the disk was told to fail");
+        throw new IOException(describe() + ": injected fsync failure");
       }
     }
 
@@ -248,7 +248,7 @@ public final class FaultyDisk {
       public void append(ByteBuffer bytes) throws IOException {
         if (condition.full() && bytes.hasRemaining()) {
           throw new IOException(
-              "%s/%s: No space left on device, it was told to be full".formatted(describe(), name));
+              "%s/%s: No space left on device (injected fault)".formatted(describe(), name));
         }
         file.append(bytes);
       }

@@ -53,7 +53,7 @@ class FaultyClocksTest {
     assertClocks(51, 51);
   }
 
-  /** Its monotonic clock begins anew; the wall clock is the machine's. */
+  /** Its monotonic clock restarts; the wall clock is the machine's. */
   @Test
   void wallClockSkewSurvivesARestart() {
     change("PT-30S 1.5");
@@ -68,7 +68,7 @@ class FaultyClocksTest {
   void malformedChangeIsRejectedWithAnExample(String line) {
     assertThatThrownBy(() -> FaultyClocks.after(line))
         .isInstanceOf(SettingsException.class)
-        .hasMessageContaining("'%s' is no change of clocks", line)
+        .hasMessageContaining("'%s' is not a clock change", line)
         .hasMessageContaining("such as PT-30S 1.05");
   }
 

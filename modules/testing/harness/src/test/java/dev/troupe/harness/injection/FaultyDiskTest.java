@@ -97,8 +97,8 @@ class FaultyDiskTest {
       file.force();
       disk.change(Condition.parse("disk full=false failing=true latency=PT0.001S"));
       append(file, "y");
-      assertThatThrownBy(file::force).hasMessageContaining("told to fail");
-      assertThatThrownBy(journal::forceFolder).hasMessageContaining("told to fail");
+      assertThatThrownBy(file::force).hasMessageContaining("injected fsync failure");
+      assertThatThrownBy(journal::forceFolder).hasMessageContaining("injected fsync failure");
       disk.change(Condition.parse(SOUND));
       file.force();
       assertThat(journal.usableBytes()).isPositive();
@@ -116,7 +116,7 @@ class FaultyDiskTest {
   void lineThatIsNotUnderstoodIsRejected(String line) {
     assertThatThrownBy(() -> Condition.parse(line))
         .isInstanceOf(SettingsException.class)
-        .hasMessageContaining("'" + line + "' says nothing of a disk");
+        .hasMessageContaining("'" + line + "' is not a disk condition");
   }
 
   private static void append(AppendFile file, String text) throws IOException {

@@ -55,7 +55,7 @@ final class Html {
       Files.writeString(file, text);
     } catch (IOException e) {
       throw new UncheckedIOException(
-          "the report %s cannot be written: %s. Name a folder that exists, is writable and has room."
+          "the report %s cannot be written: %s. Name a folder that exists, is writable and has free space."
               .formatted(file, e.getMessage()),
           e);
     }

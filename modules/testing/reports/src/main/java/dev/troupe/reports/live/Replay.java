@@ -46,7 +46,7 @@ public final class Replay {
       Files.writeString(file, page(input));
     } catch (IOException e) {
       throw new UncheckedIOException(
-          "the recording %s cannot be written: %s. Name a folder that exists, is writable and has room."
+          "the recording %s cannot be written: %s. Name a folder that exists, is writable and has free space."
               .formatted(file, e.getMessage()),
           e);
     }

@@ -56,7 +56,7 @@ public final class Hostile {
         files);
   }
 
-  /** So many elections, batches and writes, right and wrong, within ten seconds. */
+  /** Generates this many elections, batches and writes, valid and stale, within ten seconds. */
   static Recording restless(int times) {
     List<TraceEvent> events = new ArrayList<>();
     for (int i = 0; i < times; i++) {

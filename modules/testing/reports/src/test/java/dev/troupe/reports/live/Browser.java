@@ -69,7 +69,7 @@ public final class Browser implements AutoCloseable {
     socket = http.newWebSocketBuilder().buildAsync(tab, new Listening()).get(60, TimeUnit.SECONDS);
   }
 
-  /** Goes to a page; to the one it shows too, which then begins anew. */
+  /** Opens a page, and reloads it if it is already shown. */
   public void open(URI page) throws Exception {
     ask("Page.navigate", Map.of("url", "about:blank"));
     ask("Page.navigate", Map.of("url", page.toString()));

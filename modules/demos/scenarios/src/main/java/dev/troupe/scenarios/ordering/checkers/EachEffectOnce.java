@@ -90,7 +90,7 @@ public final class EachEffectOnce implements Checker {
     for (Effect effect : read.effects().get(order)) {
       if (before.stream().noneMatch(placement -> placement.explains(effect))) {
         evidence.add(
-            "%s: %d %s %s, and nobody was told that it may be"
+            "%s: %d %s %s, although no such order could have been accepted"
                 .formatted(order, effect.amount(), effect.item(), effect.kind().label()));
       }
     }

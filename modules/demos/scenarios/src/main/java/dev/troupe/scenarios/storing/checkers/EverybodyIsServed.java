@@ -24,7 +24,7 @@ public final class EverybodyIsServed implements Checker {
 
   private final String function;
   private final String field;
-  private final Duration patience;
+  private final Duration timeout;
 
   /** Checks the writes to a store, with a limit of eight seconds. */
   public EverybodyIsServed() {
@@ -34,12 +34,12 @@ public final class EverybodyIsServed implements Checker {
   /**
    * @param function the calls' name in the history
    * @param field the request's field that has the form {@code client-1/17}
-   * @param patience the limit
+   * @param timeout the limit
    */
-  public EverybodyIsServed(String function, String field, Duration patience) {
+  public EverybodyIsServed(String function, String field, Duration timeout) {
     this.function = function;
     this.field = field;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   @Override
@@ -63,7 +63,7 @@ public final class EverybodyIsServed implements Checker {
       }
       var time = Duration.ofNanos(call.invocation().timeNanos() - since);
       longest = longest.compareTo(time) < 0 ? time : longest;
-      if (time.compareTo(patience) > 0) {
+      if (time.compareTo(timeout) > 0) {
         if (evidence.isEmpty()) {
           sketch.culprit(call);
         }

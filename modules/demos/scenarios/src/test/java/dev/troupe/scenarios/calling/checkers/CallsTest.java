@@ -31,7 +31,7 @@ class CallsTest {
     }
   }
 
-  /** So many calls, of which those with a number from here on fail. */
+  /** Records a number of calls, which fail from the given index on. */
   private void calls(int from, int to, boolean alone, int failing) {
     for (int i = from; i < to; i++) {
       called((long) i * EACH, alone, i % 100 < 100 - failing);

@@ -7,7 +7,7 @@ import dev.troupe.checkers.Lines;
 import dev.troupe.checkers.Verdict;
 import org.junit.jupiter.api.Test;
 
-/** What is judged of counters that move from node to node. */
+/** The checkers for counters that move between nodes. */
 class ShardingTest {
 
   private final Lines lines = new Lines();

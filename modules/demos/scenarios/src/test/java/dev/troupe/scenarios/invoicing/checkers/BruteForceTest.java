@@ -21,8 +21,8 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /**
- * Seeded random histories, judged once by the checkers and once by their definitions, restated with
- * loops over raw lines.
+ * Seeded random histories, checked once by the checkers and once by their definitions, restated
+ * with loops over raw lines.
  */
 class BruteForceTest {
   private static final int HISTORIES = 20_000;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A table of small histories, and what each of the three judges says of it. */
+/** A table of small histories, with the verdict of each of the three checkers. */
 class InvoicingCheckersTest {
 
   record Row(String title, Story story, Verdict once, Verdict writer, Verdict lost, String said) {

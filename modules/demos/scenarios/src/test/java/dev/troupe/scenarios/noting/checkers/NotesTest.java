@@ -46,7 +46,7 @@ class NotesTest {
     assertThat(verdict(law)).isEqualTo(Verdict.UNKNOWN);
     noted(20);
     recovered("view", "", 0); // another book
-    recovered("notes", "1-30", 30); // ten were under way
+    recovered("notes", "1-30", 30); // ten were in flight
     noted(40);
     looked("1-40");
     assertThat(verdict(law)).isEqualTo(Verdict.HOLDS);

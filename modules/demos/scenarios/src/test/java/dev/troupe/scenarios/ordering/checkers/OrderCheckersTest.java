@@ -13,7 +13,7 @@ import dev.troupe.scenarios.ordering.checkers.Story.Shop;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a history does not show, and what the judges say. */
+/** The verdicts of the order checkers on incomplete and unusual histories. */
 class OrderCheckersTest {
 
   private static final List<Checker> JUDGES =

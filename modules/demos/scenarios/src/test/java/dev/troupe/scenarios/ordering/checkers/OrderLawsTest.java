@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Seeded shops in which all is right, which every judge must let pass; and each with one thing
- * wrong, which exactly those judges must find whose matter it is.
+ * Random correct shops must pass every checker. With one violation injected, exactly the
+ * responsible checkers must fail.
  */
 class OrderLawsTest {
 
@@ -78,7 +78,7 @@ class OrderLawsTest {
     }
   }
 
-  private record Breach(String what, Consumer<Play> wrong, List<String> judges) {
+  private record Breach(String what, Consumer<Play> wrong, List<String> checkers) {
     @Override
     public String toString() {
       return what;
@@ -100,7 +100,7 @@ class OrderLawsTest {
       breach.wrong().accept(play);
       assertThat(play.broken())
           .as("seed %d", seed)
-          .containsExactlyElementsOf(new TreeSet<>(breach.judges()));
+          .containsExactlyElementsOf(new TreeSet<>(breach.checkers()));
     }
   }
 
@@ -136,8 +136,8 @@ class OrderLawsTest {
             "refused, yet charged", p -> money(p, "charged", Way.REFUSED_AT_ONCE), ONCE, PAYMENT));
   }
 
-  private static Breach breach(String what, Consumer<Play> wrong, String... judges) {
-    return new Breach(what, wrong, List.of(judges));
+  private static Breach breach(String what, Consumer<Play> wrong, String... checkers) {
+    return new Breach(what, wrong, List.of(checkers));
   }
 
   private static void drop(Play play, String kind, Way way) {

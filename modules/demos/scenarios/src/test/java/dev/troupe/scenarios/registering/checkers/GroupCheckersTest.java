@@ -86,7 +86,7 @@ class GroupCheckersTest {
     assertThat(verdict(story)).isEqualTo(Verdict.BROKEN);
   }
 
-  /** It may be the leader that reaches nobody, or two others: these ask in vain. */
+  /** Either the leader or two other nodes may be the isolated ones, so their writes may fail. */
   @Test
   void ambiguousFaultMarksAllCandidatesAsFaulty() {
     var story = Story.of(5, "node-1").link(1_000, 1, 2, "drop").link(1_000, 1, 3, "drop");

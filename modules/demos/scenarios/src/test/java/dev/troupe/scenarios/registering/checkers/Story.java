@@ -86,7 +86,7 @@ final class Story {
     return this;
   }
 
-  /** In the order of time; of one moment in that in which they were told. */
+  /** Sorted by time; simultaneous events keep the order in which they were added. */
   History history() {
     var sorted = new ArrayList<>(lines);
     sorted.sort((a, b) -> Long.compare(a.millis(), b.millis()));

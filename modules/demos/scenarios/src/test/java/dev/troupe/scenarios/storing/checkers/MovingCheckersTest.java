@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What moves between homes, and who is served meanwhile; each judge at its limit. */
+/** The checkers for data movement and availability, each at its limit. */
 class MovingCheckersTest {
 
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
@@ -72,7 +72,7 @@ class MovingCheckersTest {
     call(second, outcome, "put", put);
   }
 
-  /** Whoever was served begins to wait anew; another's luck is no help. */
+  /** A success restarts the wait of that client only. */
   @Test
   void noClientMayGoUnservedForMoreThanEightSeconds() {
     assertThat(verdict(new EverybodyIsServed())).isEqualTo(UNKNOWN);

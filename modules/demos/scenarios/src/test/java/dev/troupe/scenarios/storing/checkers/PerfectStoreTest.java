@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Seeded histories of a perfect store, which knows each value's causal history as a set, hold; with
- * one thing changed they break, by the judge of that thing.
+ * one thing changed they break, by the checker of that property.
  */
 class PerfectStoreTest {
   private static final int HISTORIES = 2_000;

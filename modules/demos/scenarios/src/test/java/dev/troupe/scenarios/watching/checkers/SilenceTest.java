@@ -66,7 +66,7 @@ class SilenceTest {
 
   /**
    * Beats no more than 600 ms apart while the peer runs, the first at once after a pause; in order;
-   * lost when the way is shut while they are under way.
+   * lost if the link is cut while they are in flight.
    */
   private static List<Integer> arrivals(List<Part> parts, Random random) {
     var arrivals = new ArrayList<Integer>();

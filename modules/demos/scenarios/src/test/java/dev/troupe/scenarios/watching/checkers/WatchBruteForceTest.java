@@ -14,7 +14,7 @@ import java.util.Random;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
-/** Seeded random verdicts, judged once by the checkers and once by their definitions, in loops. */
+/** Seeded random verdicts, checked once by the checkers and once by their definitions, in loops. */
 class WatchBruteForceTest {
 
   private static final int HISTORIES = 1_500;
