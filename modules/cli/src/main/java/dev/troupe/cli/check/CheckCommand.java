@@ -129,17 +129,17 @@ public final class CheckCommand implements Callable<Integer> {
     }
     Checker checker = checker(by);
     PrintWriter out = spec.commandLine().getOut();
-    CheckReport judgement;
+    CheckReport report;
     try {
-      judgement = judged(by.name(), checker, out);
+      report = judged(by.name(), checker, out);
     } catch (HistoryException | Memory.TooLittleException bad) {
       spec.commandLine().getErr().println("troupe: " + TextFormat.clean(bad.getMessage()));
       return ExitCode.USAGE;
     }
-    out.print(CheckReportText.of(judgement, Ansi.AUTO.enabled()));
-    write(judgement, out);
+    out.print(CheckReportText.of(report, Ansi.AUTO.enabled()));
+    write(report, out);
     out.flush();
-    return judgement.exitCode();
+    return report.exitCode();
   }
 
   private Checker checker(Models.Model by) {
@@ -224,13 +224,13 @@ public final class CheckCommand implements Callable<Integer> {
         spec.commandLine(), problem + "\n" + String.join("\n", Models.lines()));
   }
 
-  private void write(CheckReport judgement, PrintWriter out) {
+  private void write(CheckReport report, PrintWriter out) {
     if (html != null) {
-      CounterexamplePage.write(name(), judgement.result(), html);
+      CounterexamplePage.write(name(), report.result(), html);
       out.println("html:     " + html.toAbsolutePath());
     }
     if (json != null) {
-      write(judgement.toJson());
+      write(report.toJson());
       out.println("json:     " + json.toAbsolutePath());
     }
   }

@@ -28,36 +28,36 @@ final class CheckReportText {
    *
    * @param colours whether to use ANSI colours
    */
-  static String of(CheckReport judgement, boolean colours) {
+  static String of(CheckReport report, boolean colours) {
     CheckReportText text = new CheckReportText(colours);
-    text.history(judgement);
-    text.verdict(judgement);
-    judgement.result().counterexample().ifPresent(shown -> text.counterexample(judgement, shown));
+    text.history(report);
+    text.verdict(report);
+    report.result().counterexample().ifPresent(shown -> text.counterexample(report, shown));
     return text.text.toString();
   }
 
-  private void history(CheckReport judgement) {
-    HistoryFile file = judgement.file();
+  private void history(CheckReport report) {
+    HistoryFile file = report.file();
     line(
         "history:  %s (%s), %,d operations in %,d calls by %d process%s",
-        TextFormat.clean(judgement.place()),
+        TextFormat.clean(report.place()),
         file.format().label(),
         file.history().operations().size(),
         file.history().calls().size(),
-        judgement.processes(),
-        judgement.processes() == 1 ? "" : "es");
+        report.processes(),
+        report.processes() == 1 ? "" : "es");
     if (file.nemesis() + file.other() > 0) {
       line(
           "ignored:  %,d operations of the nemesis, %,d lines without an operation; indices count the rest",
           file.nemesis(), file.other());
     }
-    judgement
+    report
         .passedOver()
         .forEach(
             (function, calls) ->
                 line(
                     "ignored:  %,d calls of %s, which %s does not check",
-                    calls, TextFormat.clean(function), judgement.model()));
+                    calls, TextFormat.clean(function), report.model()));
     if (file.absent() > 0) {
       line(
           "missing:  %,d operations, according to the file's indices; the verdict covers the others",
@@ -66,12 +66,12 @@ final class CheckReportText {
   }
 
   /** Omits evidence that the counterexample already shows. */
-  private void verdict(CheckReport judgement) {
-    CheckResult result = judgement.result();
+  private void verdict(CheckReport report) {
+    CheckResult result = report.result();
     String story = result.counterexample().map(Counterexample::story).orElse("");
     line(
         "verdict:  %s, checked against %s%s",
-        coloured(result.verdict()), judgement.model(), took(judgement.took()));
+        coloured(result.verdict()), report.model(), took(report.took()));
     wrapped(result.detail());
     List<String> evidence = result.evidence().stream().filter(one -> !story.contains(one)).toList();
     evidence.stream().limit(SHOWN).forEach(this::wrapped);
@@ -87,29 +87,29 @@ final class CheckReportText {
         : String.format(Locale.ROOT, " in %.1f s", took.toMillis() / 1e3);
   }
 
-  private void counterexample(CheckReport judgement, Counterexample shown) {
-    boolean isTold = judgement.result().detail().contains(shown.story());
+  private void counterexample(CheckReport report, Counterexample shown) {
+    boolean isTold = report.result().detail().contains(shown.story());
     line(
         "shown by: %s",
         isTold ? "" : TextFormat.wrapped(TextFormat.clean(shown.story()), INDENT).strip());
     int width = shown.steps().stream().mapToInt(step -> step.text().length()).max().orElse(0);
     for (int i = 0; i < shown.steps().size(); i++) {
-      step(judgement, shown.steps().get(i), Math.min(width, WIDEST));
+      step(report, shown.steps().get(i), Math.min(width, WIDEST));
       for (Counterexample.Arrow arrow : shown.arrows()) {
         if (arrow.from() == i) {
-          int later = judgement.line(shown.steps().get(arrow.to()));
+          int later = report.line(shown.steps().get(arrow.to()));
           line("%s  before line %d: %s", INDENT, later, TextFormat.clean(arrow.why()));
         }
       }
     }
   }
 
-  private void step(CheckReport judgement, Counterexample.Step step, int width) {
+  private void step(CheckReport report, Counterexample.Step step, int width) {
     String text = TextFormat.clean(step.text());
     line(
         "%sline %-5d process %-3d %s  %s",
         INDENT,
-        judgement.line(step),
+        report.line(step),
         step.call().invocation().process(),
         text + " ".repeat(Math.max(0, width - text.length())),
         role(step));

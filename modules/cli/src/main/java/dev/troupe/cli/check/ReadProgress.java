@@ -18,7 +18,7 @@ final class ReadProgress extends FilterInputStream {
   private static final double ENOUGH_TO_TELL = 0.15;
 
   /** The memory needed to check a history, relative to holding it. */
-  private static final double WITH_JUDGING = 1.25;
+  private static final double CHECKING_OVERHEAD = 1.25;
 
   private final String name;
   private final OptionalLong size;
@@ -71,7 +71,7 @@ final class ReadProgress extends FilterInputStream {
    */
   void look(long held, long most) {
     if (size.isPresent() && held > ENOUGH_TO_TELL * most) {
-      double needed = WITH_JUDGING * held * size.getAsLong() / taken;
+      double needed = CHECKING_OVERHEAD * held * size.getAsLong() / taken;
       if (needed > most) {
         throw new Memory.TooLittleException(
             "%s needs some %d MB of memory. %s"

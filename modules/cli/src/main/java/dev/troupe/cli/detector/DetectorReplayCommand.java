@@ -45,7 +45,7 @@ final class DetectorReplayCommand implements Callable<Integer> {
   /** The range of plausible heartbeat intervals, in nanoseconds. Others suggest a wrong unit. */
   private static final long FEWEST_APART = 50_000_000;
 
-  private static final long MOST_APART = 10_000_000_000L;
+  private static final long MAX_APART = 10_000_000_000L;
 
   @Spec CommandSpec spec;
 
@@ -115,7 +115,7 @@ final class DetectorReplayCommand implements Callable<Integer> {
     try (BufferedReader lines = reader()) {
       List<Long> arrivals = Arrivals.read(lines, unit == null ? TimeUnit.MILLISECONDS : unit);
       long apart = arrivals.getLast() / (arrivals.size() - 1);
-      if (unit == null && (apart < FEWEST_APART || apart > MOST_APART)) {
+      if (unit == null && (apart < FEWEST_APART || apart > MAX_APART)) {
         throw new IllegalArgumentException(
             "if these are milliseconds, heartbeats came %s ms apart. Specify the unit: --unit s, ms, us or ns"
                 .formatted(apart / 1e6));

@@ -5,21 +5,17 @@ import dev.troupe.cli.support.OutputPaths;
 import dev.troupe.harness.script.Nearest;
 import dev.troupe.mutants.Mutant;
 import dev.troupe.mutants.MutantCatalog;
-import dev.troupe.mutants.MutantException;
 import dev.troupe.mutants.MutantRunner;
-import dev.troupe.mutants.MutantRunner.Tried;
+import dev.troupe.mutants.MutantRunner.Result;
 import dev.troupe.mutants.Table;
 import dev.troupe.reports.html.Outcome;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Help.Ansi;
@@ -70,7 +66,7 @@ public final class MutantsCommand implements Callable<Integer> {
     }
     out = spec.commandLine().getOut();
     List<Mutant> mutants = chosen(MutantCatalog.of(Home.folder()));
-    int code = list ? listed(mutants) : tried(mutants);
+    int code = list ? listed(mutants) : runAndReport(mutants);
     out.flush();
     return code;
   }
@@ -115,51 +111,37 @@ public final class MutantsCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private int tried(List<Mutant> mutants) {
+  private int runAndReport(List<Mutant> mutants) {
     Path folder = Home.newRun("mutants");
     out.print(Table.head());
     long begin = System.nanoTime();
-    List<Tried> tried = tryAll(mutants, new MutantRunner(Home.folder(), folder));
+    List<Result> results = runAll(mutants, new MutantRunner(Home.folder(), folder));
     Duration took = Duration.ofNanos(System.nanoTime() - begin);
     Path markdown = folder.resolve("mutants.md");
-    Table.writeMarkdown(tried, markdown);
+    Table.writeMarkdown(results, markdown);
     Path machines = json == null ? folder.resolve("mutants.json") : json;
-    Table.writeJson(tried, machines);
-    long caught = tried.stream().filter(one -> one.verdict().isCaught()).count();
-    out.printf("%n%d of %d caught, in %d s%n", caught, tried.size(), took.toSeconds());
+    Table.writeJson(results, machines);
+    long caught = results.stream().filter(one -> one.verdict().isCaught()).count();
+    out.printf("%n%d of %d caught, in %d s%n", caught, results.size(), took.toSeconds());
     out.println("table:  " + markdown.toAbsolutePath());
     out.println("json:   " + machines.toAbsolutePath());
     out.println("logs:   " + folder.toAbsolutePath());
-    return caught == tried.size() ? ExitCode.OK : Outcome.BROKEN;
+    return caught == results.size() ? ExitCode.OK : Outcome.BROKEN;
   }
 
-  /** Runs one mutant per core, and prints the results in catalog order. */
-  private List<Tried> tryAll(List<Mutant> mutants, MutantRunner hunt) {
-    var tried = new ArrayList<Tried>();
-    try (var threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
-      var running = mutants.stream().map(m -> threads.submit(() -> hunt.hunt(m))).toList();
-      String pattern = "";
-      for (int i = 0; i < mutants.size(); i++) {
-        pattern = headed(mutants.get(i), pattern);
-        waiting("  %d/%d  %s ...".formatted(i + 1, mutants.size(), mutants.get(i).name()));
-        try {
-          tried.add(running.get(i).get());
-        } catch (ExecutionException e) {
-          threads.shutdownNow();
-          throw e.getCause() instanceof RuntimeException known
-              ? known
-              : new IllegalStateException(e.getCause());
-        } catch (InterruptedException e) {
-          threads.shutdownNow();
-          Thread.currentThread().interrupt();
-          throw new MutantException("interrupted", e);
-        }
-        waiting("");
-        out.print(Table.row(tried.getLast()));
-        out.flush();
-      }
-    }
-    return tried;
+  /** Prints the results in catalog order, as they become available. */
+  private List<Result> runAll(List<Mutant> mutants, MutantRunner runner) {
+    return runner.runAll(
+        mutants,
+        i -> {
+          headed(mutants.get(i), i == 0 ? "" : mutants.get(i - 1).pattern());
+          waiting("  %d/%d  %s ...".formatted(i + 1, mutants.size(), mutants.get(i).name()));
+        },
+        result -> {
+          waiting("");
+          out.print(Table.row(result));
+          out.flush();
+        });
   }
 
   /** Prints a heading before the first mutant of each pattern. */

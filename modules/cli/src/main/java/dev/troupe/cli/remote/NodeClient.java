@@ -20,7 +20,7 @@ import java.time.Duration;
 public final class NodeClient {
 
   /** Longer than a node's own timeouts. */
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** A node's response. */
   public record Reply(int status, JsonNode body) {
@@ -34,7 +34,7 @@ public final class NodeClient {
   private final Duration timeout;
 
   NodeClient(URI node) {
-    this(node, Tooling.httpClient(PATIENCE), PATIENCE);
+    this(node, Tooling.httpClient(TIMEOUT), TIMEOUT);
   }
 
   private NodeClient(URI node, HttpClient client, Duration timeout) {

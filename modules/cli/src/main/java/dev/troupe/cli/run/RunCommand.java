@@ -47,8 +47,8 @@ import picocli.CommandLine.Spec;
             + " 3 inconclusive, 70 a defect in Troupe.")
 public final class RunCommand implements Callable<Integer> {
 
-  private static final int MOST_PROCESSES = 50;
-  private static final int MOST_SIMULATED = 10_000;
+  private static final int MAX_PROCESSES = 50;
+  private static final int MAX_SIMULATED = 10_000;
 
   @Spec CommandSpec spec;
 
@@ -206,7 +206,7 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private void checkNodes() {
-    int most = world == World.sim ? MOST_SIMULATED : MOST_PROCESSES;
+    int most = world == World.sim ? MAX_SIMULATED : MAX_PROCESSES;
     if (nodes != null && (nodes < 1 || nodes > most)) {
       throw new ParameterException(
           spec.commandLine(), "--nodes: 1 to %d in this world, not %d".formatted(most, nodes));

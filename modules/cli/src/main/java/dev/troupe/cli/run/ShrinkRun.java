@@ -18,7 +18,7 @@ import java.nio.file.Path;
 final class ShrinkRun {
 
   /** About a minute, for a script that takes 0.1 s per run. */
-  private static final int MOST_PLAYS = 600;
+  private static final int MAX_PLAYS = 600;
 
   private final Script script;
   private final long seed;
@@ -49,7 +49,7 @@ final class ShrinkRun {
   private void play(String side, Trial trial) {
     out.printf(
         "%nshrinking the failure of the %s with seed %d; this can take minutes%n", side, seed);
-    Shrinker.shrink(script, seed, trial, MOST_PLAYS, this::tell)
+    Shrinker.shrink(script, seed, trial, MAX_PLAYS, this::tell)
         .ifPresentOrElse(
             shrunk -> report(side, shrunk),
             () -> out.printf("the %s does not fail with seed %d%n", side, seed));

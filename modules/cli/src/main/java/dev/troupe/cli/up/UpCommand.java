@@ -203,7 +203,7 @@ public final class UpCommand implements Callable<Integer> {
         play.title,
         job.group().orElse(""),
         addresses,
-        job.marks().untold("pre-candidate", "gossip-traffic"),
+        job.marks().unlisted("pre-candidate", "gossip-traffic"),
         play.pattern,
         Optional.of(new LivePage.ByHand(play::script, Home.command() + " run by-hand.conf")));
   }

@@ -89,10 +89,10 @@ class CheckCommandTest {
   @Test
   void onlyTheFirstTenPiecesOfEvidenceAreShown() {
     var evidence = IntStream.rangeClosed(1, 14).mapToObj(i -> "fault " + i).toList();
-    var judgement =
+    var report =
         new CheckReport(
             "test", read("0 :invoke :a"), "m", CheckResult.broken("m", "bad", evidence), TOOK);
-    assertThat(CheckReportText.of(judgement, false))
+    assertThat(CheckReportText.of(report, false))
         .contains("fault 10\n", "and 4 more\n")
         .doesNotContain("fault 11");
   }
@@ -326,8 +326,8 @@ class CheckCommandTest {
     CheckResult result =
         CheckResult.broken("m", "No good. Nobody wrote 1.", List.of("Nobody wrote 1.", "and more"))
             .shownBy(shown);
-    var judgement = new CheckReport("test", file, "m", result, TOOK);
-    assertThat(CheckReportText.of(judgement, false))
+    var report = new CheckReport("test", file, "m", result, TOOK);
+    assertThat(CheckReportText.of(report, false))
         .endsWith(
             """
             verdict:  ✗ invalid, checked against m in 1.2 s
@@ -338,8 +338,8 @@ class CheckCommandTest {
                         before line 4: it ended first
                       line 4     process 7   read → 1  ← cannot be explained
             """);
-    assertThat(CheckReportText.of(judgement, true)).contains("\u001b[31m✗ invalid\u001b[0m");
-    assertThat(judgement.toJson())
+    assertThat(CheckReportText.of(report, true)).contains("\u001b[31m✗ invalid\u001b[0m");
+    assertThat(report.toJson())
         .contains(
             "\"line\" : 4", "\"role\" : \"culprit\"", "\"place\" : 1", "\"why\" : \"it ended");
   }

@@ -22,7 +22,7 @@ import java.util.Map;
 public final class RunChecker {
 
   /** The name of the check that reports faults that could not be injected. */
-  public static final String FAULTS_PLAYED = "faults-played";
+  public static final String FAULTS_INJECTED = "faults-played";
 
   static final String SETTLED = "settled-in-time";
 
@@ -49,14 +49,14 @@ public final class RunChecker {
     RunResult twin =
         RunResult.twin(judgement.checks(), judgement.reached(), judgement.figures(), mustBreak);
     // Only one check decides a twin's verdict, so missed faults need separate handling.
-    boolean spared = twin.verdict() == RunVerdict.HOLDS && !result.unplayed().isEmpty();
+    boolean spared = twin.verdict() == RunVerdict.HOLDS && !result.notInjected().isEmpty();
     return spared ? twin.as(RunVerdict.INCONCLUSIVE) : twin;
   }
 
   private List<CheckResult> checks() {
     var checks = new ArrayList<CheckResult>();
-    if (!result.unplayed().isEmpty()) {
-      checks.add(CheckResult.unknown(FAULTS_PLAYED, String.join("; ", result.unplayed())));
+    if (!result.notInjected().isEmpty()) {
+      checks.add(CheckResult.unknown(FAULTS_INJECTED, String.join("; ", result.notInjected())));
     }
     if (!result.settled()) {
       checks.add(

@@ -38,7 +38,7 @@ public final class ScenarioRunner {
    * @param result the recording
    * @param verdicts the verdicts
    */
-  public record Played(Run.Result result, RunResult verdicts) {}
+  public record CompletedRun(Run.Result result, RunResult verdicts) {}
 
   private final Script script;
   private final Job job;
@@ -102,23 +102,23 @@ public final class ScenarioRunner {
   /** Runs the twin and the pattern without writing files. For the simulation only. */
   public static Outcome judge(Script script, Stage stage, long seed) {
     var player = silent(script, stage, seed);
-    var twin = script.twin().map(player::playTwin);
-    return player.outcome(player.playPattern(), twin, "");
+    var twin = script.twin().map(player::runTwin);
+    return player.outcome(player.runPattern(), twin, "");
   }
 
   /** Runs only the pattern, without writing files. */
-  public static Played pattern(Script script, Stage stage, long seed) {
-    return silent(script, stage, seed).playPattern();
+  public static CompletedRun pattern(Script script, Stage stage, long seed) {
+    return silent(script, stage, seed).runPattern();
   }
 
   /** Runs only the pattern, with this cast, without writing files. */
-  static Played pattern(Script script, Stage stage, long seed, Cast cast) {
-    return silent(script, stage, seed).playPattern(cast);
+  static CompletedRun pattern(Script script, Stage stage, long seed, Cast cast) {
+    return silent(script, stage, seed).runPattern(cast);
   }
 
   /** Runs only the twin, without writing files. The script must have one. */
-  public static Played twin(Script script, Stage stage, long seed) {
-    return silent(script, stage, seed).playTwin(script.twin().orElseThrow());
+  public static CompletedRun twin(Script script, Stage stage, long seed) {
+    return silent(script, stage, seed).runTwin(script.twin().orElseThrow());
   }
 
   private static ScenarioRunner silent(Script script, Stage stage, long seed) {
@@ -126,8 +126,8 @@ public final class ScenarioRunner {
   }
 
   private Outcome play(String replay) {
-    Optional<Played> twin = script.twin().map(this::playTwin);
-    Played pattern = playPattern();
+    Optional<CompletedRun> twin = script.twin().map(this::runTwin);
+    CompletedRun pattern = runPattern();
     Path report = folder.orElseThrow().resolve("report.html");
     var outcome = outcome(pattern, twin, report.toString());
     var input =
@@ -143,12 +143,17 @@ public final class ScenarioRunner {
     return outcome;
   }
 
-  private Outcome outcome(Played pattern, Optional<Played> twin, String report) {
+  private Outcome outcome(CompletedRun pattern, Optional<CompletedRun> twin, String report) {
     return new Outcome(
-        script.name(), stage.world(), seed, pattern.verdicts(), twin.map(Played::verdicts), report);
+        script.name(),
+        stage.world(),
+        seed,
+        pattern.verdicts(),
+        twin.map(CompletedRun::verdicts),
+        report);
   }
 
-  private Played playTwin(Script.Twin twin) {
+  private CompletedRun runTwin(Script.Twin twin) {
     return play(
         "twin",
         ScenarioNode.cast(job, Optional.of(twin.of())),
@@ -157,11 +162,11 @@ public final class ScenarioRunner {
         result -> RunChecker.twin(script, result, twin.mustBreak()));
   }
 
-  private Played playPattern() {
-    return playPattern(ScenarioNode.cast(job, Optional.empty()));
+  private CompletedRun runPattern() {
+    return runPattern(ScenarioNode.cast(job, Optional.empty()));
   }
 
-  private Played playPattern(Cast cast) {
+  private CompletedRun runPattern(Cast cast) {
     return play(
         "pattern",
         cast,
@@ -170,7 +175,7 @@ public final class ScenarioRunner {
         result -> RunChecker.pattern(script, result));
   }
 
-  private Played play(
+  private CompletedRun play(
       String name,
       Cast cast,
       Optional<RaftTrace> raft,
@@ -197,7 +202,7 @@ public final class ScenarioRunner {
               files(own),
               line -> told.accept(stage.stamped(scene.world().now(), line)));
       raft.ifPresent(trace -> trace.write(result.recording(), job.group().orElseThrow()));
-      return new Played(result, judgement.apply(result).traced(scene.trace().get()));
+      return new CompletedRun(result, judgement.apply(result).traced(scene.trace().get()));
     }
   }
 

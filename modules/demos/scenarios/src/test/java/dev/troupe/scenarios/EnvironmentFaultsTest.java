@@ -9,7 +9,7 @@ import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.ScriptException;
 import dev.troupe.harness.world.WorldException;
 import dev.troupe.reports.html.RunVerdict;
-import dev.troupe.scenarios.ScenarioRunner.Played;
+import dev.troupe.scenarios.ScenarioRunner.CompletedRun;
 import dev.troupe.scenarios.stage.ClusterStage;
 import dev.troupe.scenarios.stage.SimulatedStage;
 import dev.troupe.scenarios.stage.Stage;
@@ -40,14 +40,14 @@ class EnvironmentFaultsTest {
 
   @Test
   void emptyDiskLosesAllData() throws IOException {
-    Played run = run(NOTES, "{ at = 2s, empty-disk = node-1, for = 1s }");
+    CompletedRun run = run(NOTES, "{ at = 2s, empty-disk = node-1, for = 1s }");
     assertThat(run.verdicts().verdict()).isEqualTo(RunVerdict.BROKEN);
     assertThat(recoveries(run)).singleElement().matches(event -> event.number("replayed") == 0);
   }
 
   @Test
   void oldDiskHasTheDataOfItsBackup() throws IOException {
-    Played run =
+    CompletedRun run =
         run(NOTES, "{ at = 1s, backup-disk = node-1 }, { at = 3s, old-disk = node-1, for = 1s }");
     assertThat(run.verdicts().verdict()).isEqualTo(RunVerdict.BROKEN);
     long acknowledged =
@@ -63,14 +63,15 @@ class EnvironmentFaultsTest {
   @Test
   void nodeWithBitRotFailsLoudlyAndReturnsNoWrongData() throws IOException {
     String rot = "{ at = 2s, bit-rot = node-1 },".repeat(10);
-    Played run = run(NOTES + ", settle = 1s", rot + "{ at = 2001ms, crash = node-1, for = 1s }");
+    CompletedRun run =
+        run(NOTES + ", settle = 1s", rot + "{ at = 2001ms, crash = node-1, for = 1s }");
     assertThat(run.verdicts().verdict()).as("%s", run.verdicts()).isNotEqualTo(RunVerdict.BROKEN);
     assertThat(events(run, "node-exited")).as("%s", run.result().recording().later()).isNotEmpty();
   }
 
   @Test
   void restartAppliesNewSettingsToPlugins() throws IOException {
-    Played run =
+    CompletedRun run =
         run(
             NOTES,
             """
@@ -86,8 +87,8 @@ class EnvironmentFaultsTest {
   void restartAppliesNewSettingsToRoles() throws IOException {
     String fault =
         "{ at = 1s, reconfigure = node-1, settings { troupe.heartbeat.nodes = [a, b] }, for = 1s }";
-    Played run = ScenarioRunner.pattern(script(CLIENTS, fault), STAGE, 1);
-    assertThat(run.result().unplayed())
+    CompletedRun run = ScenarioRunner.pattern(script(CLIENTS, fault), STAGE, 1);
+    assertThat(run.result().notInjected())
         .singleElement()
         .asString()
         .contains("node-1 rejects the settings", "troupe.heartbeat.nodes");
@@ -95,7 +96,7 @@ class EnvironmentFaultsTest {
 
   @Test
   void clockThatIsWrongByAYearStaysWrongAfterARestart() throws IOException {
-    Played run =
+    CompletedRun run =
         run(CLOCKS, "{ at = 1s, jump = node-1, by = 365d }, { at = 2s, crash = node-1, for = 1s }");
     assertThat(timestampRange(run, "node-1").toDays()).isEqualTo(365);
     assertThat(timestampRange(run, "node-2").toDays()).isZero();
@@ -103,7 +104,7 @@ class EnvironmentFaultsTest {
 
   @Test
   void outageRestartsAllNodesDaysLater() throws IOException {
-    Played run = run(CLOCKS, "{ at = 2s, outage = 3d, for = 1s }");
+    CompletedRun run = run(CLOCKS, "{ at = 2s, outage = 3d, for = 1s }");
     assertThat(run.verdicts().verdict()).isEqualTo(RunVerdict.HOLDS);
     assertThat(events(run, "restarted")).hasSize(2);
     assertThat(timestampRange(run, "node-1").toDays()).isEqualTo(3);
@@ -112,7 +113,7 @@ class EnvironmentFaultsTest {
 
   @Test
   void idleClientsSendNothingAndThenContinue() throws IOException {
-    Played run = run(CLIENTS, "{ at = 1100ms, idle = clients, for = 20s }");
+    CompletedRun run = run(CLIENTS, "{ at = 1100ms, idle = clients, for = 20s }");
     var recording = run.result().recording();
     assertThat(run.verdicts().verdict()).isEqualTo(RunVerdict.HOLDS);
     assertThat(recording.history().calls("add"))
@@ -125,7 +126,7 @@ class EnvironmentFaultsTest {
   @ParameterizedTest
   @ValueSource(strings = {"callback-throws", "callback-hangs"})
   void outboxRetriesWhileItsSinkFails(String fault) throws IOException {
-    Played run = run(OUTBOX, "{ at = 1s, %s = node-1, for = 3s }".formatted(fault));
+    CompletedRun run = run(OUTBOX, "{ at = 1s, %s = node-1, for = 3s }".formatted(fault));
     assertThat(run.verdicts().verdict()).as("%s", run.verdicts()).isEqualTo(RunVerdict.HOLDS);
     assertThat(events(run, "outbox-failed")).isNotEmpty();
     assertThat(events(run, "told"))
@@ -135,7 +136,7 @@ class EnvironmentFaultsTest {
 
   @Test
   void actorRestartedByItsSupervisorRecoversWhileTheNodeRunsOn() throws IOException {
-    Played run = run(NOTES, "{ at = 2s, restart-actor = node-1 }");
+    CompletedRun run = run(NOTES, "{ at = 2s, restart-actor = node-1 }");
     assertThat(run.verdicts().verdict()).as("%s", run.verdicts()).isEqualTo(RunVerdict.HOLDS);
     assertThat(recoveries(run)).hasSize(1);
     assertThat(events(run, "restarted")).isEmpty();
@@ -175,29 +176,29 @@ class EnvironmentFaultsTest {
     return Scripts.named("test", folder);
   }
 
-  private Played run(String workload, String faults) throws IOException {
-    Played run = ScenarioRunner.pattern(script(workload, faults), STAGE, 1);
-    assertThat(run.result().unplayed()).isEmpty();
+  private CompletedRun run(String workload, String faults) throws IOException {
+    CompletedRun run = ScenarioRunner.pattern(script(workload, faults), STAGE, 1);
+    assertThat(run.result().notInjected()).isEmpty();
     return run;
   }
 
-  private static List<TraceEvent> events(Played run, String what) {
+  private static List<TraceEvent> events(CompletedRun run, String what) {
     return run.result().recording().later().stream().filter(it -> it.what().equals(what)).toList();
   }
 
   /** Returns the recoveries of the notebook that a fault caused. */
-  private static List<TraceEvent> recoveries(Played run) {
+  private static List<TraceEvent> recoveries(CompletedRun run) {
     return events(run, "recovered").stream()
         .filter(event -> event.text("book").equals("notes") && seconds(run, event) >= 1)
         .toList();
   }
 
-  private static double seconds(Played run, TraceEvent event) {
+  private static double seconds(CompletedRun run, TraceEvent event) {
     return (event.atMicros() - run.result().recording().zeroMicros()) / 1e6;
   }
 
   /** Returns the time between a node's first and last write, by the node's own clock. */
-  private static Duration timestampRange(Played run, String node) {
+  private static Duration timestampRange(CompletedRun run, String node) {
     var writes = events(run, "written").stream().filter(it -> it.node().equals(node)).toList();
     assertThat(seconds(run, writes.getLast()))
         .as("the last write follows the restart")

@@ -52,7 +52,7 @@ class RunCheckerTest {
     var outcome = new Outcome("a-script", "cluster", 1, judged, Optional.empty(), "");
     assertThat(outcome.exitCode()).isEqualTo(Outcome.INCONCLUSIVE);
     assertThat(Summary.of(outcome, false)).contains("inconclusive, " + MISSED);
-    assertThat(outcome.toJson()).contains(RunChecker.FAULTS_PLAYED, MISSED);
+    assertThat(outcome.toJson()).contains(RunChecker.FAULTS_INJECTED, MISSED);
   }
 
   @Test

@@ -47,9 +47,9 @@ public final class Runs {
     return recording(List.of(), events);
   }
 
-  public static Run.Result result(Recording recording, List<String> unplayed, boolean settled) {
+  public static Run.Result result(Recording recording, List<String> notInjected, boolean settled) {
     return new Run.Result(
-        recording, Optional.of(Duration.ofSeconds(3)), Duration.ofSeconds(4), unplayed, settled);
+        recording, Optional.of(Duration.ofSeconds(3)), Duration.ofSeconds(4), notInjected, settled);
   }
 
   public static Script script(List<String> expect, List<String> reached) {

@@ -97,7 +97,7 @@ public record Roles(SortedMap<String, Role> byName, Health.Start health, Member 
   }
 
   /** Returns these roles with another failure detector for heartbeats. */
-  public Roles judging(Health.Start other) {
+  public Roles withDetector(Health.Start other) {
     return new Roles(byName, other, member);
   }
 

@@ -24,7 +24,7 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 
 /** Real nodes in this JVM, each with its own actor system, address and data folder. */
 final class LocalCluster implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final String network;
   private final Path folder;
@@ -141,7 +141,7 @@ final class LocalCluster implements AutoCloseable {
 
   private String await(String id, String path, Predicate<HttpResponse<String>> wanted)
       throws Exception {
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     HttpResponse<String> answer = get(id, path);
     while (!wanted.test(answer)) {
       if (System.nanoTime() > end) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** {@link NodeMain} in a JVM of its own, as a service would run it. */
 final class NodeProcess implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final Path output;
   private final Path errors;
@@ -91,7 +91,7 @@ final class NodeProcess implements AutoCloseable {
 
   /** Waits for the end of the JVM. */
   int exitCode() throws Exception {
-    boolean ended = process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    boolean ended = process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     assertThat(ended).as("it still runs; its output: %s", Files.readString(output)).isTrue();
     return process.exitValue();
   }
@@ -117,7 +117,7 @@ final class NodeProcess implements AutoCloseable {
 
   /** Asks again and again until the answer is 200 and contains this text. */
   void await(String url, String text) throws Exception {
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     String answer = "";
     while (!answer.contains(text)) {
       assertThat(process.isAlive()).as("it has ended: %s", errors()).isTrue();

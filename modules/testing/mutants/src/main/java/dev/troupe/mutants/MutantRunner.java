@@ -5,10 +5,15 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 /** Runs mutants against their killers. Thread-safe: each mutant has its own directory. */
 public final class MutantRunner {
@@ -22,7 +27,7 @@ public final class MutantRunner {
    * @param took includes compilation, but not the killer's run on the unmodified code
    * @param folder holds the mutated classes and the killer's log
    */
-  public record Tried(Mutant mutant, Verdict verdict, Duration took, Path folder) {}
+  public record Result(Mutant mutant, Verdict verdict, Duration took, Path folder) {}
 
   private final Path home;
   private final Path output;
@@ -48,19 +53,50 @@ public final class MutantRunner {
    *
    * @throws MutantException if something is missing that every mutant needs
    */
-  public Tried hunt(Mutant mutant) {
+  public Result runMutant(Mutant mutant) {
     long begin = System.nanoTime();
     Path folder = folder(mutant.name());
     try {
       Path classes = MutantCompiler.mutate(home, mutant, folder);
       KillerRun run = run(mutant.killer(), List.of(classes), mutant.hangs().orElse(limit), folder);
       Duration took = since(begin);
-      return new Tried(mutant, judge(mutant, run), took, folder);
+      return new Result(mutant, verdictOf(mutant, run), took, folder);
     } catch (MutantCompiler.Misfit misfit) {
-      return new Tried(mutant, new Verdict.DoesNotApply(misfit.getMessage()), since(begin), folder);
+      return new Result(
+          mutant, new Verdict.DoesNotApply(misfit.getMessage()), since(begin), folder);
     } catch (MutantCompiler.Uncompilable broken) {
-      return new Tried(
+      return new Result(
           mutant, new Verdict.DoesNotCompile(broken.getMessage()), since(begin), folder);
+    }
+  }
+
+  /**
+   * Runs one mutant per core, and returns the results in the given order.
+   *
+   * @param awaiting called with each mutant's index, before waiting for its result
+   * @param finished called with each result, in order
+   */
+  public List<Result> runAll(
+      List<Mutant> mutants, IntConsumer awaiting, Consumer<Result> finished) {
+    var results = new ArrayList<Result>();
+    var threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
+    try {
+      for (var running : mutants.stream().map(it -> threads.submit(() -> runMutant(it))).toList()) {
+        awaiting.accept(results.size());
+        results.add(running.get());
+        finished.accept(results.getLast());
+      }
+      return results;
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof RuntimeException known
+          ? known
+          : new IllegalStateException(e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new MutantException("interrupted", e);
+    } finally {
+      threads.shutdownNow();
+      threads.close();
     }
   }
 
@@ -68,7 +104,7 @@ public final class MutantRunner {
     return Duration.ofNanos(System.nanoTime() - nanos);
   }
 
-  private Verdict judge(Mutant mutant, KillerRun run) {
+  private Verdict verdictOf(Mutant mutant, KillerRun run) {
     return switch (run) {
       case KillerRun.Passed passed -> new Verdict.Survived(mutant.killer() + " passes on it");
       case KillerRun.NotRun missing -> new Verdict.NotRun(missing.detail());

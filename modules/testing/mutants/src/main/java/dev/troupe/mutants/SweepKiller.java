@@ -36,7 +36,7 @@ final class SweepKiller {
         if (line == null) {
           return ended(child, killer, limit, seed);
         }
-        KillerRun run = judge(JSON.readTree(line), killer.script(), seed);
+        KillerRun run = verdictOf(JSON.readTree(line), killer.script(), seed);
         if (run instanceof KillerRun.Failed) {
           return run;
         }
@@ -64,7 +64,7 @@ final class SweepKiller {
             "%s: its JVM exited while running seed %d; see the log".formatted(killer, seed));
   }
 
-  private static KillerRun judge(JsonNode outcome, String script, long seed) {
+  private static KillerRun verdictOf(JsonNode outcome, String script, long seed) {
     if (outcome.has("defect")) {
       return new KillerRun.Failed(
           "the simulation of " + script, OptionalLong.of(seed), outcome.path("defect").asText());

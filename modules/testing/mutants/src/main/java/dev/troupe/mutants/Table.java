@@ -3,7 +3,7 @@ package dev.troupe.mutants;
 import static dev.troupe.harness.support.Tooling.JSON;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.mutants.MutantRunner.Tried;
+import dev.troupe.mutants.MutantRunner.Result;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,14 +26,14 @@ public final class Table {
   }
 
   /** Formats the result of a mutant, in two or more lines. */
-  public static String row(Tried tried) {
-    Verdict verdict = tried.verdict();
+  public static String row(Result results) {
+    Verdict verdict = results.verdict();
     String what =
         switch (verdict) {
           case Verdict.Caught caught -> "      caught by " + caught.by();
           default -> "      " + verdict.words() + ": " + firstLine(verdict.detail());
         };
-    return wrapped(tried.mutant(), seed(verdict), seconds(tried)) + cut(what) + "\n";
+    return wrapped(results.mutant(), seed(verdict), seconds(results)) + cut(what) + "\n";
   }
 
   /** Formats a mutant that was not run. */
@@ -85,15 +85,15 @@ public final class Table {
         : "";
   }
 
-  private static String seconds(Tried tried) {
-    return String.format(Locale.ROOT, "%.1f", tried.took().toMillis() / 1e3);
+  private static String seconds(Result results) {
+    return String.format(Locale.ROOT, "%.1f", results.took().toMillis() / 1e3);
   }
 
   /** Writes a Markdown table. */
-  public static void writeMarkdown(List<Tried> tried, Path file) {
+  public static void writeMarkdown(List<Result> results, Path file) {
     var text = new StringBuilder("| mutant | what it breaks | verdict | by | seed | s |\n");
     text.append("|---|---|---|---|---:|---:|\n");
-    for (Tried one : tried) {
+    for (Result one : results) {
       Verdict verdict = one.verdict();
       text.append(
           "| %s | %s | %s | %s | %s | %s |\n"
@@ -114,10 +114,10 @@ public final class Table {
    * {@code {"mutants": [{"mutant", "pattern", "module", "breaks", "killer", "verdict", "by"?,
    * "seed"?, "detail", "seconds", "folder"}], "caught"}}.
    */
-  public static void writeJson(List<Tried> tried, Path file) {
+  public static void writeJson(List<Result> results, Path file) {
     ObjectNode all = JSON.createObjectNode();
     var mutants = all.putArray("mutants");
-    for (Tried one : tried) {
+    for (Result one : results) {
       Mutant mutant = one.mutant();
       ObjectNode row = mutants.addObject().put("mutant", mutant.name());
       row.put("pattern", mutant.pattern()).put("module", mutant.module());
@@ -130,7 +130,7 @@ public final class Table {
       row.put("detail", one.verdict().detail());
       row.put("seconds", one.took().toMillis() / 1e3).put("folder", one.folder().toString());
     }
-    all.put("caught", tried.stream().filter(one -> one.verdict().isCaught()).count());
+    all.put("caught", results.stream().filter(one -> one.verdict().isCaught()).count());
     write(all.toPrettyString() + "\n", file);
   }
 

@@ -2,7 +2,7 @@ package dev.troupe.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.mutants.MutantRunner.Tried;
+import dev.troupe.mutants.MutantRunner.Result;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,31 +18,31 @@ class MutantRunnerTest {
   @TempDir Path output;
 
   private Verdict verdict(String patch) {
-    return hunt(patch, Duration.ofMinutes(2)).verdict();
+    return runMutant(patch, Duration.ofMinutes(2)).verdict();
   }
 
-  private Tried hunt(String patch, Duration limit) {
+  private Result runMutant(String patch, Duration limit) {
     Mutant mutant = MutantFile.read(ProjectCopy.patch(patch), Path.of("modules/patterns/time"));
-    return new MutantRunner(ProjectCopy.HOME, output, limit).hunt(mutant);
+    return new MutantRunner(ProjectCopy.HOME, output, limit).runMutant(mutant);
   }
 
   @Test
   void mutantIsCaughtByTheTestThatFails() throws Exception {
-    Tried tried = hunt("caught", Duration.ofMinutes(2));
-    assertThat(tried.verdict())
+    Result results = runMutant("caught", Duration.ofMinutes(2));
+    assertThat(results.verdict())
         .isInstanceOfSatisfying(
             Verdict.Caught.class,
             caught ->
                 assertThat(caught.by())
                     .isEqualTo("GenerationTest.theNextGenerationIsNewerThanEveryEarlierOne"));
-    assertThat(Files.readString(tried.folder().resolve("log"))).contains("AssertionFailedError");
+    assertThat(Files.readString(results.folder().resolve("log"))).contains("AssertionFailedError");
   }
 
   @Test
   void sweepNamesTheCheckAndTheSeedAndHoldsWithoutTheMutant() {
     Mutant mutant =
         MutantCatalog.of(ProjectCopy.HOME).named("fencing-token/checked-by-the-holder").getFirst();
-    assertThat(new MutantRunner(ProjectCopy.HOME, output).hunt(mutant).verdict())
+    assertThat(new MutantRunner(ProjectCopy.HOME, output).runMutant(mutant).verdict())
         .isInstanceOfSatisfying(
             Verdict.Caught.class,
             caught -> {
@@ -106,7 +106,7 @@ class MutantRunnerTest {
     assertThat(verdict("hangs"))
         .isInstanceOfSatisfying(
             Verdict.Caught.class, caught -> assertThat(caught.by()).isEqualTo("time-out"));
-    assertThat(hunt("hangs-unannounced", Duration.ofSeconds(5)).verdict())
+    assertThat(runMutant("hangs-unannounced", Duration.ofSeconds(5)).verdict())
         .isInstanceOf(Verdict.TimedOut.class);
     // But for the shell that would end them if this JVM died.
     assertThat(ProcessHandle.current().descendants().map(it -> it.info().command().orElse("")))

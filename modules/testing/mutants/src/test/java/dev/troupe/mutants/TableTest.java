@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.troupe.mutants.MutantRunner.Tried;
+import dev.troupe.mutants.MutantRunner.Result;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +18,7 @@ class TableTest {
 
   @TempDir Path folder;
 
-  private static Tried tried(Verdict verdict) {
+  private static Result results(Verdict verdict) {
     var killer = new Killer.OfTests("LedgerTest", Optional.empty(), "coordination");
     var mutant =
         new Mutant(
@@ -30,11 +30,11 @@ class TableTest {
             "coordination",
             Path.of("a.patch"),
             List.of());
-    return new Tried(mutant, verdict, Duration.ofMillis(4_240), Path.of("made/here"));
+    return new Result(mutant, verdict, Duration.ofMillis(4_240), Path.of("made/here"));
   }
 
-  private static final Tried CAUGHT =
-      tried(new Verdict.Caught("LedgerTest.refuses", OptionalLong.of(17), "seed 17: so"));
+  private static final Result CAUGHT =
+      results(new Verdict.Caught("LedgerTest.refuses", OptionalLong.of(17), "seed 17: so"));
 
   @Test
   void rowShowsBugKillerSeedAndDuration() {
@@ -49,20 +49,20 @@ class TableTest {
 
   @Test
   void survivorIsHighlighted() {
-    assertThat(Table.row(tried(new Verdict.Survived("LedgerTest in coordination passes on it"))))
+    assertThat(Table.row(results(new Verdict.Survived("LedgerTest in coordination passes on it"))))
         .contains("      SURVIVED: LedgerTest in coordination passes on it\n");
   }
 
   @Test
   void noLineIsLongerThanHundredColumns() {
     var longest = new Verdict.Caught("Test." + "x".repeat(200), OptionalLong.of(123_456), "");
-    String all = Table.head() + Table.row(tried(longest)) + Table.row(CAUGHT.mutant());
+    String all = Table.head() + Table.row(results(longest)) + Table.row(CAUGHT.mutant());
     assertThat(all.lines()).allMatch(line -> line.length() <= 100);
   }
 
   @Test
   void markdownAndJsonHaveTheSameResults() throws Exception {
-    var survived = tried(new Verdict.Survived("a | b\nmore"));
+    var survived = results(new Verdict.Survived("a | b\nmore"));
     Table.writeMarkdown(List.of(CAUGHT, survived), folder.resolve("t.md"));
     assertThat(Files.readAllLines(folder.resolve("t.md")))
         .hasSize(4)

@@ -35,7 +35,7 @@ public final class OrderEndpoints {
               "sequence"));
 
   /** Long enough for the orchestrator's write, or a short pause. */
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final ActorClient inquiry;
   private final OrdersSettings settings;
@@ -46,7 +46,7 @@ public final class OrderEndpoints {
    */
   public OrderEndpoints(
       ActorSystem<?> system, NodeContext node, OrdersSettings settings, Catalog catalog) {
-    this.inquiry = new ActorClient(system, node, PATIENCE);
+    this.inquiry = new ActorClient(system, node, TIMEOUT);
     this.settings = settings;
     this.catalog = catalog;
     settings.homes().forEach(home -> inquiry.lookFor(Saga.KEY, home));

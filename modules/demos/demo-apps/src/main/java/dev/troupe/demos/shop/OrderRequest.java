@@ -19,7 +19,7 @@ import dev.troupe.node.orders.Order;
 public record OrderRequest(
     String client, long sequence, String item, long count, String card, String address) {
 
-  private static final int MOST_PIECES = 1000;
+  private static final int MAX_PIECES = 1000;
 
   /**
    * @throws BadRequest naming the invalid field
@@ -51,8 +51,8 @@ public record OrderRequest(
       throw new BadRequest(
           "item: %s is not sold, but %s".formatted(item, catalog.items().keySet()));
     }
-    if (count < 1 || count > MOST_PIECES) {
-      throw new BadRequest("count: from 1 to %d, not %d".formatted(MOST_PIECES, count));
+    if (count < 1 || count > MAX_PIECES) {
+      throw new BadRequest("count: from 1 to %d, not %d".formatted(MAX_PIECES, count));
     }
     return new Order(
         item, count, text("card", card, 64), sold.cents() * count, text("address", address, 256));

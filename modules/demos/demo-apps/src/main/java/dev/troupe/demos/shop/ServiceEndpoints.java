@@ -35,7 +35,7 @@ public final class ServiceEndpoints {
                 (int) asked.number("limit", 1, Service.MOST_PER_ANSWER, 50)));
   }
 
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final ActorClient inquiry;
   private final SortedMap<String, NodeId> homes;
@@ -45,7 +45,7 @@ public final class ServiceEndpoints {
    */
   public ServiceEndpoints(
       ActorSystem<?> system, NodeContext node, SortedMap<String, NodeId> homes) {
-    this.inquiry = new ActorClient(system, node, PATIENCE);
+    this.inquiry = new ActorClient(system, node, TIMEOUT);
     this.homes = homes;
     homes.forEach((service, home) -> inquiry.lookFor(Service.key(service), home));
   }

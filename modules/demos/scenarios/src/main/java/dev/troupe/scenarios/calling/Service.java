@@ -42,7 +42,7 @@ final class Service extends AbstractBehavior<Service.Message> {
   private static final Duration AHEAD = Duration.ofMillis(20);
 
   private static final double FAILS = 0.03;
-  private static final int MOST_ASKED = 10_000;
+  private static final int MAX_ASKED = 10_000;
 
   sealed interface Message {}
 
@@ -119,7 +119,7 @@ final class Service extends AbstractBehavior<Service.Message> {
     this.timers = timers;
     this.others = next.isEmpty() ? Optional.empty() : Optional.of(others);
     this.services = node.discovery().peers(KEY);
-    this.asked = new RequestWaitingList<>("next", MOST_ASKED, context.getSystem(), node);
+    this.asked = new RequestWaitingList<>("next", MAX_ASKED, context.getSystem(), node);
     this.answers = Children.watched(context, asked.receiver(), "answers");
     this.random = node.random("service");
     node.discovery().announce(KEY, context.getSelf());

@@ -54,7 +54,7 @@ final class Services {
                 .sign("circuit opens", Symbol.DOWN, Colour.ALARM, "circuit-open")
                 .sign("circuit closes", Symbol.UP, Colour.HOLLOW, "circuit-closed")
                 .line("works on a request", "worked")
-                .untold("called", "arrived", "circuit-half-open", "retry-given-up"))
+                .unlisted("called", "arrived", "circuit-half-open", "retry-given-up"))
         .figures(run -> Map.of("calls", run.history().calls("called").size()));
   }
 

@@ -15,7 +15,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /** Calls the first service at a fixed rate, regardless of replies, with a timeout of one second. */
 final class Users {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final int MOST = 1_000_000;
 
   /**
@@ -46,7 +46,7 @@ final class Users {
                   return Behaviors.receiveMessage(
                       next -> {
                         boolean alone = wants.alone() > 0 && ++turn[0] % wants.alone() == 0;
-                        var deadline = Deadline.in(system, PATIENCE);
+                        var deadline = Deadline.in(system, TIMEOUT);
                         long begun = node.monotonic().nanos();
                         asked
                             .ask(

@@ -74,7 +74,7 @@ public final class Clustering {
         .checkedBy(new OneLeader(), new CountsRise())
         .reached("counter-moved", run -> Moves.of(run).moved())
         .tracePoints("member-up")
-        .marks(Marks.GENERAL.line("counted", "signed").untold("counted"))
+        .marks(Marks.GENERAL.line("counted", "signed").unlisted("counted"))
         .figures(run -> Moves.of(run).figures());
   }
 
@@ -110,7 +110,7 @@ public final class Clustering {
         .checkedBy(new CountsRise())
         .reached("cart-moved", run -> Moves.of(run).moved())
         .tracePoints("member-up", "signed")
-        .marks(Marks.GENERAL.line("counted", "signed").untold("counted"))
+        .marks(Marks.GENERAL.line("counted", "signed").unlisted("counted"))
         .figures(run -> Moves.of(run).figures());
   }
 
@@ -147,7 +147,7 @@ public final class Clustering {
         .reached("another-singleton", Clustering::successors)
         .reached("stale-write-attempted", Clustering::stale)
         .tracePoints("signing")
-        .marks(Marks.GENERAL.line("signed", "signed").untold("signing"))
+        .marks(Marks.GENERAL.line("signed", "signed").unlisted("signing"))
         .figures(Clustering::figures);
   }
 

@@ -20,7 +20,7 @@ import scala.concurrent.duration.FiniteDuration;
  */
 public final class NaiveDowning extends DowningProvider {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(4);
+  private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
   private record Down(Address member) {}
 
@@ -59,7 +59,7 @@ public final class NaiveDowning extends DowningProvider {
     }
 
     private void await(Address member) {
-      getTimers().startSingleTimer(member, new Down(member), PATIENCE);
+      getTimers().startSingleTimer(member, new Down(member), TIMEOUT);
     }
   }
 }

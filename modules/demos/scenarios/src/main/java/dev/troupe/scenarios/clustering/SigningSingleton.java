@@ -51,7 +51,7 @@ final class SigningSingleton {
   private final NodeContext node;
   private final ActorRef<Object> writer;
   private final Right right;
-  private long reign;
+  private long tenure;
 
   /**
    * @param right creates the authority of each new singleton instance
@@ -106,7 +106,7 @@ final class SigningSingleton {
   }
 
   private Behavior<Message> end() {
-    node.trace().emit("stepped-down", "group", NAME, "generation", reign);
+    node.trace().emit("stepped-down", "group", NAME, "generation", tenure);
     return Behaviors.same();
   }
 
@@ -116,12 +116,12 @@ final class SigningSingleton {
       timers.startSingleTimer(new Begin(), RESTS);
       return;
     }
-    if (token.getAsLong() != reign) {
-      reign = token.getAsLong();
-      node.trace().emit("leader-elected", "group", NAME, "generation", reign);
+    if (token.getAsLong() != tenure) {
+      tenure = token.getAsLong();
+      node.trace().emit("leader-elected", "group", NAME, "generation", tenure);
     }
-    node.trace().emit("signing", "group", NAME, "generation", reign);
-    writer.tell(new Sign(reign, context.getSelf()));
+    node.trace().emit("signing", "group", NAME, "generation", tenure);
+    writer.tell(new Sign(tenure, context.getSelf()));
   }
 
   private static Behavior<Object> writing(NodeContext node, SignatureTable register) {

@@ -83,9 +83,9 @@ final class Bosses {
           if (!leads.getAsBoolean()) {
             return signing(node, leads, OptionalLong.empty());
           }
-          long reign = since.orElseGet(() -> node.monotonic().nanos());
-          node.trace().emit("signed", "since", reign);
-          return signing(node, leads, OptionalLong.of(reign));
+          long tenure = since.orElseGet(() -> node.monotonic().nanos());
+          node.trace().emit("signed", "since", tenure);
+          return signing(node, leads, OptionalLong.of(tenure));
         });
   }
 }

@@ -35,7 +35,7 @@ public final class Invoicing {
         .reached("second-generation-elected", run -> new RunStatistics(run).elections())
         .reached("stale-write-attempted", run -> new RunStatistics(run).staleWrites())
         .reached("leader-paused", run -> new RunStatistics(run).leadersPaused())
-        .reached("leaders-overlapped", run -> new RunStatistics(run).overlappingReigns())
+        .reached("leaders-overlapped", run -> new RunStatistics(run).overlappingLeaders())
         .reached("node-crashed", run -> new RunStatistics(run).crashes())
         .reached("crashed-mid-write", run -> new RunStatistics(run).crashesMidWrite())
         .tracePoints(
@@ -52,7 +52,7 @@ public final class Invoicing {
         .marks(
             Marks.GENERAL
                 .line("batch begun", "batch-started")
-                .untold("batch-half-sent", "batch-sent")
+                .unlisted("batch-half-sent", "batch-sent")
                 .written("invoice"));
   }
 }

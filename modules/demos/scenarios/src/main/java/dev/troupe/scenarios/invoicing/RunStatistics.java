@@ -71,7 +71,7 @@ final class RunStatistics {
   }
 
   /** Counts the elections during which another node still considered itself the leader. */
-  long overlappingReigns() {
+  long overlappingLeaders() {
     Set<String> leading = new TreeSet<>();
     long overlaps = 0;
     for (TraceEvent event : events) {
@@ -157,7 +157,7 @@ final class RunStatistics {
     figures.put("booked", count("write-accepted"));
     figures.put("refused", count("write-refused"));
     figures.put("stale-attempted", staleWrites());
-    figures.put("leaders-overlapped", overlappingReigns());
+    figures.put("leaders-overlapped", overlappingLeaders());
     figures.put("crashes", crashes());
     figures.put("crashes-mid-write", crashesMidWrite());
     figures.put("overlapping-pairs", overlaps());

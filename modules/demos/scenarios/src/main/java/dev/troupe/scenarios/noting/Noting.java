@@ -74,7 +74,7 @@ public final class Noting {
             Marks.GENERAL
                 .line("notes acknowledged", "noted")
                 .sign("refused", Symbol.SQUARE, Colour.ALARM, "refused")
-                .untold("looked", "viewed", "recovered", "notes-deleted"))
+                .unlisted("looked", "viewed", "recovered", "notes-deleted"))
         .figures(run -> Map.of("noted", NothingNotedIsLost.AT_ONCE * run.calls("noted", Type.OK)));
   }
 
@@ -104,7 +104,7 @@ public final class Noting {
         .reached("told-again", run -> run.later("outbox-failed"))
         .tracePoints("told")
         .userCodeFaults(UserCodeFault.values())
-        .marks(Marks.GENERAL.line("notes acknowledged", "noted").untold("told"))
+        .marks(Marks.GENERAL.line("notes acknowledged", "noted").unlisted("told"))
         .figures(run -> Map.of("told", run.history().calls("told").size()));
   }
 

@@ -37,7 +37,7 @@ final class View {
 
   private static final int AT_ONCE = 100;
   private static final Duration REST = Duration.ofSeconds(4);
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private enum Next {
     READ,
@@ -75,7 +75,7 @@ final class View {
                         switch (next) {
                           case READ ->
                               context.pipeToSelf(view.read(), (done, failure) -> Next.BEGIN_ANEW);
-                          case BEGIN_ANEW -> timers.startSingleTimer(Next.READ, PATIENCE);
+                          case BEGIN_ANEW -> timers.startSingleTimer(Next.READ, TIMEOUT);
                         }
                         return Behaviors.same();
                       }));
@@ -122,7 +122,7 @@ final class View {
 
   private CompletionStage<Notes> ask(Function<ActorRef<Answer>, Command> question) {
     return Asks.get(system)
-        .ask(notebook, question, PATIENCE)
+        .ask(notebook, question, TIMEOUT)
         .thenApply(
             answer ->
                 switch (answer) {

@@ -28,7 +28,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 final class Writer extends AbstractBehavior<Writer.Message> {
 
   private static final Duration PACE = Duration.ofMillis(200);
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final Duration AFTER_REFUSAL = Duration.ofMillis(200);
   private static final int LOOKS_EVERY = 50;
 
@@ -88,7 +88,7 @@ final class Writer extends AbstractBehavior<Writer.Message> {
 
   private Writer ask(Function<ActorRef<Answer>, Notebook.Command> question) {
     notebook.tell(question.apply(answers));
-    return then(Next.LOOK, PATIENCE);
+    return then(Next.LOOK, TIMEOUT);
   }
 
   /** Uses a single timer, so that a late reply does not start a second series of notes. */

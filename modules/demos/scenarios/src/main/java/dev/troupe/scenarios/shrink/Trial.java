@@ -4,7 +4,7 @@ import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.Verdict;
 import dev.troupe.harness.script.Script;
 import dev.troupe.scenarios.ScenarioRunner;
-import dev.troupe.scenarios.ScenarioRunner.Played;
+import dev.troupe.scenarios.ScenarioRunner.CompletedRun;
 import dev.troupe.scenarios.stage.Stage;
 import dev.troupe.simulation.SimulationFailure;
 import java.time.Duration;
@@ -45,9 +45,9 @@ public interface Trial {
   }
 
   /** Evaluates a run. A simulation that stops counts as a failure too. */
-  static Seen seen(Supplier<Played> play) {
+  static Seen seen(Supplier<CompletedRun> play) {
     try {
-      Played played = play.get();
+      CompletedRun played = play.get();
       return new Seen(
           played.verdicts().checks().stream()
               .filter(check -> check.verdict() == Verdict.BROKEN)

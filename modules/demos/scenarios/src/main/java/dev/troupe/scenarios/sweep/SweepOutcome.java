@@ -50,7 +50,7 @@ public final class SweepOutcome {
     }
     JsonNode pattern = outcome.path("pattern");
     for (JsonNode check : pattern.path("checks")) {
-      if (check.path("name").asText().equals(RunChecker.FAULTS_PLAYED)) {
+      if (check.path("name").asText().equals(RunChecker.FAULTS_INJECTED)) {
         missed++;
         continue;
       }

@@ -23,7 +23,7 @@ public final class Watching {
 
   /** Every node monitors all others. Pekko's own detector removes none of them. */
   public static Job job() {
-    var naive = Roles.standard().judging(FixedTimeOut::new);
+    var naive = Roles.standard().withDetector(FixedTimeOut::new);
     String difference = "a node that is silent for 2 s is declared failed";
     return new Job("watching", WatchingClients::of)
         .fewest(2)

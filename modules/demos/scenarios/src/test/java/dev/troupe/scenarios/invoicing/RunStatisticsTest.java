@@ -44,7 +44,7 @@ class RunStatisticsTest {
         .extracting(
             it -> it.count("leader-elected"),
             RunStatistics::elections,
-            RunStatistics::overlappingReigns)
+            RunStatistics::overlappingLeaders)
         .containsExactly(1L, 0L, 0L);
   }
 
@@ -73,15 +73,16 @@ class RunStatisticsTest {
   @Test
   void leadersOverlapOnlyWhileTheOldOneBelievesThatItLeads() {
     var successor = event(15, "node-2", "leader-elected", "generation", 2L);
-    assertThat(met(FIRST, successor).overlappingReigns()).isEqualTo(1);
-    assertThat(met(FIRST, event(14, "node-1", "stepped-down"), successor).overlappingReigns())
+    assertThat(met(FIRST, successor).overlappingLeaders()).isEqualTo(1);
+    assertThat(met(FIRST, event(14, "node-1", "stepped-down"), successor).overlappingLeaders())
         .isZero();
-    assertThat(met(FIRST, event(14, "node-1", "crashed"), successor).overlappingReigns()).isZero();
-    assertThat(met(successor, event(16, "node-1", "stepped-down"), FIRST).overlappingReigns())
+    assertThat(met(FIRST, event(14, "node-1", "crashed"), successor).overlappingLeaders()).isZero();
+    assertThat(met(successor, event(16, "node-1", "stepped-down"), FIRST).overlappingLeaders())
         .as("events of several nodes come in any order")
         .isEqualTo(1);
     assertThat(
-            met(FIRST, event(15, "node-1", "leader-elected", "generation", 2L)).overlappingReigns())
+            met(FIRST, event(15, "node-1", "leader-elected", "generation", 2L))
+                .overlappingLeaders())
         .as("a leader that is elected again")
         .isZero();
   }

@@ -24,7 +24,7 @@ class ShrinkerTest {
   private static final long FIRST = 1700;
 
   /** More would make it a little smaller yet. */
-  private static final int MOST_PLAYS = 90;
+  private static final int MAX_PLAYS = 90;
 
   private final Stage stage = SimulatedStage.fast();
   private final Script script = Scripts.named("zombie-leader", ScriptsTest.FOLDER);
@@ -43,14 +43,14 @@ class ShrinkerTest {
             .findFirst()
             .orElseThrow();
     var told = new ArrayList<String>();
-    Shrunk shrunk = Shrinker.shrink(drawn(seed), seed, trial, MOST_PLAYS, told::add).orElseThrow();
+    Shrunk shrunk = Shrinker.shrink(drawn(seed), seed, trial, MAX_PLAYS, told::add).orElseThrow();
 
     assertThat(shrunk.from().faults()).isGreaterThanOrEqualTo(12);
     assertThat(shrunk.to().faults()).isBetween(1, 3);
     assertThat(shrunk.to().turns()).isLessThan(shrunk.from().turns() / 2);
     assertThat(shrunk.to().clients()).isLessThan(shrunk.from().clients());
     assertThat(shrunk.to().lasted()).isLessThan(shrunk.from().lasted());
-    assertThat(shrunk.plays()).isLessThanOrEqualTo(MOST_PLAYS);
+    assertThat(shrunk.plays()).isLessThanOrEqualTo(MAX_PLAYS);
     assertThat(told).first().asString().contains(shrunk.from().text());
     assertThat(told).last().asString().contains(shrunk.to().text());
     Script small = shrunk.script();

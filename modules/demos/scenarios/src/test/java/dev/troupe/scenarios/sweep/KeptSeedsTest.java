@@ -52,7 +52,7 @@ class KeptSeedsTest {
 
   private record Side(RunResult judged, SortedMap<String, Long> work) {
 
-    static Side of(Script script, ScenarioRunner.Played run) {
+    static Side of(Script script, ScenarioRunner.CompletedRun run) {
       return new Side(run.verdicts(), Work.in(script, run.result().recording().history()));
     }
 

@@ -25,7 +25,7 @@ public final class HintEndpoints {
           Endpoint.get("/hints", (hints, asked) -> hints.figures()),
           Endpoint.get("/hints/{node}", (hints, asked) -> hints.leftOver(asked.part("node"))));
 
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final String WHO = "hinted handoff";
 
   private final NodeId self;
@@ -37,7 +37,7 @@ public final class HintEndpoints {
    */
   public HintEndpoints(ActorSystem<?> system, NodeContext node, List<NodeId> homes) {
     this.self = node.id();
-    this.inquiry = new ActorClient(system, node, PATIENCE);
+    this.inquiry = new ActorClient(system, node, TIMEOUT);
     this.homes = List.copyOf(homes);
     if (!homes.isEmpty()) {
       inquiry.lookFor(Hints.KEY, self);

@@ -23,7 +23,7 @@ public final class PeerEndpoints {
   static final List<Endpoint<PeerEndpoints>> ENDPOINTS =
       List.of(Endpoint.get("/peers", (peers, asked) -> peers.answer()));
 
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private final ActorSystem<?> system;
   private final NodeId self;
@@ -57,7 +57,7 @@ public final class PeerEndpoints {
         .<CompletionStage<Answer>>map(
             keeper ->
                 Asks.get(system)
-                    .ask(keeper, Heartbeat.GetView::new, PATIENCE)
+                    .ask(keeper, Heartbeat.GetView::new, TIMEOUT)
                     .handle((view, none) -> view == null ? busy() : answer(view)))
         .orElseGet(() -> CompletableFuture.completedFuture(busy()));
   }

@@ -135,7 +135,7 @@ public final class Formation {
     }
     return switch (state.step(self, reachable(), now())) {
       case NOTHING -> {
-        tellWhoIsMissing(self);
+        logMissingContacts(self);
         yield Behaviors.same();
       }
       case FOUND -> {
@@ -152,7 +152,7 @@ public final class Formation {
   }
 
   /** After a long wait, also tries Pekko's own join, since some contacts may not send greetings. */
-  private void tellWhoIsMissing(Greeting self) {
+  private void logMissingContacts(Greeting self) {
     boolean isAlone = self.members().isEmpty() && state.joined().isEmpty();
     if (!told && isAlone && now().minus(begun).compareTo(USUAL) > 0) {
       told = true;

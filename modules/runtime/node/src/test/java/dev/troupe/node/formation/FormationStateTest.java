@@ -15,14 +15,14 @@ import org.junit.jupiter.api.Test;
 /** The contacts are a, b and c; "a1" is the first incarnation of a. */
 class FormationStateTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final Duration STABLE = Duration.ofSeconds(4);
 
   private Duration now = Duration.ofDays(-1); // nanoTime may be negative
   private FormationState state = state("a", "b", "c");
 
   private static FormationState state(String... contacts) {
-    return new FormationState(List.of(contacts), PATIENCE, STABLE);
+    return new FormationState(List.of(contacts), TIMEOUT, STABLE);
   }
 
   /** {@code says("a1", "a1", "b1")}: it is in a cluster with b. */
@@ -74,19 +74,19 @@ class FormationStateTest {
   @Test
   void majorityFormsTheClusterAfterWaitingForTheFirstContact() {
     assertThat(step(says("b1"), names("c1", "b"))).isEqualTo(NOTHING);
-    assertThat(after(PATIENCE, says("b1"), names("c1", "b"))).isEqualTo(FOUND);
+    assertThat(after(TIMEOUT, says("b1"), names("c1", "b"))).isEqualTo(FOUND);
   }
 
   /** On a busy machine, some greetings arrive late. */
   @Test
   void earlierVoteIsNotOverriddenByALaterContact() {
-    assertThat(after(PATIENCE, says("c1"), says("b1"))).isEqualTo(NOTHING);
+    assertThat(after(TIMEOUT, says("c1"), says("b1"))).isEqualTo(NOTHING);
     assertThat(state.founder()).isEqualTo("b");
     step(says("c1"), says("a1"), says("b1"));
     assertThat(state.founder()).isEmpty();
     after(Duration.ofSeconds(5), says("c1"), says("a1"), says("b1"));
     assertThat(state.founder()).as("while b may still count it").isEmpty();
-    after(PATIENCE, says("c1"), says("a1"), says("b1"));
+    after(TIMEOUT, says("c1"), says("a1"), says("b1"));
     assertThat(state.founder()).isEqualTo("a");
   }
 
@@ -106,7 +106,7 @@ class FormationStateTest {
   @Test
   void ofTwoContactsOnlyTheFirstFormsAClusterAlone() {
     state = state("a", "b");
-    assertThat(after(PATIENCE, says("a1"))).isEqualTo(FOUND);
+    assertThat(after(TIMEOUT, says("a1"))).isEqualTo(FOUND);
     state = state("a", "b");
     assertThat(after(STABLE, says("b1"))).isEqualTo(NOTHING);
   }
@@ -124,7 +124,7 @@ class FormationStateTest {
     assertThat(state.joined()).containsExactly("b");
     assertThat(after(STABLE, says("a1"), says("b1", "b1"), says("c1", "b1", "c1")))
         .isEqualTo(NOTHING);
-    assertThat(after(PATIENCE.multipliedBy(2), says("a1"), says("c1", "b1", "c1")))
+    assertThat(after(TIMEOUT.multipliedBy(2), says("a1"), says("c1", "b1", "c1")))
         .as("b does not let it in")
         .isEqualTo(JOIN);
     assertThat(state.joined()).contains("c");
@@ -136,7 +136,7 @@ class FormationStateTest {
     state = state("a", "b", "c", "d", "e");
     assertThat(after(STABLE, says("b1"), says("c1"))).isEqualTo(NOTHING);
     assertThat(state.founder()).isEmpty();
-    after(PATIENCE, says("b1"), says("c1"), says("d1"));
+    after(TIMEOUT, says("b1"), says("c1"), says("d1"));
     assertThat(state.founder()).isEqualTo("b");
   }
 
@@ -160,7 +160,7 @@ class FormationStateTest {
     var b = says("b2", "b2", "c2");
     var c = says("c2", "b2", "c2");
     assertThat(after(STABLE.minusSeconds(1), paused, b, c)).isEqualTo(NOTHING);
-    assertThat(after(PATIENCE, paused, b, c)).isEqualTo(END);
+    assertThat(after(TIMEOUT, paused, b, c)).isEqualTo(END);
     state = state("a", "b", "c");
     assertThat(after(STABLE.multipliedBy(2), b, paused, c)).isEqualTo(NOTHING);
   }

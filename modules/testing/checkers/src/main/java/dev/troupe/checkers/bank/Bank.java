@@ -44,7 +44,7 @@ public final class Bank implements Checker {
 
   @Override
   public CheckResult check(History history) {
-    return EachKey.judge(history, this::judged);
+    return EachKey.evaluate(history, this::judged);
   }
 
   private CheckResult judged(History history) {

@@ -33,7 +33,7 @@ public final class CounterBounds implements Checker {
 
   @Override
   public CheckResult check(History history) {
-    return EachKey.judge(history, this::judged);
+    return EachKey.evaluate(history, this::judged);
   }
 
   private CheckResult judged(History history) {

@@ -39,7 +39,7 @@ public final class SetBounds implements Checker {
 
   @Override
   public CheckResult check(History history) {
-    return EachKey.judge(history, this::judged);
+    return EachKey.evaluate(history, this::judged);
   }
 
   private CheckResult judged(History history) {
@@ -59,7 +59,7 @@ public final class SetBounds implements Checker {
     if (reads.isEmpty()) {
       return CheckResult.unknown(NAME, "nothing to check: the set was never read");
     }
-    return new Judgement(elements, reads).result();
+    return new Evaluation(elements, reads).result();
   }
 
   /** An element, and when it was first known to be there. */
@@ -85,7 +85,7 @@ public final class SetBounds implements Checker {
   }
 
   /** One pass over one history. */
-  private static final class Judgement {
+  private static final class Evaluation {
     private final Map<String, Element> elements;
     private final List<Elements> reads;
     private final List<Elements> finals;
@@ -98,7 +98,7 @@ public final class SetBounds implements Checker {
     private int neverRead;
     private int judged;
 
-    Judgement(Map<String, Element> elements, List<Elements> reads) {
+    Evaluation(Map<String, Element> elements, List<Elements> reads) {
       this.elements = elements;
       this.reads = reads;
       long lastBegun =
@@ -107,8 +107,8 @@ public final class SetBounds implements Checker {
     }
 
     CheckResult result() {
-      reads.forEach(this::judgeContent);
-      elements.values().forEach(this::judgePresence);
+      reads.forEach(this::checkContent);
+      elements.values().forEach(this::checkPresence);
       String counted =
           "%d elements: %d acknowledged and there, %d lost, %d stale, %d never read, %d unexpected, %d duplicates"
               .formatted(
@@ -122,7 +122,7 @@ public final class SetBounds implements Checker {
           : CheckResult.holds(NAME, counted);
     }
 
-    private void judgeContent(Elements read) {
+    private void checkContent(Elements read) {
       read.times()
           .forEach(
               (key, times) -> {
@@ -144,7 +144,7 @@ public final class SetBounds implements Checker {
               });
     }
 
-    private void judgePresence(Element element) {
+    private void checkPresence(Element element) {
       long acknowledged = element.acknowledgedAt();
       Elements shown = null; // the read that showed it and ended first
       Elements missed = null; // the first that had to show it and did not

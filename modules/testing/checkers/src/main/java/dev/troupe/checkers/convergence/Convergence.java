@@ -30,41 +30,41 @@ public final class Convergence implements Checker {
     Registers registers = Registers.of(history);
     OptionalLong mark =
         history.calls("settle").stream().filter(Values::ok).mapToLong(Call::endIndex).max();
-    Judgement judgement = new Judgement(registers, mark.orElse(Long.MAX_VALUE));
-    if (!judgement.evidence.isEmpty()) {
+    Evaluation evaluation = new Evaluation(registers, mark.orElse(Long.MAX_VALUE));
+    if (!evaluation.evidence.isEmpty()) {
       return CheckResult.broken(
               NAME,
               "%d faults on %d keys"
-                  .formatted(judgement.evidence.size(), registers.writes().size()),
-              judgement.evidence)
-          .shownBy(judgement.sketch.draw(judgement.evidence.getFirst()));
+                  .formatted(evaluation.evidence.size(), registers.writes().size()),
+              evaluation.evidence)
+          .shownBy(evaluation.sketch.draw(evaluation.evidence.getFirst()));
     }
     if (mark.isEmpty()) {
       return CheckResult.unknown(
           NAME, "no settle mark: record 'settle' when nothing is written or in flight any more");
     }
-    if (!judgement.open.isEmpty() || judgement.agreed == 0) {
+    if (!evaluation.open.isEmpty() || evaluation.agreed == 0) {
       return CheckResult.unknown(
           NAME,
           "not checked: %s"
               .formatted(
-                  judgement.open.isEmpty()
+                  evaluation.open.isEmpty()
                       ? "nothing was written"
-                      : String.join(", ", judgement.open)));
+                      : String.join(", ", evaluation.open)));
     }
     return CheckResult.holds(
-        NAME, "%d keys agree in %d final reads".formatted(judgement.agreed, judgement.finals));
+        NAME, "%d keys agree in %d final reads".formatted(evaluation.agreed, evaluation.finals));
   }
 
   /** One pass over one history. */
-  private static final class Judgement {
+  private static final class Evaluation {
     private final List<String> evidence;
     private final Sketch sketch = new Sketch();
     private final List<String> open = new ArrayList<>();
     private int agreed;
     private int finals;
 
-    Judgement(Registers registers, long mark) {
+    Evaluation(Registers registers, long mark) {
       evidence = new ArrayList<>(registers.impossible());
       registers.strayed().stream().limit(1).forEach(read -> sketch.culprit(read.call()));
       registers
@@ -73,7 +73,8 @@ public final class Convergence implements Checker {
               (key, writes) -> {
                 // A write in flight may make replicas differ.
                 if (writes.stream().allMatch(write -> isOver(write.call(), mark))) {
-                  judge(key, writes, after(mark, registers.reads().getOrDefault(key, List.of())));
+                  evaluate(
+                      key, writes, after(mark, registers.reads().getOrDefault(key, List.of())));
                 } else {
                   open.add("%s was written after the settle mark".formatted(Values.plain(key)));
                 }
@@ -92,7 +93,7 @@ public final class Convergence implements Checker {
       return reads.stream().filter(read -> read.call().invocation().index() > mark).toList();
     }
 
-    private void judge(String key, List<Access> writes, List<Access> reads) {
+    private void evaluate(String key, List<Access> writes, List<Access> reads) {
       finals += reads.size();
       for (Access read : reads) {
         Access first = reads.getFirst();

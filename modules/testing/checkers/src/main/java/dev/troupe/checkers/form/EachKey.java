@@ -19,7 +19,7 @@ public final class EachKey {
    * Returns the worst verdict of all keys, with the detail of the first key that has it and the
    * evidence of all. A history without keys is checked as a whole.
    */
-  public static CheckResult judge(History history, Function<History, CheckResult> checker) {
+  public static CheckResult evaluate(History history, Function<History, CheckResult> checker) {
     Map<String, List<Call>> keys = Keys.split(history.calls());
     if (keys.isEmpty() || keys.containsKey(Keys.NONE)) {
       return checker.apply(history);

@@ -46,7 +46,7 @@ final class EdnParser {
   }
 
   /** The maximum number of interned words. A history has few, and repeats them often. */
-  private static final int MOST_WORDS = 10_000;
+  private static final int MAX_WORDS = 10_000;
 
   private final Text text;
   private final Map<String, JsonNode> words = new LinkedHashMap<>();
@@ -240,7 +240,7 @@ final class EdnParser {
     if (Character.isDigit(token.charAt(isSigned ? 1 : 0))) {
       return number(token);
     }
-    if (words.size() > MOST_WORDS) {
+    if (words.size() > MAX_WORDS) {
       words.clear();
     }
     return words.computeIfAbsent(token, EdnParser::word);

@@ -33,7 +33,7 @@ final class HistoryBuilder {
   private int nemesis;
   private int other;
   private long absent;
-  private boolean tellsProcess;
+  private boolean namesProcess;
 
   HistoryBuilder(Format format) {
     this.format = format;
@@ -44,7 +44,7 @@ final class HistoryBuilder {
    *
    * @param time in nanoseconds
    */
-  record Told(
+  record Parsed(
       OptionalLong index,
       OptionalLong time,
       OptionalInt process,
@@ -59,28 +59,28 @@ final class HistoryBuilder {
    * @throws HistoryException if a process continues after Jepsen's {@code :info}; Jepsen replaces
    *     such a process, so this would be another kind of history
    */
-  void add(Told told, int line) {
-    int process = process(told);
-    if (told.type() == Operation.Type.INVOKE && crashed.contains(process)) {
+  void add(Parsed parsed, int line) {
+    int process = process(parsed);
+    if (parsed.type() == Operation.Type.INVOKE && crashed.contains(process)) {
       throw new HistoryException(
           "process %d invokes %s after its :info, but a crashed process never comes back: give it a new number after each :info"
-              .formatted(process, told.function().orElse(TRANSACTION)));
+              .formatted(process, parsed.function().orElse(TRANSACTION)));
     }
-    told.index().ifPresent(this::count);
+    parsed.index().ifPresent(this::count);
     Operation asked = rules.pending(process).orElse(null);
     Operation op =
         new Operation(
             rules.nextIndex(),
-            time(told),
+            time(parsed),
             process,
-            told.type(),
-            function(told, asked),
-            value(told, asked),
-            told.error());
+            parsed.type(),
+            function(parsed, asked),
+            value(parsed, asked),
+            parsed.error());
     rules.accept(op);
     operations.add(op);
     lines.append(line);
-    if (told.type() == Operation.Type.UNKNOWN && format != Format.JSON) {
+    if (parsed.type() == Operation.Type.UNKNOWN && format != Format.JSON) {
       crashed.add(process);
     }
   }
@@ -112,32 +112,32 @@ final class HistoryBuilder {
   }
 
   /** Either every operation names its process, or none does and all belong to one process. */
-  private int process(Told told) {
-    boolean tells = told.process().isPresent();
-    if (!operations.isEmpty() && tells != tellsProcess) {
+  private int process(Parsed parsed) {
+    boolean tells = parsed.process().isPresent();
+    if (!operations.isEmpty() && tells != namesProcess) {
       throw new HistoryException(
           "the process is %s, unlike before: say who did it for every operation, or for none"
               .formatted(tells ? "told" : "missing"));
     }
-    tellsProcess = tells;
-    return told.process().orElse(0);
+    namesProcess = tells;
+    return parsed.process().orElse(0);
   }
 
-  private long time(Told told) {
+  private long time(Parsed parsed) {
     long next = lastTime == Long.MIN_VALUE ? 0 : lastTime + 1;
-    lastTime = Math.max(lastTime, told.time().orElse(next));
+    lastTime = Math.max(lastTime, parsed.time().orElse(next));
     return lastTime;
   }
 
   /** Interns the name, because many operations share few functions. */
-  private String function(Told told, Operation asked) {
-    if (told.function().isPresent()) {
-      return functions.computeIfAbsent(told.function().get(), name -> name);
+  private String function(Parsed parsed, Operation asked) {
+    if (parsed.function().isPresent()) {
+      return functions.computeIfAbsent(parsed.function().get(), name -> name);
     }
-    if (told.type().completes() && asked != null) {
+    if (parsed.type().completes() && asked != null) {
       return asked.function();
     }
-    if (isTransaction(told.value())) {
+    if (isTransaction(parsed.value())) {
       return TRANSACTION;
     }
     throw new HistoryException(
@@ -158,7 +158,7 @@ final class HistoryBuilder {
   }
 
   /** A completion that repeats its invocation's value shares that object. */
-  private static JsonNode value(Told told, Operation asked) {
-    return asked != null && asked.value().equals(told.value()) ? asked.value() : told.value();
+  private static JsonNode value(Parsed parsed, Operation asked) {
+    return asked != null && asked.value().equals(parsed.value()) ? asked.value() : parsed.value();
   }
 }

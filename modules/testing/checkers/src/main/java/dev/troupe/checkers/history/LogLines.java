@@ -77,7 +77,7 @@ final class LogLines implements Source {
         Jepsen.checkNemesis(process);
         into.skipNemesis(OptionalLong.empty());
       } else {
-        into.add(told(line, found), text.line());
+        into.add(parsed(line, found), text.line());
       }
     }
   }
@@ -92,7 +92,7 @@ final class LogLines implements Source {
     return text.isCut();
   }
 
-  private HistoryBuilder.Told told(String line, Matcher found) throws IOException {
+  private HistoryBuilder.Parsed parsed(String line, Matcher found) throws IOException {
     Operation.Type type = Jepsen.type(found.group("type"));
     String rest = line.substring(found.end()).strip();
     if (another.reset(rest).find()) {
@@ -126,7 +126,7 @@ final class LogLines implements Source {
       // The error of a failed or unknown call is free text, and often not EDN.
       error = rest;
     }
-    return new HistoryBuilder.Told(
+    return new HistoryBuilder.Parsed(
         OptionalLong.empty(),
         time(line.substring(0, found.start("process"))),
         OptionalInt.of(process(found.group("process"))),

@@ -39,7 +39,7 @@ final class Maps {
       throw Jepsen.noProcess(shown(process));
     }
     into.add(
-        new HistoryBuilder.Told(
+        new HistoryBuilder.Parsed(
             index(op),
             time(op.path("time")),
             isMissing ? OptionalInt.empty() : OptionalInt.of(process.intValue()),

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /** Explains, in words and with few calls, why a history is not linearizable. */
 final class Explanation {
-  private static final int MOST_STATES = 3;
+  private static final int MAX_STATES = 3;
 
   private final Transitions<?> transitions;
   private final List<Attempt> calls;
@@ -109,12 +109,12 @@ final class Explanation {
   private String whatIsLeft() {
     String states =
         statesLeft.stream()
-            .limit(MOST_STATES)
+            .limit(MAX_STATES)
             .map(transitions::show)
             .collect(Collectors.joining(" or "));
     String more =
-        statesLeft.size() > MOST_STATES
-            ? " or %d more".formatted(statesLeft.size() - MOST_STATES)
+        statesLeft.size() > MAX_STATES
+            ? " or %d more".formatted(statesLeft.size() - MAX_STATES)
             : "";
     return calls.size() == 1
         ? "At first there is " + states + "."

@@ -86,8 +86,8 @@ public final class Once<R, E> {
 
   /** Runs the check. Call it only once. */
   public CheckResult result() {
-    effects.forEach(this::judgeEffects);
-    attempts.forEach(this::judgeAbsence);
+    effects.forEach(this::checkEffects);
+    attempts.forEach(this::checkAbsence);
     if (!evidence.isEmpty()) {
       return CheckResult.broken(words.check(), faults(), evidence)
           .shownBy(sketch.context(read).draw(evidence.getFirst()));
@@ -106,7 +106,7 @@ public final class Once<R, E> {
         words.check(), "%d acknowledged, each %s once".formatted(once, words.done()));
   }
 
-  private void judgeEffects(String id, List<E> found) {
+  private void checkEffects(String id, List<E> found) {
     List<R> before = before(id);
     List<R> possible =
         before.stream().filter(attempt -> Values.possible(workload.call(attempt))).toList();
@@ -134,7 +134,7 @@ public final class Once<R, E> {
     }
   }
 
-  private void judgeAbsence(String id, List<R> all) {
+  private void checkAbsence(String id, List<R> all) {
     List<Call> acknowledged = all.stream().map(workload::call).filter(Values::ok).toList();
     if (acknowledged.isEmpty()) {
       return;

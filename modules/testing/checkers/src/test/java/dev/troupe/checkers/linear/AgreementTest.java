@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 /** Ours and the brute force one must agree, history by history. */
 class AgreementTest {
   private static final int HISTORIES = 13_000;
-  private static final int MOST_CALLS = 7;
+  private static final int MAX_CALLS = 7;
 
   static final List<Spec> SPECS = Specs.ALL;
 
@@ -31,7 +31,7 @@ class AgreementTest {
     for (long seed = 0; seed < HISTORIES; seed++) {
       Random random = new Random(seed);
       int damage = seed % 3 == 0 ? 0 : 1 + random.nextInt(6);
-      History history = Generated.history(spec, random, MOST_CALLS, damage);
+      History history = Generated.history(spec, random, MAX_CALLS, damage);
       boolean expected = BruteForce.linearizable(history.calls(), spec);
       CheckResult result = checker.check(history);
       boolean nothingDefinite = result.verdict() == Verdict.UNKNOWN;

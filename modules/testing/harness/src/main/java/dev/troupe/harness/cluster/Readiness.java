@@ -15,12 +15,12 @@ import java.util.function.BooleanSupplier;
 final class Readiness implements AutoCloseable {
 
   private static final Duration PERIOD = Duration.ofMillis(50);
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   /** Loopback answers at once; a full backlog of connections does not. */
   private static final int PROBE_MILLIS = 20;
 
-  private final HttpClient client = Tooling.httpClient(PATIENCE);
+  private final HttpClient client = Tooling.httpClient(TIMEOUT);
   private final WorldLoop loop;
 
   Readiness(WorldLoop loop) {
@@ -50,7 +50,7 @@ final class Readiness implements AutoCloseable {
   }
 
   private void ask(URI node, BooleanSupplier stillWanted, Runnable onReady) {
-    HttpRequest request = HttpRequest.newBuilder(node.resolve("/ready")).timeout(PATIENCE).build();
+    HttpRequest request = HttpRequest.newBuilder(node.resolve("/ready")).timeout(TIMEOUT).build();
     client
         .sendAsync(request, BodyHandlers.discarding())
         .handle((response, failure) -> failure == null && response.statusCode() == 200)

@@ -13,7 +13,7 @@ import java.util.Deque;
 final class Flow {
 
   /** The maximum bytes in flight on a slow link, which has a large bandwidth-delay product. */
-  static final int UNDER_WAY = 1 << 20;
+  static final int MAX_IN_FLIGHT = 1 << 20;
 
   private record Piece(ByteBuffer bytes, long due) {}
 
@@ -39,7 +39,7 @@ final class Flow {
       case SWALLOW -> true;
       case HOLD, REFUSE -> false;
       // Bytes without a delay queue up only if the receiver does not read.
-      case CARRY -> queue.isEmpty() || (queue.peekFirst().due > now && queued < UNDER_WAY);
+      case CARRY -> queue.isEmpty() || (queue.peekFirst().due > now && queued < MAX_IN_FLIGHT);
     };
   }
 

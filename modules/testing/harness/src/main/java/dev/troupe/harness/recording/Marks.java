@@ -9,11 +9,11 @@ import java.util.stream.Stream;
  * How a report draws trace events. Each workload extends {@link #GENERAL}.
  *
  * @param signs the symbols for events, drawn on their node's lane
- * @param untold events that are too frequent to list
+ * @param unlisted events that are too frequent to list
  * @param written the field of {@code write-accepted} and {@code write-refused} that describes the
  *     write
  */
-public record Marks(List<Sign> signs, List<String> untold, String written) {
+public record Marks(List<Sign> signs, List<String> unlisted, String written) {
 
   /** Symbols differ in shape, so they do not rely on colour. */
   public enum Symbol {
@@ -65,22 +65,22 @@ public record Marks(List<Sign> signs, List<String> untold, String written) {
   /** Returns a copy with one more symbol. */
   public Marks sign(String words, Symbol symbol, Colour colour, String... events) {
     var sign = new Sign(words, symbol, colour, List.of(events));
-    return new Marks(with(signs, List.of(sign)), untold, written);
+    return new Marks(with(signs, List.of(sign)), unlisted, written);
   }
 
   /** Returns a copy that draws a frequent event as a thin line below the lane. */
   public Marks line(String words, String event) {
-    return sign(words, Symbol.LINE, Colour.SOLID, event).untold(event);
+    return sign(words, Symbol.LINE, Colour.SOLID, event).unlisted(event);
   }
 
   /** Returns a copy that does not list these events. */
-  public Marks untold(String... events) {
-    return new Marks(signs, with(untold, List.of(events)), written);
+  public Marks unlisted(String... events) {
+    return new Marks(signs, with(unlisted, List.of(events)), written);
   }
 
   /** Returns a copy in which this field describes a write. */
   public Marks written(String detail) {
-    return new Marks(signs, untold, detail);
+    return new Marks(signs, unlisted, detail);
   }
 
   private static <T> List<T> with(List<T> some, List<T> more) {

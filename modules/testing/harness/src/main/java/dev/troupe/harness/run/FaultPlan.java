@@ -26,7 +26,7 @@ final class FaultPlan {
   private final World world;
   private final Leader leader;
   private final Consumer<String> progress;
-  private final List<ScheduledFault> strikes;
+  private final List<ScheduledFault> injections;
   private final Map<String, Integer> seen = new LinkedHashMap<>();
   private final List<AppliedFault> applied = new ArrayList<>();
   private boolean begun;
@@ -37,7 +37,7 @@ final class FaultPlan {
     this.progress = progress;
     var targets = new Targets(world, leader);
     var damage = new ActiveFaults(world);
-    this.strikes =
+    this.injections =
         faults.stream()
             .flatMap(fault -> ScheduledFault.of(fault, targets, damage).stream())
             .toList();
@@ -46,9 +46,9 @@ final class FaultPlan {
   /** Marks the start of the workload, from which times and trace points are counted. */
   void begin() {
     begun = true;
-    for (ScheduledFault strike : strikes) {
-      if (strike.fault().trigger() instanceof At(var delay)) {
-        world.after(delay.plus(strike.later()), () -> strike(strike, Optional.empty()));
+    for (ScheduledFault inject : injections) {
+      if (inject.fault().trigger() instanceof At(var delay)) {
+        world.after(delay.plus(inject.later()), () -> inject(inject, Optional.empty()));
       }
     }
   }
@@ -58,15 +58,15 @@ final class FaultPlan {
       return;
     }
     int times = seen.merge(event.what(), 1, Integer::sum);
-    for (ScheduledFault strike : strikes) {
-      if (strike.fault().trigger() instanceof When(var point, var nth)
+    for (ScheduledFault inject : injections) {
+      if (inject.fault().trigger() instanceof When(var point, var nth)
           && point.equals(event.what())
-          && isMoment(strike, event, times - nth)) {
+          && isMoment(inject, event, times - nth)) {
         var there = Optional.of(event.node());
-        if (strike.later().isZero()) {
-          strike(strike, there);
+        if (inject.later().isZero()) {
+          inject(inject, there);
         } else {
-          world.after(strike.later(), () -> strike(strike, there));
+          world.after(inject.later(), () -> inject(inject, there));
         }
       }
     }
@@ -78,14 +78,14 @@ final class FaultPlan {
    *
    * @param late how many occurrences ago the fault was due
    */
-  private boolean isMoment(ScheduledFault strike, TraceEvent event, int late) {
-    return strike.needsLeader() ? late >= 0 && leader.isPresentAt(event) : late == 0;
+  private boolean isMoment(ScheduledFault inject, TraceEvent event, int late) {
+    return inject.needsLeader() ? late >= 0 && leader.isPresentAt(event) : late == 0;
   }
 
   /** Returns whether every fault has been healed or missed. */
   boolean over() {
-    for (ScheduledFault strike : strikes) { // no stream: called at every step of a simulation
-      if (!strike.over()) {
+    for (ScheduledFault inject : injections) { // no stream: called at every step of a simulation
+      if (!inject.over()) {
         return false;
       }
     }
@@ -98,9 +98,9 @@ final class FaultPlan {
   Duration atMost() {
     Duration timed = Duration.ZERO;
     Duration awaited = Duration.ZERO;
-    for (ScheduledFault strike : strikes) {
-      Duration lasts = strike.later().plus(strike.fault().lasts().orElse(Duration.ZERO));
-      switch (strike.fault().trigger()) {
+    for (ScheduledFault inject : injections) {
+      Duration lasts = inject.later().plus(inject.fault().lasts().orElse(Duration.ZERO));
+      switch (inject.fault().trigger()) {
         case At(var delay) -> {
           Duration end = delay.plus(lasts);
           timed = end.compareTo(timed) > 0 ? end : timed;
@@ -114,21 +114,21 @@ final class FaultPlan {
 
   /** Ends the fault phase: heals the active faults and cancels the others. */
   void end() {
-    for (ScheduledFault strike : strikes) {
-      if (strike.over()) {
+    for (ScheduledFault inject : injections) {
+      if (inject.over()) {
         continue;
       }
-      boolean struck = strike.holds();
-      heal(strike);
-      strike.giveUp(
-          struck
+      boolean injected = inject.holds();
+      heal(inject);
+      inject.giveUp(
+          injected
               ? "it was healed only when the fault phase timed out"
-              : neverStruck(strike.fault()));
-      progress.accept("missed: " + sentence(strike));
+              : neverInjected(inject.fault()));
+      progress.accept("missed: " + sentence(inject));
     }
   }
 
-  private String neverStruck(Fault fault) {
+  private String neverInjected(Fault fault) {
     return switch (fault.trigger()) {
       case At at -> "its time did not come";
       case When(var point, var nth) when seen.getOrDefault(point, 0) >= nth ->
@@ -140,9 +140,9 @@ final class FaultPlan {
   }
 
   /** Returns one sentence for each fault that was not injected as scripted, with the reason. */
-  List<String> unplayed() {
-    return strikes.stream()
-        .filter(strike -> !strike.shortfall().isEmpty())
+  List<String> notInjected() {
+    return injections.stream()
+        .filter(inject -> !inject.shortfall().isEmpty())
         .map(FaultPlan::sentence)
         .toList();
   }
@@ -152,35 +152,35 @@ final class FaultPlan {
     return applied;
   }
 
-  private void strike(ScheduledFault strike, Optional<String> there) {
-    if (!strike.waits()) {
+  private void inject(ScheduledFault inject, Optional<String> there) {
+    if (!inject.waits()) {
       return;
     }
-    strike.strike(world.now().toNanos(), there);
-    if (!strike.shortfall().isEmpty()) {
-      progress.accept("missed: " + sentence(strike));
+    inject.inject(world.now().toNanos(), there);
+    if (!inject.shortfall().isEmpty()) {
+      progress.accept("missed: " + sentence(inject));
     } else {
-      progress.accept(strike.fault().text() + ": " + strike.hit());
+      progress.accept(inject.fault().text() + ": " + inject.hit());
     }
-    if (strike.holds()) {
-      strike
+    if (inject.holds()) {
+      inject
           .fault()
           .lasts()
-          .ifPresentOrElse(time -> world.after(time, () -> heal(strike)), () -> heal(strike));
+          .ifPresentOrElse(time -> world.after(time, () -> heal(inject)), () -> heal(inject));
     }
   }
 
-  private void heal(ScheduledFault strike) {
-    if (!strike.holds()) {
+  private void heal(ScheduledFault inject) {
+    if (!inject.holds()) {
       return;
     }
-    if (strike.fault().lasts().isPresent()) {
-      progress.accept("healed: " + strike.fault().text());
+    if (inject.fault().lasts().isPresent()) {
+      progress.accept("healed: " + inject.fault().text());
     }
-    applied.addAll(strike.heal(world.now().toNanos()));
+    applied.addAll(inject.heal(world.now().toNanos()));
   }
 
-  private static String sentence(ScheduledFault strike) {
-    return strike.fault().text() + ": " + strike.shortfall();
+  private static String sentence(ScheduledFault inject) {
+    return inject.fault().text() + ": " + inject.shortfall();
   }
 }

@@ -49,8 +49,8 @@ final class Leader {
 
   /** Returns whether there is a leader and the event is not from an earlier generation. */
   boolean isPresentAt(TraceEvent event) {
-    long reign = event.number("generation"); // 0 if the event has no generation
-    return !node.isEmpty() && (reign == 0 || reign >= generation);
+    long tenure = event.number("generation"); // 0 if the event has no generation
+    return !node.isEmpty() && (tenure == 0 || tenure >= generation);
   }
 
   private boolean elected(String who, long when) {

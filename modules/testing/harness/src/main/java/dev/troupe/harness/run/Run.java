@@ -36,7 +36,7 @@ public final class Run {
    *
    * @param membersUp the time until all nodes were cluster members; empty if they form no cluster
    * @param ready the time until all nodes were ready for requests
-   * @param unplayed one sentence for each fault that was not injected and healed as scripted
+   * @param notInjected one sentence for each fault that was not injected and healed as scripted
    * @param settled whether the result was final within the script's {@code settle} time; if not,
    *     the history has the state at that time
    */
@@ -44,10 +44,10 @@ public final class Run {
       Recording recording,
       Optional<Duration> membersUp,
       Duration ready,
-      List<String> unplayed,
+      List<String> notInjected,
       boolean settled) {
     public Result {
-      unplayed = List.copyOf(unplayed);
+      notInjected = List.copyOf(notInjected);
     }
   }
 
@@ -101,7 +101,7 @@ public final class Run {
     }
     Clients crowd = clients.apply(world);
     run.await(crowd::ready, "the nodes did not reach the state that the clients need", files);
-    run.tellReady(ready);
+    run.reportReady(ready);
     long zeroNanos = world.now().toNanos();
     long zeroMicros = world.traceMicros();
     run.work(crowd);
@@ -120,7 +120,7 @@ public final class Run {
             run.faults.applied(),
             world.traffic(),
             names(files));
-    return new Result(recording, run.membersUp, ready, run.faults.unplayed(), settled);
+    return new Result(recording, run.membersUp, ready, run.faults.notInjected(), settled);
   }
 
   /** Starts the nodes and returns how long they took to become ready. */
@@ -143,7 +143,7 @@ public final class Run {
     }
   }
 
-  private void tellReady(Duration ready) {
+  private void reportReady(Duration ready) {
     progress.accept(
         "%sready after %s%s; clients begin"
             .formatted(

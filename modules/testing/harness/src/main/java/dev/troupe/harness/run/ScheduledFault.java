@@ -66,14 +66,14 @@ final class ScheduledFault {
     if (!(fault.action() instanceof Roll(int size, Duration every))) {
       return List.of(new ScheduledFault(fault, Duration.ZERO, List.of(), targets, damage));
     }
-    var strikes = new ArrayList<ScheduledFault>();
+    var injections = new ArrayList<ScheduledFault>();
     List<String> nodes = targets.contenders();
     for (int from = 0; from < nodes.size(); from += size) {
       var batch = nodes.subList(from, Math.min(from + size, nodes.size()));
-      strikes.add(
-          new ScheduledFault(fault, every.multipliedBy(strikes.size()), batch, targets, damage));
+      injections.add(
+          new ScheduledFault(fault, every.multipliedBy(injections.size()), batch, targets, damage));
     }
-    return strikes;
+    return injections;
   }
 
   Fault fault() {
@@ -127,7 +127,7 @@ final class ScheduledFault {
    *
    * @param there the node that reported the trace point; empty for a timed fault
    */
-  void strike(long nowNanos, Optional<String> there) {
+  void inject(long nowNanos, Optional<String> there) {
     Function<Target, List<String>> resolve = target -> targets.resolve(target, there);
     startNanos = nowNanos;
     state = State.HOLDING;
@@ -144,7 +144,7 @@ final class ScheduledFault {
             hit(Kind.JUMP, resolve.apply(target), node -> damage.jump(node, by));
         case Drift(var target, var rate) ->
             hit(Kind.DRIFT, resolve.apply(target), node -> damage.drift(node, rate));
-        case Link link -> strike(link, resolve);
+        case Link link -> inject(link, resolve);
         case ChangeDisk(var target, var change) ->
             hit(kind(change), resolve.apply(target), node -> damage.changeDisk(node, change));
         case Reconfigure(var target, var settings) ->
@@ -175,7 +175,7 @@ final class ScheduledFault {
     }
   }
 
-  private void strike(Link link, Function<Target, List<String>> resolve) {
+  private void inject(Link link, Function<Target, List<String>> resolve) {
     for (String from : resolve.apply(link.from())) {
       for (String to : resolve.apply(link.to())) {
         if (!from.equals(to)) {

@@ -28,7 +28,7 @@ public final class Swarm {
   private static final int WINDOW_MILLIS = 6_000;
 
   private static final int LONGEST_MILLIS = 2_000;
-  private static final int MOST_OF_A_KIND = 2;
+  private static final int MAX_OF_A_KIND = 2;
 
   /** Each kind has its own random stream, so that omitting one does not change the others. */
   private enum Kind {
@@ -61,7 +61,7 @@ public final class Swarm {
     for (Kind kind : Kind.values()) {
       var random = new SplittableRandom(seed * 31 + kind.ordinal());
       if (random.nextBoolean()) {
-        int count = 1 + random.nextInt(MOST_OF_A_KIND);
+        int count = 1 + random.nextInt(MAX_OF_A_KIND);
         for (int i = 0; i < count; i++) {
           swarm.draw(kind, random);
         }

@@ -76,7 +76,7 @@ class RunTest {
         .containsExactly("4.0 start", "8.0 pause node-1", "13.0 resume node-1");
     assertThat(result.ready()).isEqualTo(Duration.ofSeconds(4));
     assertThat(result.membersUp()).as("no node spoke of membership").isEmpty();
-    assertThat(result.unplayed()).isEmpty();
+    assertThat(result.notInjected()).isEmpty();
     var fault = result.recording().faults().getFirst();
     assertThat(fault.startNanos() - result.recording().zeroNanos()).isEqualTo(3_000_000_000L);
     assertThat(fault.endNanos() - fault.startNanos()).isEqualTo(5_000_000_000L);
@@ -95,7 +95,7 @@ class RunTest {
             "6.0 jump node-3 PT-30S",
             "7.0 drift node-1 1.05",
             "10.0 drift node-1 1.0");
-    assertThat(result.unplayed()).isEmpty();
+    assertThat(result.notInjected()).isEmpty();
     assertThat(result.recording().faults())
         .extracting(fault -> fault.kind() + " " + fault.from())
         .containsExactly("JUMP node-2", "JUMP node-3", "DRIFT node-1");
@@ -123,7 +123,7 @@ class RunTest {
   void oldDiskWithoutABackupIsReportedAndLeavesTheNodeRunning() {
     Run.Result result = play(at(2, new Fault.ChangeDisk(new Node(2), DiskChange.OLD_DISK), 1));
     assertThat(world.deeds()).containsExactly("4.0 start");
-    assertThat(result.unplayed()).singleElement().asString().contains("node-2 has no backup");
+    assertThat(result.notInjected()).singleElement().asString().contains("node-2 has no backup");
   }
 
   @Test
@@ -140,7 +140,7 @@ class RunTest {
     var leave = new Fault(new At(Duration.ofSeconds(1)), new Leave(LEADER), Optional.empty(), 0);
     Run.Result result = play(leave);
     assertThat(world.deeds()).containsExactly("4.0 start", "6.0 leave node-1");
-    assertThat(result.unplayed()).isEmpty();
+    assertThat(result.notInjected()).isEmpty();
   }
 
   @Test
@@ -172,7 +172,7 @@ class RunTest {
     Run.Result result = play(when("batch-half-sent", 1, new Pause(LEADER), 1));
     assertThat(world.deeds())
         .containsExactly("4.0 start", "9.0 pause node-2", "10.0 resume node-2");
-    assertThat(result.unplayed()).isEmpty();
+    assertThat(result.notInjected()).isEmpty();
   }
 
   @Test
@@ -222,7 +222,7 @@ class RunTest {
             "9.0 restart node-2",
             "11.0 crash node-3",
             "14.0 restart node-3");
-    assertThat(result.unplayed()).isEmpty();
+    assertThat(result.notInjected()).isEmpty();
     assertThat(result.recording().faults()).hasSize(3);
   }
 
@@ -239,7 +239,7 @@ class RunTest {
             "77.0 restart node-2",
             "146.0 crash node-3",
             "147.0 restart node-3");
-    assertThat(result.unplayed()).isEmpty();
+    assertThat(result.notInjected()).isEmpty();
   }
 
   @Test
@@ -291,7 +291,7 @@ class RunTest {
             at(2, new Pause(LEADER), 1),
             at(2, new Link(FOLLOWERS, LEADER, new LinkRule.Stall()), 1));
     assertThat(world.deeds()).containsExactly("4.0 start");
-    assertThat(result.unplayed())
+    assertThat(result.notInjected())
         .containsExactly(
             "pause leader for 1s at 2s: there is no leader at that moment",
             "cut followers → leader for 1s at 2s: there is no leader at that moment");
@@ -305,14 +305,14 @@ class RunTest {
     Run.Result result = play(at(1, new Crash(LEADER), 5), at(2, new Crash(LEADER), 1));
     assertThat(world.deeds())
         .containsExactly("4.0 start", "6.0 crash node-1", "11.0 restart node-1");
-    assertThat(result.unplayed())
+    assertThat(result.notInjected())
         .containsExactly("crash leader for 1s at 2s: there is no leader at that moment");
   }
 
   @Test
   void linkFromANodeToItselfHasNoTarget() {
     Run.Result result = play(at(1, new Link(LEADER, new Node(1), new LinkRule.Stall()), 1));
-    assertThat(result.unplayed())
+    assertThat(result.notInjected())
         .containsExactly("cut leader → node-1 for 1s at 1s: it meets nobody");
   }
 
@@ -321,7 +321,7 @@ class RunTest {
     world.refusePause("node-3", "node-3 cannot be paused: it is down");
     Run.Result result = play(at(1, new Pause(FOLLOWERS), 1));
     assertThat(world.deeds()).containsExactly("4.0 start", "6.0 pause node-2", "7.0 resume node-2");
-    assertThat(result.unplayed())
+    assertThat(result.notInjected())
         .containsExactly("pause followers for 1s at 1s: node-3 cannot be paused: it is down");
   }
 
@@ -343,11 +343,11 @@ class RunTest {
     Run.Result result = play(when("batch-half-sent", 2, new Pause(LEADER), 5));
     assertThat(world.deeds()).containsExactly("4.0 start");
     assertThat(world.now()).isLessThan(Duration.ofMinutes(2));
-    assertThat(result.unplayed())
+    assertThat(result.notInjected())
         .containsExactly(
             "pause leader for 5s when batch-half-sent (number 2):"
                 + " batch-half-sent was reported 1 of 2 times within 70 s");
-    assertThat(progress).contains("missed: " + result.unplayed().getFirst());
+    assertThat(progress).contains("missed: " + result.notInjected().getFirst());
   }
 
   @Test
@@ -362,7 +362,7 @@ class RunTest {
             "295.0 resume node-1",
             "305.0 pause node-2",
             "425.0 resume node-2");
-    assertThat(result.unplayed()).isEmpty();
+    assertThat(result.notInjected()).isEmpty();
   }
 
   @Test

@@ -12,7 +12,7 @@ import java.util.List;
  */
 final class CallAxis {
   /** Longer labels are truncated; the tooltip has the full text. */
-  private static final int MOST_LETTERS = 44;
+  private static final int MAX_LETTERS = 44;
 
   private static final double LETTER = 7;
   private static final double SEAL = 20;
@@ -71,7 +71,7 @@ final class CallAxis {
   }
 
   static String text(Step step) {
-    return Texts.clipped(step.text(), MOST_LETTERS);
+    return Texts.clipped(step.text(), MAX_LETTERS);
   }
 
   double left(int step) {

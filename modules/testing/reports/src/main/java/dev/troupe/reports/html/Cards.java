@@ -10,7 +10,7 @@ import static j2html.TagCreator.ul;
 
 import dev.troupe.checkers.history.Operation.Type;
 import dev.troupe.reports.html.Timeline.Fate;
-import dev.troupe.reports.html.Timeline.Reign;
+import dev.troupe.reports.html.Timeline.Tenure;
 import j2html.tags.DomContent;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,7 @@ final class Cards {
       facts.add(Texts.count(refused, "stale write") + " refused");
     }
     long generations =
-        side.timeline().reigns().stream().mapToLong(Reign::generation).distinct().count();
+        side.timeline().tenures().stream().mapToLong(Tenure::generation).distinct().count();
     if (generations > 0) {
       facts.add(Texts.count(generations, "generation") + " led");
     }

@@ -33,7 +33,7 @@ final class CausalOrder {
   private static final int MOST = 72;
 
   /** How many of those may precede the time of interest. */
-  private static final int MOST_BEFORE = 24;
+  private static final int MAX_BEFORE = 24;
 
   /**
    * An event, send or receipt at one node.
@@ -112,7 +112,7 @@ final class CausalOrder {
   }
 
   private boolean isDrawn(String what) {
-    return WRITES.contains(what) || !recording.marks().untold().contains(what);
+    return WRITES.contains(what) || !recording.marks().unlisted().contains(what);
   }
 
   private void read(int number, Message message) {
@@ -147,7 +147,7 @@ final class CausalOrder {
             happenings.stream()
                 .filter(it -> recording.secondsAtMicros(it.atMicros()) < moment)
                 .count();
-    int first = Math.max(0, Math.min(before - MOST_BEFORE, happenings.size() - MOST));
+    int first = Math.max(0, Math.min(before - MAX_BEFORE, happenings.size() - MOST));
     happenings.subList(0, first).forEach(it -> it.take().accept(BEFORE));
     var clocks = new TreeMap<String, Long>();
     happenings.stream()

@@ -101,20 +101,20 @@ final class LamportChart {
   private Svg life(String node, Strip strip) {
     Svg life = Svg.group("life");
     double drawnTo = Double.NEGATIVE_INFINITY;
-    for (Timeline.Reign reign : timeline.reigns()) {
-      if (reign.node().equals(node)
-          && axis.shows(reign.start(), reign.end())
-          && axis.clamped(reign.end()) - drawnTo > 1) {
-        drawnTo = axis.clamped(reign.end());
-        double x = axis.clamped(reign.start());
+    for (Timeline.Tenure tenure : timeline.tenures()) {
+      if (tenure.node().equals(node)
+          && axis.shows(tenure.start(), tenure.end())
+          && axis.clamped(tenure.end()) - drawnTo > 1) {
+        drawnTo = axis.clamped(tenure.end());
+        double x = axis.clamped(tenure.start());
         life.with(
             Svg.rect(
-                    "fill " + NodeLane.generation(reign.generation()),
+                    "fill " + NodeLane.generation(tenure.generation()),
                     x,
                     strip.top() + 5,
-                    Math.max(1.5, axis.clamped(reign.end()) - x),
+                    Math.max(1.5, axis.clamped(tenure.end()) - x),
                     STRIP - 10)
-                .tip("%s leads in generation %d".formatted(node, reign.generation())));
+                .tip("%s leads in generation %d".formatted(node, tenure.generation())));
       }
     }
     life.with(faults.get(node).nodeBands(strip.top(), STRIP));

@@ -34,7 +34,7 @@ final class NodeLane implements LaneChart.Lane {
   @Override
   public Svg draw(double y) {
     Svg lane = Svg.group("node");
-    lane.with(reigns(y + BAND_TOP));
+    lane.with(tenures(y + BAND_TOP));
     lane.with(lines(y + BAND_TOP + BAND + 2));
     lane.with(faults.nodeBands(y, BODY));
     lane.with(labels(y + BAND_TOP));
@@ -43,47 +43,47 @@ final class NodeLane implements LaneChart.Lane {
     return lane;
   }
 
-  private Svg reigns(double y) {
-    Svg reigns = Svg.group("reigns");
+  private Svg tenures(double y) {
+    Svg tenures = Svg.group("reigns");
     double drawnTo = Double.NEGATIVE_INFINITY;
-    for (Timeline.Reign reign : timeline.reigns()) {
+    for (Timeline.Tenure tenure : timeline.tenures()) {
       // Skip terms that would be drawn on the same pixel as the previous one.
-      if (reign.node().equals(node)
-          && axis.shows(reign.start(), reign.end())
-          && axis.clamped(reign.end()) - drawnTo > 1) {
-        reigns.with(reign(reign, y));
-        drawnTo = axis.clamped(reign.end());
+      if (tenure.node().equals(node)
+          && axis.shows(tenure.start(), tenure.end())
+          && axis.clamped(tenure.end()) - drawnTo > 1) {
+        tenures.with(tenure(tenure, y));
+        drawnTo = axis.clamped(tenure.end());
       }
     }
-    return reigns;
+    return tenures;
   }
 
-  private Svg reign(Timeline.Reign reign, double y) {
-    double x = axis.clamped(reign.start());
-    double width = Math.max(axis.clamped(reign.end()) - x, 1.5);
-    return Svg.rect("fill " + generation(reign.generation()), x, y, width, BAND)
+  private Svg tenure(Timeline.Tenure tenure, double y) {
+    double x = axis.clamped(tenure.start());
+    double width = Math.max(axis.clamped(tenure.end()) - x, 1.5);
+    return Svg.rect("fill " + generation(tenure.generation()), x, y, width, BAND)
         .attr("rx", "3")
         .tip(
             "%s leads in generation %d, %s s to %s s"
                 .formatted(
                     node,
-                    reign.generation(),
-                    Texts.number(reign.start()),
-                    Texts.number(reign.end())));
+                    tenure.generation(),
+                    Texts.number(tenure.start()),
+                    Texts.number(tenure.end())));
   }
 
   /** Drawn above the hatching, so that they stay legible. */
   private Svg labels(double y) {
     Svg labels = Svg.group("labels");
-    for (Timeline.Reign reign : timeline.reigns()) {
-      if (!reign.node().equals(node) || !axis.shows(reign.start(), reign.end())) {
+    for (Timeline.Tenure tenure : timeline.tenures()) {
+      if (!tenure.node().equals(node) || !axis.shows(tenure.start(), tenure.end())) {
         continue;
       }
-      double x = axis.clamped(reign.start());
-      String label = "gen " + reign.generation();
-      if (axis.clamped(reign.end()) - x > 14 + 7 * label.length()) {
+      double x = axis.clamped(tenure.start());
+      String label = "gen " + tenure.generation();
+      if (axis.clamped(tenure.end()) - x > 14 + 7 * label.length()) {
         labels.with(
-            Svg.text("gen-label on-" + generation(reign.generation()), x + 11, y + 13.5, label));
+            Svg.text("gen-label on-" + generation(tenure.generation()), x + 11, y + 13.5, label));
       }
     }
     return labels;

@@ -38,7 +38,7 @@ record Scene(double anchor, double before, double after, String why, Set<String>
   private static final double SILENCE = 4;
 
   /** The maximum number of messages between the nodes in focus that keeps a chart readable. */
-  private static final int MOST_IN_FOCUS = 24;
+  private static final int MAX_IN_FOCUS = 24;
 
   /**
    * Chooses the first stale write; else the first election after the first fault; else the time
@@ -95,7 +95,7 @@ record Scene(double anchor, double before, double after, String why, Set<String>
             .max()
             .orElse(first.at());
     var focus = new LinkedHashSet<>(List.of(first.by(), first.node()));
-    end = Math.min(end, tellable(recording, focus, begin));
+    end = Math.min(end, readableUntil(recording, focus, begin));
     double span = Math.max(end - begin, LEAST);
     return new Scene(
         first.at(),
@@ -114,12 +114,12 @@ record Scene(double anchor, double before, double after, String why, Set<String>
   }
 
   /** Returns the time until which the messages between the two nodes can be drawn individually. */
-  private static double tellable(Recording recording, Set<String> focus, double begin) {
+  private static double readableUntil(Recording recording, Set<String> focus, double begin) {
     return between(recording, focus)
         .mapToDouble(message -> recording.secondsAtMicros(message.sentMicros()))
         .filter(at -> at >= begin)
         .sorted()
-        .skip(MOST_IN_FOCUS)
+        .skip(MAX_IN_FOCUS)
         .findFirst()
         .orElse(Double.MAX_VALUE);
   }

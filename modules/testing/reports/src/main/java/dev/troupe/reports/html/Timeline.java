@@ -13,15 +13,15 @@ import java.util.Set;
 /**
  * The leadership and writes in a trace. Times are seconds since the start of the recording.
  *
- * @param reigns the intervals in which nodes considered themselves leader
+ * @param tenures the intervals in which nodes considered themselves leader
  * @param writes the writes that reached a fence
  * @param marks the events that get a symbol, in order
  * @param resources the targets of writes: nodes, or replicated state machines
  */
-record Timeline(List<Reign> reigns, List<Write> writes, List<Mark> marks, Set<String> resources) {
+record Timeline(List<Tenure> tenures, List<Write> writes, List<Mark> marks, Set<String> resources) {
 
   /** An interval in which a node considered itself leader of this generation. */
-  record Reign(String node, long generation, double start, double end) {}
+  record Tenure(String node, long generation, double start, double end) {}
 
   /** The outcome of a write. */
   enum Fate {
@@ -71,8 +71,8 @@ record Timeline(List<Reign> reigns, List<Write> writes, List<Mark> marks, Set<St
   /** Builds the timeline in one pass over the trace, in time order. */
   private static final class Reader {
     private final Recording recording;
-    private final Map<String, Reign> open = new LinkedHashMap<>();
-    private final List<Reign> reigns = new ArrayList<>();
+    private final Map<String, Tenure> open = new LinkedHashMap<>();
+    private final List<Tenure> tenures = new ArrayList<>();
     private final List<Write> writes = new ArrayList<>();
     private final List<Mark> marks = new ArrayList<>();
     private final Set<String> resources = new LinkedHashSet<>();
@@ -91,7 +91,7 @@ record Timeline(List<Reign> reigns, List<Write> writes, List<Mark> marks, Set<St
           end(event.node(), at);
           open.put(
               event.node(),
-              new Reign(event.node(), event.number("generation"), at, recording.seconds()));
+              new Tenure(event.node(), event.number("generation"), at, recording.seconds()));
         }
         case "stepped-down", "crashed", "node-started", "node-restarted" -> end(event.node(), at);
         case "token-raised" -> resources.add(resource(event));
@@ -104,7 +104,7 @@ record Timeline(List<Reign> reigns, List<Write> writes, List<Mark> marks, Set<St
           // Other events may get a symbol below.
         }
       }
-      if (!recording.marks().untold().contains(event.what())) {
+      if (!recording.marks().unlisted().contains(event.what())) {
         marks.add(new Mark(at, event));
       }
     }
@@ -123,16 +123,16 @@ record Timeline(List<Reign> reigns, List<Write> writes, List<Mark> marks, Set<St
     }
 
     private void end(String node, double at) {
-      Reign reign = open.remove(node);
-      if (reign != null) {
-        reigns.add(new Reign(node, reign.generation(), reign.start(), at));
+      Tenure tenure = open.remove(node);
+      if (tenure != null) {
+        tenures.add(new Tenure(node, tenure.generation(), tenure.start(), at));
       }
     }
 
     Timeline timeline() {
-      reigns.addAll(open.values());
-      reigns.sort(Comparator.comparingDouble(Reign::start));
-      return new Timeline(List.copyOf(reigns), List.copyOf(writes), List.copyOf(marks), resources);
+      tenures.addAll(open.values());
+      tenures.sort(Comparator.comparingDouble(Tenure::start));
+      return new Timeline(List.copyOf(tenures), List.copyOf(writes), List.copyOf(marks), resources);
     }
   }
 }

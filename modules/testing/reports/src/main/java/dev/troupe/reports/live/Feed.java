@@ -36,11 +36,11 @@ final class Feed {
 
   /**
    * @param about the first message for each page
-   * @param untold events that are too frequent to show
+   * @param unlisted events that are too frequent to show
    */
-  Feed(ObjectNode about, List<String> untold) {
+  Feed(ObjectNode about, List<String> unlisted) {
     this.about = about;
-    this.telling = new TraceConverter(untold);
+    this.telling = new TraceConverter(unlisted);
   }
 
   synchronized void take(TraceEvent event) {

@@ -65,7 +65,7 @@ public final class LivePage implements AutoCloseable {
    */
   public record ByHand(Function<List<Fault>, String> script, String play) {}
 
-  private static final int MOST_BYTES = 10_000;
+  private static final int MAX_BYTES = 10_000;
 
   /** How often a stream checks that its world is still the current one. */
   private static final Duration ALIVE = Duration.ofMillis(200);
@@ -203,7 +203,7 @@ public final class LivePage implements AutoCloseable {
     }
     Click click;
     try (InputStream body = request.getRequestBody()) {
-      click = JSON.readValue(body.readNBytes(MOST_BYTES), Click.class);
+      click = JSON.readValue(body.readNBytes(MAX_BYTES), Click.class);
     } catch (JsonProcessingException e) {
       Web.say(request, 400, "not a click: " + e.getOriginalMessage());
       return;

@@ -22,11 +22,11 @@ import java.util.concurrent.CompletableFuture;
 final class NodeQueries implements AutoCloseable {
 
   /** Short, because a paused node does not respond. */
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private static final String EACH = "/*";
 
-  private final HttpClient client = Tooling.httpClient(PATIENCE);
+  private final HttpClient client = Tooling.httpClient(TIMEOUT);
 
   /**
    * Returns the request path with the name substituted for the braces, or with the default name.
@@ -79,7 +79,7 @@ final class NodeQueries implements AutoCloseable {
   }
 
   private CompletableFuture<JsonNode> get(URI node, String path) {
-    var request = HttpRequest.newBuilder(URI.create(node + path)).timeout(PATIENCE).build();
+    var request = HttpRequest.newBuilder(URI.create(node + path)).timeout(TIMEOUT).build();
     return client
         .sendAsync(request, BodyHandlers.ofString())
         .thenApply(NodeQueries::read)

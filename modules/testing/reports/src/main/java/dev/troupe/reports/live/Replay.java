@@ -116,7 +116,7 @@ public final class Replay {
   }
 
   private static List<TraceEvent> told(Recording run) {
-    var telling = new TraceConverter(run.marks().untold());
+    var telling = new TraceConverter(run.marks().unlisted());
     var told = new ArrayList<TraceEvent>();
     long tick = Long.MIN_VALUE;
     for (TraceEvent event :

@@ -24,7 +24,7 @@ final class ShownWorld {
   ShownWorld(World world, About about) {
     this.world = world;
     this.about = about;
-    this.feed = new Feed(facts(about, world.nodes()), about.marks().untold());
+    this.feed = new Feed(facts(about, world.nodes()), about.marks().unlisted());
     this.hand = new ManualFaults(world);
     world.onTrace(feed::take);
     tick();

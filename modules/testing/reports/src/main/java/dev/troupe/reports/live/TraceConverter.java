@@ -13,15 +13,15 @@ import java.util.Map;
 /** Converts a trace for the page. Writes are too frequent to list, so they are counted per node. */
 final class TraceConverter {
 
-  private final List<String> untold;
+  private final List<String> unlisted;
   private final List<TraceEvent> news = new ArrayList<>();
   private final Map<String, long[]> writes = new LinkedHashMap<>();
 
   /**
-   * @param untold events that are too frequent to show
+   * @param unlisted events that are too frequent to show
    */
-  TraceConverter(List<String> untold) {
-    this.untold = untold;
+  TraceConverter(List<String> unlisted) {
+    this.unlisted = unlisted;
   }
 
   void take(TraceEvent event) {
@@ -29,7 +29,7 @@ final class TraceConverter {
       case "write-accepted" -> writes.computeIfAbsent(event.node(), node -> new long[2])[0]++;
       case "write-refused" -> writes.computeIfAbsent(event.node(), node -> new long[2])[1]++;
       default -> {
-        if (!untold.contains(event.what())) {
+        if (!unlisted.contains(event.what())) {
           news.add(event);
         }
       }

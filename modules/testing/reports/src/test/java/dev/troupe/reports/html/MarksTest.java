@@ -18,7 +18,7 @@ class MarksTest {
       Marks.GENERAL
           .sign("takes the lock", Symbol.SQUARE, Colour.ALARM, "lock-taken")
           .line("lock renewed", "lock-renewed")
-          .untold("lock-asked");
+          .unlisted("lock-asked");
 
   private static Recording recording(Marks marks, String... events) {
     return new Recording(

@@ -11,7 +11,7 @@ import dev.troupe.harness.recording.AppliedFault.Kind;
 import dev.troupe.harness.recording.Recording;
 import dev.troupe.harness.world.Traffic;
 import dev.troupe.reports.html.Timeline.Fate;
-import dev.troupe.reports.html.Timeline.Reign;
+import dev.troupe.reports.html.Timeline.Tenure;
 import dev.troupe.reports.html.Timeline.Write;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -29,8 +29,8 @@ class TimelineTest {
             event(1_000, "n1", "leader-elected", "generation", 1),
             event(5_000, "n2", "leader-elected", "generation", 2),
             event(8_000, "n1", "stepped-down", "generation", 1));
-    assertThat(timeline.reigns())
-        .containsExactly(new Reign("n1", 1, 1, 8), new Reign("n2", 2, 5, 10));
+    assertThat(timeline.tenures())
+        .containsExactly(new Tenure("n1", 1, 1, 8), new Tenure("n2", 2, 5, 10));
   }
 
   @Test
@@ -40,15 +40,15 @@ class TimelineTest {
               timeline(
                       event(1_000, "n1", "leader-elected", "generation", 1),
                       event(2_000, "n1", end))
-                  .reigns())
-          .containsExactly(new Reign("n1", 1, 1, 2));
+                  .tenures())
+          .containsExactly(new Tenure("n1", 1, 1, 2));
     }
   }
 
   @Test
   void leadershipThatBeganBeforeZeroIsKept() {
-    assertThat(timeline(event(-4_000, "n1", "leader-elected", "generation", 1)).reigns())
-        .containsExactly(new Reign("n1", 1, -4, 10));
+    assertThat(timeline(event(-4_000, "n1", "leader-elected", "generation", 1)).tenures())
+        .containsExactly(new Tenure("n1", 1, -4, 10));
   }
 
   @Test
@@ -87,8 +87,8 @@ class TimelineTest {
   void leadersOfAnotherGroupAreNotDrawn() {
     var jobs = event(1_000, "n1", "leader-elected", "generation", 1, "group", "jobs");
     var other = event(2_000, "n2", "leader-elected", "generation", 1, "group", "ledger");
-    assertThat(timeline(Optional.of("jobs"), jobs, other).reigns())
-        .containsExactly(new Reign("n1", 1, 1, 10));
+    assertThat(timeline(Optional.of("jobs"), jobs, other).tenures())
+        .containsExactly(new Tenure("n1", 1, 1, 10));
   }
 
   @Test
@@ -97,8 +97,8 @@ class TimelineTest {
             timeline(
                     event(3_000, "n1", "stepped-down", "generation", 1),
                     event(1_000, "n1", "leader-elected", "generation", 1))
-                .reigns())
-        .containsExactly(new Reign("n1", 1, 1, 3));
+                .tenures())
+        .containsExactly(new Tenure("n1", 1, 1, 3));
   }
 
   @Test

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 public final class Browser implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final Process process;
   private final HttpClient http = HttpClient.newHttpClient();
@@ -137,7 +137,7 @@ public final class Browser implements AutoCloseable {
     answers.put(id, answer);
     socket.sendText(
         JSON.writeValueAsString(Map.of("id", id, "method", method, "params", parameters)), true);
-    return answer.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    return answer.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** The value of an expression in the page. */
@@ -149,7 +149,7 @@ public final class Browser implements AutoCloseable {
 
   /** Waits until the expression is true. */
   public void until(String script) throws Exception {
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     while (!value(script).equals("true")) {
       if (System.nanoTime() > end) {
         throw new AssertionError(

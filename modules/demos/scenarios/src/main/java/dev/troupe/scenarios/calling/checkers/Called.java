@@ -20,7 +20,7 @@ record Called(String node, long begun, long ended, boolean alone, boolean ok) {
   /**
    * The users' timeout. Failures of calls that began later than this before the end are not known.
    */
-  private static final long PATIENCE = 1_000_000;
+  private static final long TIMEOUT = 1_000_000;
 
   private static Called of(Call call) {
     Fields fields = fields(call);
@@ -46,7 +46,7 @@ record Called(String node, long begun, long ended, boolean alone, boolean ok) {
 
   /** Returns the calls of the last two seconds for which all outcomes are known. */
   static List<Called> last(List<Called> calls) {
-    long until = calls.stream().mapToLong(Called::ended).max().orElse(0) - PATIENCE;
+    long until = calls.stream().mapToLong(Called::ended).max().orElse(0) - TIMEOUT;
     return calls.stream()
         .filter(call -> call.begun() > until - LAST && call.begun() <= until)
         .toList();

@@ -20,10 +20,10 @@ public final class OneLeader implements Checker {
   public static final String NAME = "one-leader-at-a-time";
 
   /** One term of leadership: its subject, its node and its start. */
-  private record Reign(String of, String node, long since) {
-    static Reign of(Call signed) {
+  private record Tenure(String of, String node, long since) {
+    static Tenure of(Call signed) {
       Fields about = Seen.argument(signed);
-      return new Reign(
+      return new Tenure(
           signed.argument().path("of").asText(), about.text("node"), about.number("since"));
     }
   }
@@ -37,23 +37,23 @@ public final class OneLeader implements Checker {
   public CheckResult check(History history) {
     List<Call> signed = new ArrayList<>(history.calls("signed"));
     signed.sort(Comparator.comparingLong(call -> Seen.argument(call).number("at")));
-    Map<Reign, Call> last = new LinkedHashMap<>();
+    Map<Tenure, Call> last = new LinkedHashMap<>();
     Map<String, Call> newest = new LinkedHashMap<>();
     for (Call call : signed) {
-      Reign reign = Reign.of(call);
-      Call before = newest.put(reign.of(), call);
-      if (last.containsKey(reign) && !Reign.of(before).equals(reign)) {
+      Tenure tenure = Tenure.of(call);
+      Call before = newest.put(tenure.of(), call);
+      if (last.containsKey(tenure) && !Tenure.of(before).equals(tenure)) {
         String story =
             "%s%s acted as leader, then %s, and then %s again without an election"
                 .formatted(
-                    reign.of().isEmpty() ? "" : "of %s ".formatted(reign.of()),
-                    reign.node(),
-                    Reign.of(before).node(),
-                    reign.node());
+                    tenure.of().isEmpty() ? "" : "of %s ".formatted(tenure.of()),
+                    tenure.node(),
+                    Tenure.of(before).node(),
+                    tenure.node());
         return CheckResult.broken(NAME, story, List.of(story))
-            .shownBy(new Sketch().context(last.get(reign), before).culprit(call).draw(story));
+            .shownBy(new Sketch().context(last.get(tenure), before).culprit(call).draw(story));
       }
-      last.put(reign, call);
+      last.put(tenure, call);
     }
     return signed.isEmpty()
         ? CheckResult.unknown(NAME, "no leader acted")

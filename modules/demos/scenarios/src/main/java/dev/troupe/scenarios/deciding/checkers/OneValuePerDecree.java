@@ -24,7 +24,7 @@ public final class OneValuePerDecree implements Checker {
     var decrees = DecreeCalls.byDecree(history);
     List<String> evidence = new ArrayList<>();
     Sketch sketch = new Sketch();
-    decrees.forEach((decree, told) -> judge(decree, told, evidence, sketch));
+    decrees.forEach((decree, told) -> evaluate(decree, told, evidence, sketch));
     if (!evidence.isEmpty()) {
       return CheckResult.broken(
               NAME,
@@ -49,7 +49,8 @@ public final class OneValuePerDecree implements Checker {
     return Stream.concat(told.proposals().stream(), told.asks().stream());
   }
 
-  private static void judge(String decree, DecreeCalls told, List<String> evidence, Sketch sketch) {
+  private static void evaluate(
+      String decree, DecreeCalls told, List<String> evidence, Sketch sketch) {
     Optional<Call> first = Optional.empty();
     for (Call call : calls(told).toList()) {
       Optional<String> chosen = DecreeCalls.chosen(call);

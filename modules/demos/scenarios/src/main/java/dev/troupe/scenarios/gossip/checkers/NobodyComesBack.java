@@ -32,9 +32,9 @@ public final class NobodyComesBack implements Checker {
       MemberView sight = change.sight();
       var here = gone.computeIfAbsent(change.node(), any -> new TreeMap<>());
       Change before = here.get(sight.member());
-      boolean thisLife =
+      boolean thisIncarnation =
           before != null && !seen.reach().restarted(change.node(), before.at(), change.at());
-      boolean older = thisLife && sight.incarnation() <= before.sight().incarnation();
+      boolean older = thisIncarnation && sight.incarnation() <= before.sight().incarnation();
       if (sight.isGone()) {
         removals++;
         if (!older) {

@@ -32,8 +32,9 @@ public final class NobodyFailedNeedlessly implements Checker {
     for (Change failure : failures) {
       long trouble =
           seen.reach()
-              .troubled(failure.sight().member(), failure.at() - Times.HELD_AGAINST, failure.at());
-      if (trouble < Times.FORGIVEN) {
+              .faultyTime(
+                  failure.sight().member(), failure.at() - Times.HELD_AGAINST, failure.at());
+      if (trouble < Times.TOLERATED) {
         evidence.add("%s; it had been faulty for %s".formatted(failure, Times.seconds(trouble)));
       }
     }

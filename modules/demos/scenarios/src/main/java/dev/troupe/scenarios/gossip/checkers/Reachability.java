@@ -65,7 +65,7 @@ record Reachability(FaultTimeline faults, List<String> nodes) {
   }
 
   /** Returns the total time in this interval during which a node was faulty. */
-  long troubled(String node, long from, long to) {
+  long faultyTime(String node, long from, long to) {
     long sum = 0;
     for (long change : faults.moments()) {
       if (!faults.isReachable(node, change)) {

@@ -14,7 +14,7 @@ final class Times {
   /**
    * A shorter total fault within that time causes no verdict, because the member can still refute.
    */
-  static final long FORGIVEN = 3_000_000;
+  static final long TOLERATED = 3_000_000;
 
   private Times() {}
 

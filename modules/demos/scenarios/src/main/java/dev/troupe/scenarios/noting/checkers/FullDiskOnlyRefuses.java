@@ -32,7 +32,7 @@ public final class FullDiskOnlyRefuses implements Checker {
       if (new NotesReport(disk).isFull()) {
         full = Optional.of(disk);
       } else if (full.isPresent()) {
-        var judged = judge(history, full.get(), disk);
+        var judged = evaluate(history, full.get(), disk);
         if (judged.isPresent()) {
           return judged.get();
         }
@@ -46,7 +46,7 @@ public final class FullDiskOnlyRefuses implements Checker {
             NAME, "a disk was full %d times, and its node kept running".formatted(times));
   }
 
-  private static Optional<CheckResult> judge(History history, Call full, Call room) {
+  private static Optional<CheckResult> evaluate(History history, Call full, Call room) {
     String node = new NotesReport(full).node();
     long from = new NotesReport(full).at();
     long to = new NotesReport(room).at();

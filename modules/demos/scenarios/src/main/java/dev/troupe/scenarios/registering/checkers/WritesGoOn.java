@@ -132,11 +132,11 @@ public final class WritesGoOn implements Checker {
       if (faults.areWell(nodes, at) || !isSteady(at)) {
         return false;
       }
-      var afflicted = afflicted(at);
+      var faultyNodes = faultyNodes(at);
       String asked = clients.getOrDefault(client(write), "");
-      return afflicted.size() < nodes.size()
-          && !afflicted.contains(asked)
-          && leader(at).map(who -> !isSlow(who, afflicted, at)).orElse(true);
+      return faultyNodes.size() < nodes.size()
+          && !faultyNodes.contains(asked)
+          && leader(at).map(who -> !isSlow(who, faultyNodes, at)).orElse(true);
     }
 
     /**
@@ -152,7 +152,7 @@ public final class WritesGoOn implements Checker {
      * Returns the faulty nodes: the smallest set without which the rest is healthy, or the union if
      * there are several. Returns all nodes if no minority suffices.
      */
-    private SortedSet<String> afflicted(long at) {
+    private SortedSet<String> faultyNodes(long at) {
       var explanations = new ArrayList<List<String>>();
       for (List<String> some : minorities) {
         if (explanations.stream().noneMatch(some::containsAll)
@@ -164,8 +164,8 @@ public final class WritesGoOn implements Checker {
           explanations.isEmpty() ? nodes : explanations.stream().flatMap(List::stream).toList());
     }
 
-    private boolean isSlow(String leader, SortedSet<String> afflicted, long at) {
-      return afflicted.contains(leader)
+    private boolean isSlow(String leader, SortedSet<String> faultyNodes, long at) {
+      return faultyNodes.contains(leader)
           && nodes.stream()
               .anyMatch(
                   node ->

@@ -17,7 +17,7 @@ final class DetectorBounds {
    * A silence up to this causes no failure verdict: the acceptable pause, a suspect's time to
    * respond, and one heartbeat interval.
    */
-  static final long FORGIVEN = 4_000_000;
+  static final long TOLERATED = 4_000_000;
 
   /**
    * An observer may not notice a shorter pause of its own, and may decide before it reads its

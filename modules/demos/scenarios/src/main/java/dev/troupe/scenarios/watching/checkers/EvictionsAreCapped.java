@@ -35,7 +35,7 @@ public final class EvictionsAreCapped implements Checker {
     for (Change change : watched.changes()) {
       if (change.isFailure()) {
         failures++;
-        judge(change, watched, levels, cap, evidence);
+        evaluate(change, watched, levels, cap, evidence);
       }
       levels.take(change);
     }
@@ -47,7 +47,7 @@ public final class EvictionsAreCapped implements Checker {
             NAME, counted + "; %d exceeded the cap".formatted(evidence.size()), evidence);
   }
 
-  private static void judge(
+  private static void evaluate(
       Change failure, WatchHistory watched, Levels levels, int cap, List<String> evidence) {
     int failed = 0;
     int vanished = 1; // the peer being failed

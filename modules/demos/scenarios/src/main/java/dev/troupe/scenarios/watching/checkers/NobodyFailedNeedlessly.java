@@ -21,6 +21,7 @@ public final class NobodyFailedNeedlessly implements Checker {
 
   @Override
   public CheckResult check(History history) {
-    return new UnjustifiedVerdicts(NAME, Change::isFailure, DetectorBounds.FORGIVEN).check(history);
+    return new UnjustifiedVerdicts(NAME, Change::isFailure, DetectorBounds.TOLERATED)
+        .check(history);
   }
 }

@@ -11,9 +11,9 @@ import java.util.function.Predicate;
  *
  * @param name the checker's name
  * @param verdicts selects the changes to check
- * @param forgiven the longest tolerated silence, in microseconds
+ * @param tolerated the longest tolerated silence, in microseconds
  */
-record UnjustifiedVerdicts(String name, Predicate<Change> verdicts, long forgiven) {
+record UnjustifiedVerdicts(String name, Predicate<Change> verdicts, long tolerated) {
 
   private static final long STEP = 10_000;
 
@@ -26,7 +26,7 @@ record UnjustifiedVerdicts(String name, Predicate<Change> verdicts, long forgive
     List<String> evidence = new ArrayList<>();
     for (Change change : judged) {
       long silence = silence(watched.hearing(change.peer(), change.node()), change.at());
-      if (silence <= forgiven) {
+      if (silence <= tolerated) {
         evidence.add(
             "%s, which had been silent for at most %s"
                 .formatted(change, DetectorBounds.seconds(silence)));

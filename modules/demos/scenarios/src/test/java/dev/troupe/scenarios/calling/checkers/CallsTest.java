@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 class CallsTest {
 
   private static final int EACH = 10_000; // microseconds from one call to the next
-  private static final int PATIENCE = 1_000_000;
+  private static final int TIMEOUT = 1_000_000;
 
   private final Lines lines = new Lines();
 
   /** A call that was begun then; the history has it only when it has ended. */
   private void called(long begun, boolean alone, boolean ok) {
-    long took = ok ? 1000 : PATIENCE;
+    long took = ok ? 1000 : TIMEOUT;
     lines.call(
         0,
         "called",

@@ -157,14 +157,14 @@ class MembershipCheckersTest {
   void threeSecondsOfFaultsJustifyAFailure() {
     for (String[] trouble :
         List.of(new String[] {"paused", "resumed"}, new String[] {"crashed", "up"})) {
-      failed(troubled(trouble, 3.1), HOLDS);
-      failed(troubled(trouble, 2.9), BROKEN);
+      failed(faultyTime(trouble, 3.1), HOLDS);
+      failed(faultyTime(trouble, 2.9), BROKEN);
     }
     failed(Story.calm().link(2, 1, 2, "drop").sees(9, 1, 2, "down", 1, 0), HOLDS);
     failed(Story.calm().link(2, 2, 3, "stall").sees(9, 1, 2, "down", 1, 0), HOLDS);
   }
 
-  private static Story troubled(String[] trouble, double seconds) {
+  private static Story faultyTime(String[] trouble, double seconds) {
     return Story.calm()
         .fault(2, trouble[0], 2)
         .fault(2 + seconds, trouble[1], 2)

@@ -27,13 +27,13 @@ class OrderCheckersTest {
   @Test
   void noReadIsUnknown() {
     var history = new Story().placed("c/1", Type.OK).history();
-    assertThat(JUDGES).allMatch(judge -> judge.check(history).verdict() == UNKNOWN);
+    assertThat(JUDGES).allMatch(evaluate -> evaluate.check(history).verdict() == UNKNOWN);
   }
 
   @Test
   void noAcknowledgedOrderIsUnknown() {
     var history = new Story().placed("c/1", Type.FAIL).read(new Shop()).history();
-    assertThat(JUDGES).allMatch(judge -> judge.check(history).verdict() == UNKNOWN);
+    assertThat(JUDGES).allMatch(evaluate -> evaluate.check(history).verdict() == UNKNOWN);
   }
 
   @Test
@@ -42,7 +42,7 @@ class OrderCheckersTest {
     int order = story.invoke("c/1", "anvil", 2);
     int read = story.invokeRead();
     var history = story.end(order, Type.OK).endRead(read, new Shop()).history();
-    assertThat(JUDGES).allMatch(judge -> judge.check(history).verdict() == UNKNOWN);
+    assertThat(JUDGES).allMatch(evaluate -> evaluate.check(history).verdict() == UNKNOWN);
   }
 
   @Test

@@ -65,13 +65,13 @@ class OrderLawsTest {
     List<String> broken() {
       var history = story.read(shop).history();
       SortedSet<String> broken = new TreeSet<>();
-      for (Checker judge : JUDGES) {
-        var result = judge.check(history);
+      for (Checker evaluate : JUDGES) {
+        var result = evaluate.check(history);
         if (result.verdict() == BROKEN) {
           assertThat(result.evidence()).isNotEmpty();
-          broken.add(judge.name());
+          broken.add(evaluate.name());
         } else {
-          assertThat(result.verdict()).as(judge.name()).isEqualTo(HOLDS);
+          assertThat(result.verdict()).as(evaluate.name()).isEqualTo(HOLDS);
         }
       }
       return List.copyOf(broken);
