@@ -47,6 +47,10 @@ final class BlockIndex {
     return starts.length;
   }
 
+  byte[] firstKey() {
+    return starts.length == 0 ? new byte[0] : Arrays.copyOfRange(all.array(), HEAD, end(0));
+  }
+
   Block get(int number) {
     int at = starts[number];
     return new Block(all.getLong(at), all.getInt(at + 8), all.getInt(at + 12));

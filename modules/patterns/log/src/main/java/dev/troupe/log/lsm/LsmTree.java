@@ -29,7 +29,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class LsmTree implements Closeable {
 
-  /** A file is merged with the newer ones if it is at most this many times their total size. */
+  /** A run is merged with the newer ones if it is at most this many times their total size. */
   private static final int MAX_SIZE_RATIO = 2;
 
   private static final String DISCARDED = ".gone";
@@ -58,9 +58,9 @@ public final class LsmTree implements Closeable {
    * Everything except {@link #fresh}.
    *
    * @param frozen the entries that are being flushed to a file
-   * @param files newest first
+   * @param runs newest first
    */
-  private record View(NavigableMap<byte[], byte[]> frozen, List<TableFile> files) {}
+  private record View(NavigableMap<byte[], byte[]> frozen, List<SortedRun> runs) {}
 
   private final Storage storage;
   private final Supplier<Survivors> survivors;
@@ -69,11 +69,13 @@ public final class LsmTree implements Closeable {
   private BiConsumer<byte[], byte[]> listener = (key, value) -> {};
   private volatile View view = new View(NOTHING, List.of());
 
-  /** Files that are being written and are not in the view yet. */
+  private volatile long maxFileBytes = Long.MAX_VALUE;
+
+  /** The ranges of the runs that are being written and are not in the view yet. */
   private final Set<String> inProgress = new TreeSet<>();
 
-  /** Files that have left the view. They stay open because a read may still use them. */
-  private final List<TableFile> merged = new ArrayList<>();
+  /** Runs that have left the view. They stay open because a read may still use them. */
+  private final List<SortedRun> merged = new ArrayList<>();
 
   /**
    * Creates an empty tree.
@@ -97,6 +99,14 @@ public final class LsmTree implements Closeable {
     this.families = families;
   }
 
+  /**
+   * Makes later flushes and merges start a new file once the entries of one have this size. By
+   * default each writes a single file, which is all that older builds can read.
+   */
+  public void limitFileSize(long bytes) {
+    maxFileBytes = bytes;
+  }
+
   /** Returns those of the files that are not in the folder. */
   public List<String> lacks(Collection<String> files) throws IOException {
     var lacking = new ArrayList<>(files);
@@ -110,20 +120,10 @@ public final class LsmTree implements Closeable {
    * @param files as returned by {@link Writing#write}
    */
   public void restore(List<String> files) throws IOException {
-    var opened = new ArrayList<TableFile>();
-    try {
-      for (String file : files) {
-        opened.add(TableFile.open(storage, file));
-      }
-    } catch (IOException e) {
-      for (TableFile file : opened) {
-        file.close();
-      }
-      throw e;
-    }
+    List<SortedRun> opened = SortedRun.open(storage, files);
     synchronized (this) {
-      merged.addAll(view.files());
-      view = new View(NOTHING, List.copyOf(opened));
+      merged.addAll(view.runs());
+      view = new View(NOTHING, opened);
     }
     fresh = new TreeMap<>(Arrays::compareUnsigned);
   }
@@ -155,11 +155,11 @@ public final class LsmTree implements Closeable {
       }
     }
     byte[] family = families.apply(key);
-    for (TableFile file : now.files()) {
-      if (!file.mayHave(family)) {
+    for (SortedRun run : now.runs()) {
+      if (!run.mayHave(key, family)) {
         continue;
       }
-      Entries found = file.from(key);
+      Entries found = run.from(key);
       if (found.next() && Arrays.equals(found.key(), key)) {
         return Optional.ofNullable(found.value());
       }
@@ -169,32 +169,39 @@ public final class LsmTree implements Closeable {
 
   /** Returns the entries from this key on. The cursor is valid until the next put. */
   public Entries from(byte[] key) throws IOException {
-    return from(key, file -> true);
+    return from(key, new byte[0]);
+  }
+
+  /** Returns the entries with this prefix from this key on, valid until the next put. */
+  public Entries from(byte[] key, byte[] prefix) throws IOException {
+    return from(key, prefix, run -> true);
   }
 
   /** Returns the entries of the key's family from this key on, valid until the next put. */
   public Entries family(byte[] key) throws IOException {
     byte[] family = families.apply(key);
-    Entries all = from(key, file -> file.mayHave(family));
-    return new Family(all, family);
+    return from(key, family, run -> run.mayHave(key, family));
   }
 
-  private Entries from(byte[] key, Predicate<TableFile> which) throws IOException {
+  private Entries from(byte[] key, byte[] prefix, Predicate<SortedRun> which) throws IOException {
     View now = view;
     var sources = new ArrayList<Entries>();
     sources.add(Entries.of(fresh, key));
     sources.add(Entries.of(now.frozen(), key));
-    now.files().stream().filter(which).forEach(file -> sources.add(file.from(key)));
-    return new Kept(new Merged(sources), (any, value) -> true);
+    now.runs().stream().filter(which).forEach(run -> sources.add(run.from(key)));
+    return new Kept(new Prefixed(new Merged(sources), prefix), (any, value) -> true);
   }
 
-  /** Stops at the end of the family. */
-  private record Family(Entries all, byte[] family) implements Entries {
+  static boolean startsWith(byte[] key, byte[] prefix) {
+    return key.length >= prefix.length
+        && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
+  }
+
+  /** Stops at the first key without the prefix, even if that is a tombstone. */
+  private record Prefixed(Entries all, byte[] prefix) implements Entries {
     @Override
     public boolean next() throws IOException {
-      return all.next()
-          && all.key().length >= family.length
-          && Arrays.equals(all.key(), 0, family.length, family, 0, family.length);
+      return all.next() && startsWith(all.key(), prefix);
     }
 
     @Override
@@ -244,7 +251,7 @@ public final class LsmTree implements Closeable {
         all.putAll(fresh);
         fresh = all;
       }
-      view = new View(Collections.unmodifiableNavigableMap(fresh), view.files());
+      view = new View(Collections.unmodifiableNavigableMap(fresh), view.runs());
       fresh = new TreeMap<>(Arrays::compareUnsigned);
     }
     View frozen = view;
@@ -255,86 +262,88 @@ public final class LsmTree implements Closeable {
     if (then.frozen().isEmpty()) {
       return thaw(then, List.of());
     }
-    long from = then.files().isEmpty() ? 0 : span(then.files().getFirst().name(), 1);
+    long from = then.runs().isEmpty() ? 0 : then.runs().getFirst().upTo();
     Entries entries = Entries.of(then.frozen(), new byte[0]);
-    return thaw(then, List.of(write(name(from, index), entries, then.frozen().size())));
+    return thaw(then, List.of(write(SortedRun.range(from, index), entries, then.frozen().size())));
   }
 
-  /** Replaces the frozen entries with their file, unless the tree was restored meanwhile. */
-  private synchronized List<String> thaw(View then, List<TableFile> written) throws IOException {
-    written.forEach(file -> inProgress.remove(file.name()));
+  /** Replaces the frozen entries with their run, unless the tree was restored meanwhile. */
+  private synchronized List<String> thaw(View then, List<SortedRun> written) throws IOException {
+    written.forEach(run -> inProgress.remove(SortedRun.range(run.after(), run.upTo())));
     if (view.frozen() != then.frozen()) {
       merged.addAll(written);
       throw new IOException("the content of the tree was replaced while it was being flushed");
     }
-    view = new View(NOTHING, Stream.concat(written.stream(), view.files().stream()).toList());
+    view = new View(NOTHING, Stream.concat(written.stream(), view.runs().stream()).toList());
     return files();
   }
 
-  private TableFile write(String name, Entries entries, long expectedFamilies) throws IOException {
+  private SortedRun write(String range, Entries entries, long expectedFamilies) throws IOException {
     synchronized (this) {
-      inProgress.add(name);
+      inProgress.add(range);
     }
     try {
-      return TableFile.write(storage, name, entries, families, expectedFamilies);
+      return SortedRun.write(storage, range, entries, families, expectedFamilies, maxFileBytes);
     } catch (IOException e) {
       synchronized (this) {
-        inProgress.remove(name);
+        inProgress.remove(range);
       }
       throw e;
     }
   }
 
+  private static Stream<TableFile> files(List<SortedRun> runs) {
+    return runs.stream().flatMap(run -> run.files().stream());
+  }
+
   /** The names of all files, the newest first. */
   private List<String> files() {
-    return view.files().stream().map(TableFile::name).toList();
-  }
-
-  private static String name(long after, long upTo) {
-    return "%016x-%016x%s".formatted(after, upTo, TableFile.SUFFIX);
-  }
-
-  /** Returns the first (0) or the second (1) log index in a file's name. */
-  private static long span(String name, int which) {
-    return Long.parseUnsignedLong(name.substring(which * 17, which * 17 + 16), 16);
+    return files(view.runs()).map(TableFile::name).toList();
   }
 
   /**
-   * Returns a job that merges the newest files, if they have grown about as large as the next older
+   * Returns a job that merges the newest runs, if they have grown about as large as the next older
    * one. Merges must not overlap.
    */
   public Optional<Writing> merge() {
-    List<TableFile> files = view.files();
+    List<SortedRun> runs = view.runs();
     int count = 0;
     long size = 0;
-    while (count < files.size()
-        && (count == 0 || files.get(count).size() <= MAX_SIZE_RATIO * size)) {
-      size += files.get(count++).size();
+    while (count < runs.size() && (count == 0 || runs.get(count).size() <= MAX_SIZE_RATIO * size)) {
+      size += runs.get(count++).size();
     }
-    List<TableFile> some = files.subList(0, count);
+    List<SortedRun> some = runs.subList(0, count);
     return count < 2 ? Optional.empty() : Optional.of(() -> merge(some));
   }
 
+  /** Merges all runs into one without garbage. On any thread, but not during a merge. */
+  public void compact() throws IOException {
+    List<SortedRun> runs = view.runs();
+    if (!runs.isEmpty()) {
+      merge(runs);
+    }
+  }
+
   /**
-   * Reads all files, and merges them into one if more than a third of their entries' bytes is
-   * garbage. On any thread, but not during a merge.
+   * Reads all files, and merges them if more than a third of their entries' bytes is garbage. On
+   * any thread, but not during a merge.
    *
    * @throws dev.troupe.log.storage.CorruptFileException if a file is damaged
    */
   public void compactIfWorthwhile() throws IOException {
-    List<TableFile> files = view.files();
+    List<SortedRun> runs = view.runs();
     long total = 0;
-    for (TableFile file : files) {
+    for (TableFile file : files(runs).toList()) {
       TableFile.open(storage, file.name()).close(); // checks the index and the filter on disk
       total += file.entryBytes();
     }
     long live = 0;
-    var all = new Merged(files.stream().map(file -> file.from(new byte[0])).toList());
+    var all = new Merged(runs.stream().map(run -> run.from(new byte[0])).toList());
     for (Entries at = new Kept(all, survivors.get()); at.next(); ) {
       live += TableFile.entryBytes(at.key(), at.value());
     }
     if (3 * live < 2 * total) {
-      merge(files);
+      merge(runs);
     }
   }
 
@@ -351,12 +360,12 @@ public final class LsmTree implements Closeable {
 
   /** Returns the index of the last log entry that these files, newest first, contain; or 0. */
   public static long lastIndex(List<String> files) {
-    return files.isEmpty() ? 0 : span(files.getFirst(), 1);
+    return files.isEmpty() ? 0 : SortedRun.upTo(files.getFirst());
   }
 
   /** Returns the size of the files in use. On any thread. */
   public long bytes() {
-    return view.files().stream().mapToLong(TableFile::size).sum();
+    return view.runs().stream().mapToLong(SortedRun::size).sum();
   }
 
   /** Returns the size of the table files in the folder that are not in use. On any thread. */
@@ -373,25 +382,24 @@ public final class LsmTree implements Closeable {
     return bytes;
   }
 
-  private List<String> merge(List<TableFile> some) throws IOException {
-    var all = new Merged(some.stream().map(file -> file.from(new byte[0])).toList());
-    boolean toTheOldest = view.files().getLast() == some.getLast();
-    String name = name(span(some.getLast().name(), 0), span(some.getFirst().name(), 1));
-    var survivors = this.survivors.get();
-    Entries needed = toTheOldest ? new Kept(all, survivors) : all;
-    var one = write(name, needed, some.stream().mapToLong(TableFile::estimatedFamilies).sum());
+  private List<String> merge(List<SortedRun> some) throws IOException {
+    var all = new Merged(some.stream().map(run -> run.from(new byte[0])).toList());
+    boolean toTheOldest = view.runs().getLast() == some.getLast();
+    String range = SortedRun.range(some.getLast().after(), some.getFirst().upTo());
+    Entries needed = toTheOldest ? new Kept(all, survivors.get()) : all;
+    var one = write(range, needed, files(some).mapToLong(TableFile::estimatedFamilies).sum());
     synchronized (this) {
-      inProgress.remove(name);
-      var files = new ArrayList<>(view.files());
-      int at = files.indexOf(some.getFirst());
+      inProgress.remove(range);
+      var runs = new ArrayList<>(view.runs());
+      int at = runs.indexOf(some.getFirst());
       if (at < 0) { // the tree was restored meanwhile
         one.close();
         return files();
       }
-      files.subList(at, at + some.size()).clear();
-      files.add(at, one);
+      runs.subList(at, at + some.size()).clear();
+      runs.add(at, one);
       merged.addAll(some);
-      view = new View(view.frozen(), List.copyOf(files));
+      view = new View(view.frozen(), List.copyOf(runs));
     }
     return files();
   }
@@ -417,16 +425,18 @@ public final class LsmTree implements Closeable {
 
   /** Does the fast half of {@link #clean}: renames the files, for {@link #deleteDiscarded}. */
   public synchronized void discard(Collection<String> kept) throws IOException {
-    for (TableFile file : merged) {
-      file.close();
+    for (SortedRun run : merged) {
+      run.close();
     }
     merged.clear();
     var needed = new ArrayList<>(kept);
     needed.addAll(files());
-    needed.addAll(inProgress);
+
     for (String file : storage.list()) {
       String table = file.replace(TableFile.UNFINISHED, "");
-      if (table.endsWith(TableFile.SUFFIX) && !needed.contains(table)) {
+      if (table.endsWith(TableFile.SUFFIX)
+          && !needed.contains(table)
+          && !inProgress.contains(SortedRun.range(table))) {
         storage.rename(file, file + DISCARDED);
       }
     }
@@ -434,8 +444,8 @@ public final class LsmTree implements Closeable {
 
   @Override
   public synchronized void close() throws IOException {
-    for (TableFile file : Stream.concat(merged.stream(), view.files().stream()).toList()) {
-      file.close();
+    for (SortedRun run : Stream.concat(merged.stream(), view.runs().stream()).toList()) {
+      run.close();
     }
     merged.clear();
   }

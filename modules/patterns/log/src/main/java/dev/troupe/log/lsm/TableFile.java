@@ -11,6 +11,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import java.util.zip.CRC32C;
 
@@ -29,6 +30,9 @@ final class TableFile implements Closeable {
 
   /** The suffix of a file while it is being written. */
   static final String UNFINISHED = ".tmp";
+
+  /** The size of an entry without its key and value. */
+  static final int MIN_ENTRY_BYTES = Short.BYTES + Integer.BYTES;
 
   /** "TroupeLS" */
   private static final long MAGIC = 0x54726f7570654c53L;
@@ -50,6 +54,7 @@ final class TableFile implements Closeable {
   private final ReadFile in;
   private final long size;
   private final BlockIndex blocks;
+  private final byte[] firstKey;
 
   /** Null in an older file. */
   private final KeyFilter filter;
@@ -61,23 +66,28 @@ final class TableFile implements Closeable {
     this.in = in;
     this.size = size;
     this.blocks = blocks;
+    this.firstKey = blocks.firstKey();
     this.filter = filter;
   }
 
   /**
    * Writes the entries to a file, atomically and durably.
    *
+   * @param prefix names the file while it is being written
+   * @param naming returns the final name, without its suffix, for a fingerprint of the content
    * @param families maps each key to what the Bloom filter stores for it
    * @param expectedFamilies an estimate of their number
    */
   static TableFile write(
       Storage storage,
-      String name,
+      String prefix,
+      LongFunction<String> naming,
       Entries entries,
       UnaryOperator<byte[]> families,
       long expectedFamilies)
       throws IOException {
-    String temporary = name + UNFINISHED;
+    String temporary = prefix + SUFFIX + UNFINISHED;
+    String name;
     if (storage.list().contains(temporary)) {
       storage.delete(temporary);
     }
@@ -110,6 +120,7 @@ final class TableFile implements Closeable {
       var footer = ByteBuffer.allocate(FOOTER_BYTES).putLong(MAGIC).putInt(VERSION).putLong(end);
       footer.putInt(index.length).putInt(checksum(index)).putInt(filter.length);
       out.append(footer.rewind());
+      name = naming.apply(end << 32 | Integer.toUnsignedLong(checksum(index))) + SUFFIX;
       out.force();
     } catch (IOException e) {
       try {
@@ -229,11 +240,15 @@ final class TableFile implements Closeable {
   }
 
   static int entryBytes(byte[] key, byte[] value) {
-    return Short.BYTES + key.length + Integer.BYTES + value.length;
+    return MIN_ENTRY_BYTES + key.length + (value == null ? 0 : value.length);
   }
 
   long estimatedFamilies() {
     return filter == null ? size / TYPICAL_FAMILY_BYTES : filter.estimatedKeys();
+  }
+
+  byte[] firstKey() {
+    return firstKey;
   }
 
   String name() {

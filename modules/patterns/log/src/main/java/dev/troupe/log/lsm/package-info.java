@@ -9,16 +9,17 @@
  * snapshot, and another node catches up by copying the ones that it lacks. Writes that were not
  * flushed are lost in a crash; the user of the tree replays them from its own log.
  *
- * <p><b>Design.</b> A file is named after the range of log entries that it contains. New files are
- * small, and are merged with older ones of similar size, so there are few. A separate scan merges
- * all files if a third of them is garbage. A lookup reads the newest file first, and skips files by
- * their Bloom filters. Memory holds the filters and the first key of each 32 KiB block.
+ * <p><b>Design.</b> Each flush writes a sorted run: one or more files of bounded size, named after
+ * the range of log entries that they contain. New runs are small, and are merged with older ones of
+ * similar size, so there are few. A separate scan merges all files if a third of them is garbage. A
+ * lookup reads the newest file first, and skips files by their Bloom filters. Memory holds the
+ * filters and the first key of each 32 KiB block.
  *
  * <p><b>Errors.</b> {@link dev.troupe.log.storage.CorruptFileException} if a checksum does not
  * match.
  *
- * <p><b>Limitations.</b> Blocks are not compressed, and only the operating system caches them. The
- * size of a file is not bounded, so a full merge needs free space for all live data.
+ * <p><b>Limitations.</b> Blocks are not compressed, and only the operating system caches them. A
+ * merge keeps its input until it completes, so a full one needs free space for all live data.
  *
  * <p><b>Source.</b> O'Neil and others, "The Log-Structured Merge-Tree", Acta Informatica 1996.
  */

@@ -57,6 +57,7 @@ class LsmTreeTest {
   private static boolean live(Random random) throws IOException {
     var storage = new FaultyStorage();
     var tree = new LsmTree(storage, () -> (key, value) -> true);
+    tree.limitFileSize(random.nextBoolean() ? 10_000 : Long.MAX_VALUE);
     var model = new TreeMap<String, String>();
     List<String> files = List.of();
     var saved = new TreeMap<String, String>();
@@ -103,6 +104,7 @@ class LsmTreeTest {
   @Test
   void aFamilyIsReadByItself() throws IOException {
     tree = new LsmTree(storage, () -> (key, value) -> true, key -> Arrays.copyOf(key, 2));
+    tree.limitFileSize(50); // families straddle files
     for (int i = 0; i < 300; i++) {
       tree.put(bytes("%02d-%d".formatted(i % 90 + 1, i)), bytes("" + i));
       if (i % 30 == 29) {
@@ -225,5 +227,33 @@ class LsmTreeTest {
     var files = tree.freeze(2).write();
     tree.clean(files);
     assertThat(storage.list()).isEqualTo(files);
+  }
+
+  private List<String> flushHundredKeys() throws IOException {
+    tree.limitFileSize(1000);
+    IntStream.range(100, 200).forEach(i -> tree.put(bytes("k" + i), new byte[90]));
+    return tree.freeze(1).write();
+  }
+
+  @Test
+  void flushesAndMergesWriteFilesOfBoundedSize() throws IOException {
+    assertThat(flushHundredKeys()).hasSize(10);
+    tree.delete(bytes("k100"));
+    tree.freeze(2).write();
+    tree.compact();
+    tree.clean(List.of());
+    assertThat(all(tree, "")).hasSize(99);
+    assertThat(storage.list()).hasSize(10);
+    for (String file : storage.list()) {
+      assertThat(storage.size(file)).isLessThan(1200);
+    }
+  }
+
+  @Test
+  void sameRangeDividedAtOtherKeysHasOtherFileNames() throws IOException {
+    var other = new LsmTree(new FaultyStorage(), () -> (key, value) -> true);
+    other.limitFileSize(1000);
+    IntStream.range(101, 200).forEach(i -> other.put(bytes("k" + i), new byte[90]));
+    assertThat(other.freeze(1).write()).doesNotContainAnyElementsOf(flushHundredKeys());
   }
 }
