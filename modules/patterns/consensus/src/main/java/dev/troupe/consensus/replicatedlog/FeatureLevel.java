@@ -33,8 +33,11 @@ public final class FeatureLevel {
   /** The first level above {@link #INITIAL}. Compare with this constant to gate a change. */
   public static final int LEVEL_1 = 1;
 
+  /** The level after {@link #LEVEL_1}. */
+  public static final int LEVEL_2 = 2;
+
   /** The highest level that this build supports. It grows, so never gate a change on it. */
-  public static final int NEWEST = LEVEL_1;
+  public static final int NEWEST = LEVEL_2;
 
   private FeatureLevel() {}
 }

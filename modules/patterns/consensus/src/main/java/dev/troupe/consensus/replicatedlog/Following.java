@@ -66,6 +66,10 @@ final class Following implements Role {
       return Candidacy.stand(server, now);
     }
     if (server.founding().isPending()) {
+      if (!server.machine.allowsBootstrap()) {
+        standAt = now + server.settings.timing().heartbeat().toNanos();
+        return this;
+      }
       server.founding().ask();
     }
     standAt = now + server.timeout();

@@ -252,6 +252,10 @@ final class Machine {
     }
   }
 
+  boolean allowsBootstrap() {
+    return user.allowsBootstrap();
+  }
+
   boolean wantsSnapshot() {
     return user.wantsSnapshot();
   }

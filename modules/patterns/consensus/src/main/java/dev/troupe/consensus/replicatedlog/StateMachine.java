@@ -47,6 +47,15 @@ public interface StateMachine {
   }
 
   /**
+   * Returns whether this member may start a new group together with the other initial voters. It is
+   * asked repeatedly while the member's log is blank. Return false while the group may exist
+   * elsewhere; the member then waits for its leader.
+   */
+  default boolean allowsBootstrap() {
+    return true;
+  }
+
+  /**
    * Validates a command before the leader appends it. Reject every command that would make {@link
    * #apply} throw, such as one that cannot be decoded.
    *
