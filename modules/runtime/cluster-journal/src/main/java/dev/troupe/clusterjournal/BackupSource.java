@@ -1,5 +1,6 @@
 package dev.troupe.clusterjournal;
 
+import dev.troupe.clusterjournal.Admin.Catalog;
 import dev.troupe.clusterjournal.Journal.BackupBegun;
 import dev.troupe.clusterjournal.Journal.BackupEnded;
 import dev.troupe.clusterjournal.Journal.Entities;
@@ -96,9 +97,12 @@ final class BackupSource {
   }
 
   /** Returns the records in the order of a {@link BackupFile}. */
-  Source<Object, NotUsed> records() {
+  Source<Object, NotUsed> records(Catalog catalog) {
     At start = At.before(List.of(ReadEntities.FIRST));
-    return Source.<Object>single(new BackupBegun(backup))
+    return Source.<Object>from(
+            catalog.equals(Catalog.NONE)
+                ? List.of(new BackupBegun(backup))
+                : List.of(new BackupBegun(backup), catalog))
         .concatLazy(Source.unfoldAsync(start, this::step).mapConcat(records -> records))
         .concatLazy(Source.lazyCompletionStage(() -> end(Slices.ALL, 0)));
   }

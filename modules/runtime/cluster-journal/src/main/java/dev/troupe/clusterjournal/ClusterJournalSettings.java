@@ -16,6 +16,7 @@ import java.util.TreeSet;
  *
  * @param nodes the nodes that store the journal; empty if this journal is not used
  * @param node this node's name; empty for its hostname
+ * @param journalId the identity that the journal must have; 0 for any
  * @param groups the number of Raft groups
  * @param copies the replication factor
  * @param patience the request timeout
@@ -24,6 +25,7 @@ import java.util.TreeSet;
 record ClusterJournalSettings(
     List<NodeId> nodes,
     String node,
+    long journalId,
     int groups,
     int copies,
     Duration patience,
@@ -47,9 +49,6 @@ record ClusterJournalSettings(
    */
   static final int RESTORE_BYTES = 512;
 
-  /** Pekko's fixed number of slices. */
-  static final int SLICES = 1024;
-
   /**
    * @throws dev.troupe.core.settings.SettingsException naming the key of a value that cannot work
    */
@@ -62,7 +61,7 @@ record ClusterJournalSettings(
           PATH + ".nodes",
           "list at least replication-factor = %d distinct nodes".formatted(copies));
     }
-    int groups = keys.integer(PATH + ".groups", 1, SLICES);
+    int groups = keys.integer(PATH + ".groups", 1, Slices.COUNT);
     if (Integer.bitCount(groups) != 1) {
       throw keys.refuse(PATH + ".groups", "use a power of two: 1, 2, 4 or more");
     }
@@ -73,6 +72,7 @@ record ClusterJournalSettings(
     return new ClusterJournalSettings(
         nodes,
         config.getString(PATH + ".node"),
+        config.getLong(PATH + ".journal-id"),
         groups,
         copies,
         keys.duration(PATH + ".timeout", Duration.ofMillis(1)),
@@ -106,11 +106,6 @@ record ClusterJournalSettings(
     return "cluster-journal-" + number;
   }
 
-  /** Returns the same slice as Pekko does. */
-  static int slice(String persistenceId) {
-    return Math.abs(persistenceId.hashCode() % SLICES);
-  }
-
   /** Returns the initial voters of a group. Groups are spread evenly over the nodes. */
   List<NodeId> membersOf(int group) {
     var members = new ArrayList<NodeId>();
@@ -124,9 +119,9 @@ record ClusterJournalSettings(
    * Returns the settings of a group's log. Snapshots are frequent, because the entries since the
    * last one are in memory twice: in the log and in the tree.
    */
-  ReplicatedLogSettings log(Config config, int group, List<NodeId> voters) {
+  ReplicatedLogSettings log(Config config, int group) {
     var own = new TreeMap<String, Object>();
-    own.put("voters", voters.stream().map(NodeId::name).toList());
+    own.put("voters", membersOf(group).stream().map(NodeId::name).toList());
     own.put("snapshot-every-bytes", config.getBytes(PATH + ".snapshot-every"));
     int commandBytes = maxCommandBytes(config, group) + 2 * RESTORE_BYTES;
     own.put("max-command-bytes", commandBytes);

@@ -13,6 +13,7 @@ import dev.troupe.clusterjournal.Order.Kind;
 import dev.troupe.journal.EventCodec;
 import dev.troupe.journal.query.ConsumerOffsets;
 import dev.troupe.journal.query.Queries;
+import dev.troupe.journal.store.ConsumerCutOffException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -212,9 +213,10 @@ public final class ClusterReadJournal implements Queries, ConsumerOffsets {
   /**
    * {@inheritDoc}
    *
-   * <p>An offset never decreases, and there is no limit to a consumer's lag: {@link #forget} a
-   * consumer that is gone, or deleted events stay on disk. While some nodes run a version without
-   * consumer offsets, this method logs a warning and has no effect.
+   * <p>An offset never decreases, and there is no limit to a consumer's lag: deleted events stay on
+   * disk until it returns, or is {@linkplain ClusterJournalMaintenance#evict evicted}. After an
+   * eviction this method fails with {@link ConsumerCutOffException}. While some nodes run a version
+   * without consumer offsets, this method logs a warning and has no effect.
    *
    * @param consumer at most 200 bytes in UTF-8; a journal has at most 100 consumers
    */
@@ -245,6 +247,10 @@ public final class ClusterReadJournal implements Queries, ConsumerOffsets {
         .changeEach(Slices.ALL, slices -> new SetConsumer(name, position, slices))
         .handle(
             (done, failure) -> {
+              if (failure != null
+                  && Journal.EVICTED.equals(JournalGroups.cause(failure).getMessage())) {
+                throw new CompletionException(new ConsumerCutOffException(name, "was evicted"));
+              }
               if (failure != null && !JournalGroups.isOlderBuild(failure)) {
                 throw new CompletionException(JournalGroups.cause(failure));
               }

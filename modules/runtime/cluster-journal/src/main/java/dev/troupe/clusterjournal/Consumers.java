@@ -8,7 +8,9 @@ import dev.troupe.clusterjournal.Journal.SetConsumer;
 import dev.troupe.log.lsm.LsmTree;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -36,23 +38,29 @@ final class Consumers {
     return ((ConsumerList) Journal.CODEC.message(stored)).all();
   }
 
-  /** Returns the position up to which deleted events may be dropped, given the stored list. */
-  static long releasedTo(byte[] stored) {
-    return decode(stored).stream().mapToLong(ConsumerOffset::position).min().orElse(Long.MAX_VALUE);
+  /** Returns the consumer that is furthest behind, given the stored list. */
+  static Optional<ConsumerOffset> slowest(byte[] stored) {
+    return decode(stored).stream().min(Comparator.comparingLong(ConsumerOffset::position));
   }
 
+  /** Returns the position up to which deleted events may be dropped. */
   long releasedTo() throws IOException {
-    return tree.get(KEY).map(Consumers::releasedTo).orElse(Long.MAX_VALUE);
+    return all().stream().mapToLong(ConsumerOffset::position).min().orElse(Long.MAX_VALUE);
+  }
+
+  List<ConsumerOffset> all() throws IOException {
+    return tree.get(KEY).map(Consumers::decode).orElse(List.of());
   }
 
   /** An offset never decreases, so a late retry cannot undo a newer one. */
   Object apply(SetConsumer change) throws IOException {
     var offsets = new TreeMap<String, Long>();
-    tree.get(KEY)
-        .map(Consumers::decode)
-        .ifPresent(all -> all.forEach(it -> offsets.put(it.name(), it.position())));
+    all().forEach(it -> offsets.put(it.name(), it.position()));
     if (change.position().isEmpty()) {
       offsets.remove(change.name());
+    } else if (offsets.getOrDefault(change.name(), 0L) == ConsumerOffset.EVICTED
+        && change.position().get() != ConsumerOffset.EVICTED) {
+      return new Refused(Journal.EVICTED);
     } else if (offsets.size() < MAX_CONSUMERS || offsets.containsKey(change.name())) {
       offsets.merge(change.name(), change.position().get(), Math::max);
     } else {

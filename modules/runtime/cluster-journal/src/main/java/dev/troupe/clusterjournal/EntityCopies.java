@@ -74,21 +74,25 @@ final class EntityCopies {
     this.states = states;
   }
 
-  Entities read(ReadEntities question) throws IOException {
+  /**
+   * @param releasedTo deleted events after this position are included, for the consumers
+   */
+  Entities read(ReadEntities question, long releasedTo) throws IOException {
     var page = new Page();
     var next = Optional.of(question);
     for (int ids = 0; next.isPresent() && page.hasRoom() && ids < MAX_IDS; ids++) {
       String id = next.get().id();
       next =
           question.slices().overlap(Slices.of(id))
-              ? read(next.get(), page)
+              ? read(next.get(), releasedTo, page)
               : next(new EntityKeys(id));
     }
     return new Entities(page.entities, next);
   }
 
   /** Adds an id to the page, and returns where to continue. */
-  private Optional<ReadEntities> read(ReadEntities from, Page page) throws IOException {
+  private Optional<ReadEntities> read(ReadEntities from, long releasedTo, Page page)
+      throws IOException {
     String id = from.id();
     var keys = new EntityKeys(id);
     Head head = events.head(keys);
@@ -100,10 +104,18 @@ final class EntityCopies {
       return Optional.of(from);
     }
     var placed = new ArrayList<Placed>();
-    long last = Math.max(Math.max(from.after(), 0), head.deletedTo());
+    long last = Math.max(from.after(), releasedTo == Long.MAX_VALUE ? head.deletedTo() : 0);
     for (Entries at = tree.family(keys.event(last + 1)); at.next(); ) {
       var stored = StoredEvent.of(at.value());
       long number = keys.number(at.key());
+      if (number <= head.deletedTo() && stored.position() <= releasedTo) {
+        last = number; // garbage; it counts, to bound the work per page
+        if (page.takes(FRAME_BYTES)) {
+          continue;
+        }
+        page.entities.add(entity(id, head, placed, state, Found.NONE));
+        return Optional.of(new ReadEntities(id, last));
+      }
       var event = new Event(number, EventCodec.tags(id, number, stored.bytes()), stored.bytes());
       if (!page.takes(FRAME_BYTES + event.maxEncodedBytes())) {
         page.entities.add(entity(id, head, placed, state, Found.NONE));
@@ -140,7 +152,7 @@ final class EntityCopies {
     var keys = new EntityKeys(id);
     Head head = events.head(keys);
     if (head.highest() == 0 && entity.highest() > 0) {
-      order.put(Kind.IDS, order.next(id), id, 0, List.of());
+      order.list(Kind.IDS, id);
     }
     for (Placed placed : entity.events()) {
       long position = placed.position();

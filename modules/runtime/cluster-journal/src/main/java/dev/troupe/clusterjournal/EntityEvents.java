@@ -33,11 +33,12 @@ final class EntityEvents {
    *
    * @param releasedTo see {@link Consumers#releasedTo()}
    */
-  Optional<byte[]> find(String id, long number, long releasedTo) throws IOException {
+  Optional<byte[]> find(String id, long number, long position, long releasedTo) throws IOException {
     var keys = new EntityKeys(id);
     boolean isDeleted = number <= head(keys).deletedTo();
     return tree.get(keys.event(number))
         .map(StoredEvent::of)
+        .filter(it -> it.position() == position) // otherwise the id was erased and used again
         .filter(it -> !isDeleted || it.position() > releasedTo)
         .map(StoredEvent::bytes);
   }

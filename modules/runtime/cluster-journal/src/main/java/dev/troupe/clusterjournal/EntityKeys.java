@@ -6,14 +6,15 @@ import dev.troupe.clusterjournal.Order.Kind;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * The keys of one persistence id in the tree. A key is the id's length (2 bytes), its UTF-8, a
  * letter, and numbers (8 bytes each, 4 for a part). The letters are: a for the {@link Head}, which
- * sorts first; d for a durable state; e for an event; s for a snapshot; t for a part of a snapshot.
- * If a snapshot has several parts, its timestamp is between its sequence number and the part
- * number.
+ * sorts first; d for a durable state; e for an event; i and j for the position at which the id is
+ * listed in the {@link Order}; s for a snapshot; t for a part of a snapshot. If a snapshot has
+ * several parts, its timestamp is between its sequence number and the part number.
  */
 final class EntityKeys {
 
@@ -104,6 +105,15 @@ final class EntityKeys {
 
   byte[] state() {
     return key('d', 0).array();
+  }
+
+  byte[] listing(byte letter) {
+    return key((char) letter, 0).array();
+  }
+
+  /** Returns the prefix of each {@link #family} of this id, except that of its events. */
+  List<byte[]> familiesWithoutEvents() {
+    return "adijpqst".chars().mapToObj(letter -> key((char) letter, 0).array()).toList();
   }
 
   /** Returns a key that sorts after all keys of this id. */

@@ -81,7 +81,7 @@ final class EntityStates {
       }
       order.remove(Kind.STATES, last.get().position());
     } else {
-      order.put(Kind.STATE_IDS, order.next(id), id, 0, List.of());
+      order.list(Kind.STATE_IDS, id);
     }
     long position = order.next(id);
     var next = new Stored(position, change.revision(), change.write(), change.bytes());
@@ -104,10 +104,15 @@ final class EntityStates {
   /** Restores a state from a backup. Idempotent. */
   void put(String id, PlacedState state) throws IOException {
     if (find(id).isEmpty()) {
-      order.put(Kind.STATE_IDS, order.next(id), id, 0, List.of());
+      order.list(Kind.STATE_IDS, id);
     }
     var same = new Stored(state.position(), state.revision(), 0, state.bytes());
     tree.put(new EntityKeys(id).state(), same.stored());
     order.put(Kind.STATES, state.position(), id, state.revision(), state.tags());
+  }
+
+  /** Removes the state's entry from the order, if there is a state. */
+  void unlist(String id) throws IOException {
+    find(id).ifPresent(state -> order.remove(Kind.STATES, state.position()));
   }
 }

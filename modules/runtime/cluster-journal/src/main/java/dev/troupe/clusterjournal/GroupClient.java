@@ -76,8 +76,10 @@ final class GroupClient {
 
   private final NodeContext node;
   private final ClusterJournalSettings settings;
+  private final Placement placement;
+  private final int group;
 
-  /** The nodes of the settings, and any other that was reported to lead. */
+  /** The nodes of the settings, the recorded voters, and any other that was reported to lead. */
   private final SortedSet<NodeId> candidates;
 
   /** Whether this node has a replica: by the settings at first, then by what a leader reports. */
@@ -97,13 +99,14 @@ final class GroupClient {
 
   private String lastStatus = "no leader was found";
 
-  static Behavior<Message> create(NodeContext node, ClusterJournalSettings settings, int group) {
+  static Behavior<Message> create(
+      NodeContext node, ClusterJournalSettings settings, Placement placement, int group) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers -> {
                   ActorRef<Reply> replies = context.messageAdapter(Reply.class, Answered::new);
-                  var client = new GroupClient(node, settings, group, replies, timers);
+                  var client = new GroupClient(node, settings, placement, group, replies, timers);
                   return Behaviors.receiveMessage(client::receive);
                 }));
   }
@@ -111,11 +114,14 @@ final class GroupClient {
   private GroupClient(
       NodeContext node,
       ClusterJournalSettings settings,
+      Placement placement,
       int group,
       ActorRef<Reply> replies,
       TimerScheduler<Message> timers) {
     this.node = node;
     this.settings = settings;
+    this.placement = placement;
+    this.group = group;
     this.candidates = new TreeSet<>(settings.nodes());
     this.isMember = settings.membersOf(group).contains(node.id());
     this.leader = Optional.of(node.id()).filter(any -> isMember);
@@ -165,8 +171,11 @@ final class GroupClient {
       end(id)
           .completeExceptionally(
               new IllegalStateException(
-                  "no majority of the group replied within %s, so a write may or may not have been applied. Last status: %s"
-                      .formatted(settings.patience(), lastStatus)));
+                  "no majority of the group replied within %s, so a write may or may not have been applied. Last status: %s. %s"
+                      .formatted(
+                          settings.patience(),
+                          lastStatus,
+                          placement.bootstrapObstacle(group).orElse(""))));
       return;
     }
     Bytes bytes = asked.ask().bytes().get();
@@ -190,6 +199,7 @@ final class GroupClient {
     long now = node.monotonic().nanos();
     if (now >= searchAt) {
       searchAt = now + SEARCH_EVERY.toNanos();
+      candidates.addAll(placement.voters(group));
       candidates.forEach(member -> peers.tell(member, new GetStatus(0, replies)));
     }
   }

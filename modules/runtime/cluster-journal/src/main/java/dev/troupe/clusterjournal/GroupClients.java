@@ -37,9 +37,15 @@ final class GroupClients implements Splitter.Groups {
   private final ActorSystem<?> system;
   private final NodeContext node;
   private final ClusterJournalSettings settings;
+  private final Placement placement;
   private final Map<Integer, Client> clients = new TreeMap<>();
 
-  GroupClients(ActorSystem<?> system, NodeContext node, ClusterJournalSettings settings) {
+  GroupClients(
+      ActorSystem<?> system,
+      NodeContext node,
+      ClusterJournalSettings settings,
+      Placement placement) {
+    this.placement = placement;
     this.system = system;
     this.node = node;
     this.settings = settings;
@@ -53,7 +59,8 @@ final class GroupClients implements Splitter.Groups {
   private Client start(int group) {
     String name = ClusterJournalSettings.group(group) + "-client";
     var actor =
-        system.systemActorOf(GroupClient.create(node, settings, group), name, Props.empty());
+        system.systemActorOf(
+            GroupClient.create(node, settings, placement, group), name, Props.empty());
     var config = system.settings().config();
     var batches =
         new Batches(
@@ -97,7 +104,7 @@ final class GroupClients implements Splitter.Groups {
     // A group below the required feature level would reject the whole batch.
     return served(
             () ->
-                change instanceof Journal.SetConsumer
+                change instanceof Journal.SetConsumer || change instanceof Admin.Operation
                     ? proposeAlone(client, encoded)
                     : client.batches().change(encoded, isWithdrawn))
         .thenApply(

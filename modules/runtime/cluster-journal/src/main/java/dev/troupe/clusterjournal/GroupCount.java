@@ -16,6 +16,9 @@ final class GroupCount {
     /** Returns the initial number of groups that this group has recorded, or 0 if none yet. */
     CompletionStage<Integer> begunWith(int group);
 
+    /** Gives a new journal its identity, and its groups their first position. Idempotent. */
+    CompletionStage<?> identify(int count);
+
     /** Records the initial number of groups. Fails if the group has recorded another. */
     CompletionStage<Object> begin(int group, int count);
   }
@@ -34,11 +37,6 @@ final class GroupCount {
     this.groups = groups;
   }
 
-  static String fault(int has, int count) {
-    return "this journal has used troupe.cluster-journal.groups = %d, not %d, so events would not be found. Set the highest number that it has used. To have fewer groups, restore a backup into a new cluster (JournalBackup)"
-        .formatted(has, count);
-  }
-
   synchronized CompletionStage<Routes> routes() {
     if (known == null || known.isCompletedExceptionally()) {
       known = begunWith().thenApply(this::routes);
@@ -48,7 +46,7 @@ final class GroupCount {
 
   private Routes routes(int begunWith) {
     if (begunWith > count) {
-      throw new IllegalStateException(fault(begunWith, count));
+      throw new IllegalStateException(Journal.otherGroupCount(begunWith, count));
     }
     return new Routes(begunWith);
   }
@@ -83,7 +81,7 @@ final class GroupCount {
 
   /** If the settings of nodes differ, the first to write to group 0 wins. */
   private CompletionStage<Integer> begin() {
-    CompletionStage<Object> begun = CompletableFuture.completedStage(null);
+    CompletionStage<?> begun = groups.identify(count);
     for (int i = 0; i < count; i++) {
       int group = i;
       begun = begun.thenCompose(any -> groups.begin(group, count));

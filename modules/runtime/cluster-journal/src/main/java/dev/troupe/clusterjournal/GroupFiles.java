@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -42,6 +43,14 @@ final class GroupFiles {
 
     /** Reports that one of these files is damaged or missing. */
     void damaged(GroupFiles files, IOException cause);
+
+    /** Logs a warning. Any thread. */
+    default void warn(String message) {}
+
+    /** Returns whether the group is known not to exist yet. */
+    default boolean allowsBootstrap() {
+      return true;
+    }
   }
 
   /** The log falls back to the previous snapshot if the newest one is damaged. */
@@ -67,13 +76,14 @@ final class GroupFiles {
   private final Set<String> requested = new TreeSet<>();
 
   private List<String> repaired = List.of();
-  private long restoredIndex;
+  private volatile long restoredIndex;
   private boolean isSnapshotRequested;
   private final AtomicBoolean isMergeQueued = new AtomicBoolean();
   private final AtomicBoolean hadRegularSnapshot = new AtomicBoolean();
   private volatile List<String> written = List.of();
   private volatile List<String> saved = List.of();
   private volatile long snapshotIndex;
+  private volatile long cleanedIndex;
   private volatile long garbageIndex;
   private volatile boolean isAwaitingRepair;
 
@@ -132,6 +142,7 @@ final class GroupFiles {
       storage.delete(REPAIR);
     }
     tree.discard(kept);
+    cleanedIndex = LsmTree.lastIndex(saved);
     queueMerge();
   }
 
@@ -250,6 +261,47 @@ final class GroupFiles {
     } catch (NoSuchFileException | CorruptFileException e) {
       return List.of(); // if the snapshot's own files are unusable, the member is repaired again
     }
+  }
+
+  // Compaction on demand, on any thread
+
+  /** Returns the index of the last snapshot after which superseded files were discarded. */
+  long cleanedIndex() {
+    return cleanedIndex;
+  }
+
+  /** Returns a number that changes whenever a peer's files replace this member's. */
+  long restoredIndex() {
+    return restoredIndex;
+  }
+
+  /** Merges all files and drops their garbage. Never completes if the member stops meanwhile. */
+  CompletableFuture<List<String>> compact() {
+    return inBackground(true);
+  }
+
+  /** Deletes the discarded files. Never completes if the member stops meanwhile. */
+  CompletableFuture<List<String>> deleteDiscarded() {
+    return inBackground(false);
+  }
+
+  private CompletableFuture<List<String>> inBackground(boolean compacts) {
+    var done = new CompletableFuture<List<String>>();
+    helper.merge(
+        () -> {
+          try {
+            tree.deleteDiscarded();
+            if (compacts) {
+              tree.compact();
+            }
+          } catch (IOException e) {
+            done.completeExceptionally(e);
+            throw e;
+          }
+          done.complete(saved);
+          return saved;
+        });
+    return done;
   }
 
   // Maintenance, on the helper's thread

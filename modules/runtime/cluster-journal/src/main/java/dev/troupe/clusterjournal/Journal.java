@@ -11,7 +11,7 @@ import org.apache.pekko.persistence.typed.PersistenceId;
  */
 final class Journal {
 
-  static final CborRecords CODEC = new CborRecords(Journal.class, Split.class);
+  static final CborRecords CODEC = new CborRecords(Journal.class, Split.class, Admin.class);
 
   /** Begins the reason of a refusal that another member would not repeat. */
   static final String DAMAGED = "this replica is damaged";
@@ -19,7 +19,16 @@ final class Journal {
   /** The reason of a refusal because the group's feature level is too low. */
   static final String NEEDS_UPGRADE = "not all members of the group support this change yet";
 
+  /** The reason of a refusal because the consumer was evicted. */
+  static final String EVICTED = "the consumer was evicted";
+
   private Journal() {}
+
+  /** Returns the error for a wrong setting of {@code groups}. */
+  static String otherGroupCount(int has, int count) {
+    return "this journal has used troupe.cluster-journal.groups = %d, not %d, so events would not be found. Set the highest number that it has used. To have fewer groups, restore a backup into a new cluster (JournalBackup)"
+        .formatted(has, count);
+  }
 
   /**
    * One log entry: a batch of independent changes.
@@ -58,7 +67,8 @@ final class Journal {
           Pass,
           SetConsumer,
           Restoration,
-          Split.Step {}
+          Split.Step,
+          Admin.Operation {}
 
   /**
    * Makes this writer the only one for the id.
@@ -158,7 +168,10 @@ final class Journal {
     /** Changes nothing: every position is higher. */
     static final Pass NO_OP = new Pass(1);
 
-    /** Changes nothing either, but makes every member that supports it take a snapshot. */
+    /**
+     * Changes nothing either, but makes every member take a snapshot. The reply is its log index,
+     * as {@link Highest}.
+     */
     static final Pass CHECKPOINT = new Pass(0);
   }
 
@@ -170,7 +183,11 @@ final class Journal {
   record SetConsumer(String name, Optional<Long> position, Slices slices)
       implements Change, OfSlices {}
 
-  record ConsumerOffset(String name, long position) {}
+  record ConsumerOffset(String name, long position) {
+
+    /** The position of an evicted consumer: it has passed every event. */
+    static final long EVICTED = Long.MAX_VALUE;
+  }
 
   /** As {@link Consumers} stores it. */
   record ConsumerList(List<ConsumerOffset> all) {}
@@ -203,7 +220,8 @@ final class Journal {
           ReadRestore,
           ReadOrder,
           ReadFiles,
-          Split.Look {}
+          Split.Look,
+          Admin.Inquiry {}
 
   /** Reads a page of events: at least one, if there is any. */
   record ReadEvents(String id, long from, long to) implements Question, OfId {}
@@ -272,8 +290,7 @@ final class Journal {
    */
   record Wanted(Optional<String> tag, Optional<String> type, int from, int to) {
 
-    static final Wanted ALL =
-        new Wanted(Optional.empty(), Optional.empty(), 0, ClusterJournalSettings.SLICES - 1);
+    static final Wanted ALL = new Wanted(Optional.empty(), Optional.empty(), 0, Slices.COUNT - 1);
 
     static Wanted tagged(String tag) {
       return new Wanted(Optional.of(tag), Optional.empty(), ALL.from(), ALL.to());
@@ -293,7 +310,7 @@ final class Journal {
     }
 
     boolean has(String id, List<String> tags) {
-      int slice = ClusterJournalSettings.slice(id);
+      int slice = Slices.slice(id);
       return slice >= from
           && slice <= to
           && (tag.isEmpty() || tags.contains(tag.get()))

@@ -1,8 +1,13 @@
 package dev.troupe.clusterjournal;
 
+import dev.troupe.clusterjournal.Admin.Catalog;
+import dev.troupe.clusterjournal.Admin.Gap;
+import dev.troupe.clusterjournal.Admin.RestoreGaps;
 import dev.troupe.clusterjournal.Journal.BackupBegun;
 import dev.troupe.clusterjournal.Journal.BackupEnded;
 import dev.troupe.clusterjournal.Journal.BeginRestore;
+import dev.troupe.clusterjournal.Journal.Change;
+import dev.troupe.clusterjournal.Journal.ConsumerOffset;
 import dev.troupe.clusterjournal.Journal.EndRestore;
 import dev.troupe.clusterjournal.Journal.Entity;
 import dev.troupe.clusterjournal.Journal.Placed;
@@ -11,6 +16,7 @@ import dev.troupe.clusterjournal.Journal.Refused;
 import dev.troupe.clusterjournal.Journal.Restorable;
 import dev.troupe.clusterjournal.Journal.Restore;
 import dev.troupe.clusterjournal.Journal.SavePart;
+import dev.troupe.clusterjournal.Journal.SetConsumer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +26,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -33,8 +40,9 @@ import org.apache.pekko.stream.javadsl.Source;
  * cluster, which may have other nodes and another number of groups.
  *
  * <p>A backup contains everything that was acknowledged when it started: the events, the newest
- * snapshot of each actor, and the durable states. It may contain later writes, but for each actor
- * it has a state that the actor really had. Backup and restore survive outages of a few minutes.
+ * snapshot of each actor, the durable states, and the consumers with the deleted events that are
+ * kept for them. It may contain later writes, but for each actor it has a state that the actor
+ * really had. Backup and restore survive outages of a few minutes.
  */
 public final class JournalBackup {
 
@@ -123,41 +131,71 @@ public final class JournalBackup {
         new BackupSource(
             groups.uniqueNumber(),
             (slices, question) -> withRetries(() -> groups.read(slices, question)));
-    return file.write(told(source.records(), tally)).thenApply(done -> tally.all);
+    return withRetries(groups::catalog)
+        .thenCompose(catalog -> file.write(told(source.records(catalog), tally)))
+        .thenApply(done -> tally.all);
   }
 
-  /** The first record of the file, and the last. */
-  private record Ends(Object first, Object last) {
+  /** The first record of the file, its catalog, and the last record. */
+  private record Ends(Object first, Catalog catalog, Object last) {
     Ends with(Object next) {
-      return new Ends(first == null ? next : first, next);
+      return new Ends(
+          first == null ? next : first, next instanceof Catalog it ? it : catalog, next);
     }
   }
 
   private CompletionStage<Content> restore() {
     return file.read()
-        .runFold(new Ends(null, null), Ends::with, system)
+        .runFold(new Ends(null, Catalog.NONE, null), Ends::with, system)
         .thenCompose(
             ends -> {
               if (ends.first() instanceof BackupBegun(long backup)
                   && ends.last() instanceof BackupEnded(long position)) {
-                return restore(backup, position);
+                return restore(backup, ends.catalog(), position);
               }
               throw file.damaged("its first or last record is missing");
             });
   }
 
-  private CompletionStage<Content> restore(long backup, long position) {
+  private CompletionStage<Content> restore(long backup, Catalog catalog, long position) {
     var tally = new Tally();
     return look(backup)
         .thenCompose(any -> each(group -> groups.change(group, new BeginRestore(backup))))
+        .thenCompose(any -> restoreConsumers(catalog))
         .thenCompose(
             any ->
                 told(file.read(), tally)
                     .mapConcat(this::fitted)
                     .mapAsync(MAX_IN_FLIGHT, record -> restore(backup, record))
                     .runWith(Sink.ignore(), system))
+        .thenCompose(any -> restoreGaps(backup, catalog, position))
         .thenCompose(any -> each(group -> groups.change(group, new EndRestore(backup, position))))
         .thenApply(any -> tally.all);
+  }
+
+  /** Precedes the events, or a compaction could drop those that are kept only for consumers. */
+  private CompletionStage<Object> restoreConsumers(Catalog catalog) {
+    CompletionStage<Object> done = CompletableFuture.completedStage(null);
+    for (ConsumerOffset it : catalog.consumers()) {
+      Function<Slices, Change> set =
+          slices -> new SetConsumer(it.name(), Optional.of(it.position()), slices);
+      done = done.thenCompose(any -> groups.changeEach(Slices.ALL, set));
+    }
+    return done;
+  }
+
+  /** The positions that the old journal issued after the backup become a gap. */
+  private CompletionStage<Object> restoreGaps(long backup, Catalog catalog, long position) {
+    var restored =
+        groups
+            .identity()
+            .thenCompose(
+                id -> {
+                  var gaps = new ArrayList<>(catalog.gaps());
+                  gaps.add(Gap.afterRestore(position, id));
+                  return each(group -> groups.change(group, new RestoreGaps(backup, gaps)));
+                });
+    return JournalGroups.orIfOlder(restored, new Journal.Done());
   }
 
   /** Retries an idempotent request, so that an outage does not undo hours of work. */
@@ -203,16 +241,7 @@ public final class JournalBackup {
 
   /** Runs a request on each initial group in turn. Splits start only after the restore. */
   private CompletionStage<Object> each(IntFunction<CompletionStage<Object>> ask) {
-    return groups.begunWith().thenCompose(count -> each(count, ask));
-  }
-
-  private static CompletionStage<Object> each(int count, IntFunction<CompletionStage<Object>> ask) {
-    CompletionStage<Object> done = CompletableFuture.completedStage(null);
-    for (int i = 0; i < count; i++) {
-      int group = i;
-      done = done.thenCompose(any -> ask.apply(group));
-    }
-    return done;
+    return groups.begunWith().thenCompose(count -> JournalGroups.each(count, ask));
   }
 
   /** Checks that every group is empty, before anything is written to any of them. */

@@ -1,5 +1,10 @@
 package dev.troupe.clusterjournal;
 
+import dev.troupe.clusterjournal.Admin.Catalog;
+import dev.troupe.clusterjournal.Admin.Gap;
+import dev.troupe.clusterjournal.Admin.ReadCatalog;
+import dev.troupe.clusterjournal.Admin.Register;
+import dev.troupe.clusterjournal.Admin.StartAfter;
 import dev.troupe.clusterjournal.Journal.Change;
 import dev.troupe.clusterjournal.Journal.Claim;
 import dev.troupe.clusterjournal.Journal.Claimed;
@@ -26,6 +31,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
@@ -67,6 +73,7 @@ public final class JournalGroups implements Extension {
   private final RandomGenerator random;
   private final Claims claims;
   private final GroupCount count;
+  private final Placement placement;
 
   private JournalGroups(ActorSystem<?> system) {
     this.system = system;
@@ -78,31 +85,51 @@ public final class JournalGroups implements Extension {
       this.claims = null;
       this.random = null;
       this.count = null;
+      this.placement = null;
       return;
     }
     String id = settings.node().isEmpty() ? system.address().getHost().orElse("") : settings.node();
     this.node = LiveNode.of(new NodeId(id), system, Trace.none());
-    if (!settings.nodes().contains(node.id())) {
-      system
-          .log()
-          .info(
-              "{}.nodes does not list this node ({}), so it holds no replica of the journal",
-              ClusterJournalSettings.PATH,
-              node.id());
-    }
-    this.clients = new GroupClients(system, node, settings);
+    this.placement = new Placement(settings);
+    this.clients = new GroupClients(system, node, settings, placement);
     this.random = node.random("writers");
     this.claims = new Claims(system, this::claim);
     this.count = new GroupCount(settings.groups(), new Counted());
-    for (int i = 0; i < settings.groups(); i++) {
-      String name = ClusterJournalSettings.group(i);
-      if (settings.nodes().contains(node.id())) {
-        settings.log(
-            config, i, settings.membersOf(i)); // rejects bad settings before the node starts
-        var splitter = new Splitter(clients, i, settings.groups(), maxBytes() / 4 * 3);
-        var member = JournalNode.create(node, settings, splitter);
-        system.systemActorOf(member, name, Props.empty());
-      }
+    startReplicas();
+  }
+
+  /**
+   * A listed node runs a member of every group, if only an idle one, and any node runs those that
+   * are on its disk. The logs, not the settings, therefore decide where the replicas are.
+   */
+  private void startReplicas() {
+    boolean isListed = settings.nodes().contains(node.id());
+    List<Integer> hosted =
+        IntStream.range(0, settings.groups())
+            .filter(group -> isListed || JournalNode.hasReplica(system, settings, group))
+            .boxed()
+            .toList();
+    if (!isListed) {
+      system
+          .log()
+          .info(
+              "{}.nodes does not list this node ({}), so it holds only the replicas on its disk: {}",
+              ClusterJournalSettings.PATH,
+              node.id(),
+              hosted.size());
+    }
+    var compaction = new LocalCompaction(system, clients);
+    var agent =
+        system.systemActorOf(
+            NodeAgent.create(node.id(), hosted, placement, compaction),
+            "cluster-journal-agent",
+            Props.empty());
+    var shared = new JournalNode.Shared(node, settings, placement, agent, compaction);
+    for (int group : hosted) {
+      settings.log(system.settings().config(), group); // rejects bad settings at the node's start
+      var splitter = new Splitter(clients, group, settings.groups(), maxBytes() / 4 * 3);
+      system.systemActorOf(
+          JournalNode.create(shared, splitter), ClusterJournalSettings.group(group), Props.empty());
     }
   }
 
@@ -137,6 +164,39 @@ public final class JournalGroups implements Extension {
     return claims;
   }
 
+  Placement placement() {
+    return placement;
+  }
+
+  /** Returns group 0's catalog. It is empty while that group's leader runs an older build. */
+  CompletionStage<Catalog> catalog() {
+    return orIfOlder(read(0, new ReadCatalog()).thenApply(Catalog.class::cast), Catalog.NONE);
+  }
+
+  /** Returns the journal's identity, and records one if it has none. Needs feature level 2. */
+  CompletionStage<Long> identity() {
+    return Registrar.register(clients, 0, uniqueNumber(), List.of());
+  }
+
+  /** Runs a request on the first groups, one after the other. */
+  static CompletionStage<Object> each(int count, IntFunction<CompletionStage<Object>> request) {
+    CompletionStage<Object> done = CompletableFuture.completedStage(null);
+    for (int i = 0; i < count; i++) {
+      int group = i;
+      done = done.thenCompose(any -> request.apply(group));
+    }
+    return done;
+  }
+
+  /** Replaces a refusal that is due to an older build with a default. */
+  static <R> CompletionStage<R> orIfOlder(CompletionStage<R> reply, R otherwise) {
+    return reply.exceptionallyCompose(
+        it ->
+            isOlderBuild(it)
+                ? CompletableFuture.completedStage(otherwise)
+                : CompletableFuture.failedStage(it));
+  }
+
   /** Returns the nodes in this node's settings. */
   List<NodeId> nodes() {
     return settings.nodes();
@@ -159,12 +219,7 @@ public final class JournalGroups implements Extension {
 
   /** Returns the groups that were split off this one, or are being split off. */
   CompletionStage<List<Integer>> splitOff(int group) {
-    return read(group, new ReadStanding())
-        .exceptionallyCompose(
-            it ->
-                isOlderBuild(it)
-                    ? CompletableFuture.completedStage(Standing.NONE)
-                    : CompletableFuture.failedStage(it))
+    return orIfOlder(read(group, new ReadStanding()), Standing.NONE)
         .thenApply(Standing.class::cast)
         .thenApply(
             it -> Stream.concat(it.given().stream(), it.giving().map(Giving::share).stream()))
@@ -278,7 +333,8 @@ public final class JournalGroups implements Extension {
   private Share checked(Share share) {
     int group = share.group();
     if (group >= count() && settings.membersOf(group).contains(node.id())) {
-      throw new IllegalStateException(GroupCount.fault(2 * Integer.highestOneBit(group), count()));
+      throw new IllegalStateException(
+          Journal.otherGroupCount(2 * Integer.highestOneBit(group), count()));
     }
     return share;
   }
@@ -300,6 +356,22 @@ public final class JournalGroups implements Extension {
     @Override
     public CompletionStage<Integer> begunWith(int group) {
       return read(group, new ReadGroups()).thenApply(answer -> ((GroupsBegun) answer).count());
+    }
+
+    /** Either all groups start after the gap, or none, if one is below feature level 2. */
+    @Override
+    public CompletionStage<?> identify(int count) {
+      return orIfOlder(
+          identity()
+              .thenCompose(
+                  id ->
+                      each(count, group -> change(group, new Register(id, List.of())))
+                          .thenCompose(
+                              any ->
+                                  each(
+                                      count,
+                                      group -> change(group, new StartAfter(Gap.atStart(id)))))),
+          new Journal.Done());
     }
 
     /** Uses a claim, which older builds understand too, of an id that no actor has. */

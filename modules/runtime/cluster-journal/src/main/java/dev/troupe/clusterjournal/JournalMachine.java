@@ -1,5 +1,13 @@
 package dev.troupe.clusterjournal;
 
+import dev.troupe.clusterjournal.Admin.Catalog;
+import dev.troupe.clusterjournal.Admin.Erase;
+import dev.troupe.clusterjournal.Admin.Layout;
+import dev.troupe.clusterjournal.Admin.PlanErasure;
+import dev.troupe.clusterjournal.Admin.ReadCatalog;
+import dev.troupe.clusterjournal.Admin.Register;
+import dev.troupe.clusterjournal.Admin.RestoreGaps;
+import dev.troupe.clusterjournal.Admin.StartAfter;
 import dev.troupe.clusterjournal.EntityKeys.Head;
 import dev.troupe.clusterjournal.EntityKeys.StoredEvent;
 import dev.troupe.clusterjournal.Journal.Answers;
@@ -44,7 +52,6 @@ import dev.troupe.log.storage.Storage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -57,7 +64,8 @@ import java.util.Optional;
  */
 final class JournalMachine implements StateMachine {
 
-  private static final byte[] GROUPS = {0, 0, 'g'};
+  /** A table file ends with the entry that reaches this size. */
+  static final long MAX_FILE_BYTES = 64 << 20;
 
   private final LsmTree tree;
   private final Order order;
@@ -68,23 +76,26 @@ final class JournalMachine implements StateMachine {
   private final Consumers consumers;
   private final Shares shares;
   private final Restoring restoring;
+  private final StoredLayout layout;
+  private final Erasure erasure;
+  private final GroupFiles.Helper helper;
   private final GroupFiles files;
   private final Duration spareLag;
   private long applied;
   private int featureLevel = FeatureLevel.INITIAL;
 
-  /** Caches the initial number of groups; 0 if it is not known yet. */
-  private int begunWith;
-
   JournalMachine(Storage storage, GroupFiles.Helper helper, Duration spareLag) {
 
-    this.tree = new LsmTree(storage, Compaction::new, EntityKeys::family);
+    this.tree = new LsmTree(storage, () -> new Compaction(helper::warn), EntityKeys::family);
     this.order = new Order(tree);
     this.events = new EntityEvents(tree);
     this.snapshots = new EntitySnapshots(tree);
     this.states = new EntityStates(tree, order);
     this.copies = new EntityCopies(tree, order, events, snapshots, states);
     this.consumers = new Consumers(tree);
+    this.layout = new StoredLayout(tree);
+    this.erasure = new Erasure(tree, order, events, states);
+    this.helper = helper;
     this.shares = new Shares(tree, order, () -> applied);
     this.restoring = new Restoring(tree, order, copies, shares);
     this.files = new GroupFiles(storage, tree, helper);
@@ -93,6 +104,11 @@ final class JournalMachine implements StateMachine {
 
   GroupFiles files() {
     return files;
+  }
+
+  /** Returns the journal's layout as far as this member has applied its log. Any thread. */
+  Layout layout() {
+    return layout.layout();
   }
 
   /** Closes the files. No other thread may still use them. */
@@ -108,6 +124,13 @@ final class JournalMachine implements StateMachine {
   @Override
   public void featureLevelIs(int level) {
     featureLevel = level;
+    order.indexIds(level >= FeatureLevel.LEVEL_2);
+    tree.limitFileSize(level >= FeatureLevel.LEVEL_2 ? MAX_FILE_BYTES : Long.MAX_VALUE);
+  }
+
+  @Override
+  public boolean allowsBootstrap() {
+    return helper.allowsBootstrap();
   }
 
   @Override
@@ -118,7 +141,8 @@ final class JournalMachine implements StateMachine {
         if (!(change instanceof Change)) {
           return Optional.of(change.getClass().getSimpleName() + " is not a change");
         }
-        if (change instanceof SetConsumer && level < FeatureLevel.LEVEL_1) {
+        if (change instanceof SetConsumer && level < FeatureLevel.LEVEL_1
+            || change instanceof Admin.Operation && level < FeatureLevel.LEVEL_2) {
           return Optional.of(Journal.NEEDS_UPGRADE);
         }
       }
@@ -151,12 +175,13 @@ final class JournalMachine implements StateMachine {
     if (change.equals(Pass.CHECKPOINT)) {
       order.pass(0); // rewrites a key, so that the snapshot has a file that reaches this entry
       files.requestSnapshot();
-      return new Done();
+      return new Highest(applied);
     }
     if (change instanceof DeleteEvents
         || change instanceof DeleteSnapshots
         || change instanceof SaveState
         || change instanceof SetConsumer
+        || change instanceof Erase
         || change instanceof Split.End) {
       files.garbageAt(applied);
     }
@@ -181,7 +206,7 @@ final class JournalMachine implements StateMachine {
         yield new Done();
       }
       case SaveState state -> {
-        Optional<Refused> other = begin(state.groups());
+        Optional<Refused> other = layout.begin(state.groups());
         yield other.isPresent() ? other.get() : states.save(state, featureLevel);
       }
       case Pass(long position) -> {
@@ -207,10 +232,28 @@ final class JournalMachine implements StateMachine {
       case SetConsumer it -> consumers.apply(it);
       case Restoration part -> restoring.apply(part);
       case Split.Expect first -> {
-        Optional<Refused> other = begin(first.groups());
+        Optional<Refused> other = layout.begin(first.groups());
         yield other.isPresent() ? other.get() : shares.apply(first);
       }
       case Split.Step step -> shares.apply(step);
+      case Admin.Operation operation -> administer(operation);
+    };
+  }
+
+  private Object administer(Admin.Operation operation) throws IOException {
+    return switch (operation) {
+      case Register it -> layout.apply(it);
+      case StartAfter(var gap) -> {
+        if (layout.initialGroups() == 0 && order.isEmpty()) {
+          order.gaps(List.of(gap));
+        }
+        yield new Done();
+      }
+      case RestoreGaps it -> restoring.apply(it);
+      // The new group may already have deleted events that a compaction has dropped here.
+      case Erase it when shares.isGiving(it.slices()) ->
+          new Refused(it.id() + " is moving to a new group: erase it when the split has completed");
+      case Erase it -> erasure.apply(it);
     };
   }
 
@@ -219,26 +262,8 @@ final class JournalMachine implements StateMachine {
     return asked instanceof OfSlices it ? shares.obstacle(it.slices()) : Optional.empty();
   }
 
-  /** The first write records the initial number of groups, and later ones must agree. */
-  private Optional<Refused> begin(int groups) throws IOException {
-    if (begunWith() == 0) {
-      begunWith = groups;
-      tree.put(GROUPS, ByteBuffer.allocate(Integer.BYTES).putInt(groups).array());
-    }
-    return begunWith == groups
-        ? Optional.empty()
-        : Optional.of(new Refused(GroupCount.fault(begunWith, groups)));
-  }
-
-  private int begunWith() throws IOException {
-    if (begunWith == 0) { // cached, because every claim needs it
-      begunWith = tree.get(GROUPS).map(bytes -> ByteBuffer.wrap(bytes).getInt()).orElse(0);
-    }
-    return begunWith;
-  }
-
   private Object claim(Claim claim) throws IOException {
-    Optional<Refused> other = begin(claim.groups());
+    Optional<Refused> other = layout.begin(claim.groups());
     if (other.isPresent()) {
       return other.get();
     }
@@ -264,7 +289,7 @@ final class JournalMachine implements StateMachine {
               "%s already has a different event %d".formatted(append.id(), first.number()));
     }
     if (head.highest() == 0) {
-      order.put(Kind.IDS, order.next(append.id()), append.id(), 0, List.of());
+      order.list(Kind.IDS, append.id());
     }
     for (Event event : append.events()) {
       long position = order.next(append.id());
@@ -290,6 +315,7 @@ final class JournalMachine implements StateMachine {
         && !(question instanceof ReadGroups
             || question instanceof ReadRestore
             || question instanceof ReadFiles
+            || question instanceof ReadCatalog
             || question instanceof Split.Look)) {
       throw new IllegalStateException(Restoring.IN_PROGRESS);
     }
@@ -300,8 +326,10 @@ final class JournalMachine implements StateMachine {
     return switch (question) {
       case Split.Look it -> shares.answer(it);
       case ReadFiles any -> new Files(files.offer());
-      case ReadGroups any -> new GroupsBegun(begunWith());
-      case ReadEntities it -> copies.read(it);
+      case ReadGroups any -> new GroupsBegun(layout.initialGroups());
+      case ReadCatalog any -> new Catalog(layout(), order.gaps(), consumers.all());
+      case PlanErasure it -> erasure.plan(it);
+      case ReadEntities it -> copies.read(it, consumers.releasedTo());
       case ReadRestore(long backup) -> restoring.look(backup);
       case ReadState(var id) -> states.read(id);
       case ReadHighest(var id) -> new Highest(events.head(new EntityKeys(id)).highest());
@@ -315,11 +343,11 @@ final class JournalMachine implements StateMachine {
 
   private Order.Content content(Kind kind) throws IOException {
     return switch (kind) {
-      case IDS, STATE_IDS -> (id, number) -> Optional.of(new byte[0]);
-      case STATES -> (id, number) -> Optional.of(states.read(id).bytes());
+      case IDS, STATE_IDS -> (id, number, position) -> Optional.of(new byte[0]);
+      case STATES -> (id, number, position) -> Optional.of(states.read(id).bytes());
       case EVENTS -> {
         long releasedTo = consumers.releasedTo();
-        yield (id, number) -> events.find(id, number, releasedTo);
+        yield (id, number, position) -> events.find(id, number, position, releasedTo);
       }
     };
   }
@@ -357,11 +385,11 @@ final class JournalMachine implements StateMachine {
 
   @Override
   public void restore(byte[] snapshot) {
-    begunWith = 0;
     restoring.forget();
     try {
       applied = files.restore(snapshot);
       shares.reload();
+      layout.reload();
     } catch (IOException e) {
       throw files.failure(e);
     }

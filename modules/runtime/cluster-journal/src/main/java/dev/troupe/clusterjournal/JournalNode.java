@@ -1,5 +1,6 @@
 package dev.troupe.clusterjournal;
 
+import dev.troupe.clusterjournal.Admin.Layout;
 import dev.troupe.clusterjournal.Journal.Pass;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
@@ -15,6 +16,7 @@ import dev.troupe.log.storage.Storage;
 import dev.troupe.log.storage.StorageLock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -25,6 +27,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -50,7 +53,15 @@ final class JournalNode {
 
   sealed interface Message {}
 
-  private record Start(List<NodeId> voters) implements Message {}
+  /** The parts of the node that the replicas of all groups share. */
+  record Shared(
+      NodeContext node,
+      ClusterJournalSettings settings,
+      Placement placement,
+      ActorRef<NodeAgent.Message> agent,
+      LocalCompaction compaction) {}
+
+  private record Foreign(String error) implements Message {}
 
   private record Tick() implements Message {}
 
@@ -66,6 +77,8 @@ final class JournalNode {
       ActorRef<ReplicatedLog.Command> replicator, GroupFiles files, Set<ActorRef<?>> running) {}
 
   private final ActorContext<Message> context;
+  private final Shared shared;
+  private final Registrar registrar;
   private final NodeContext node;
   private final ClusterJournalSettings settings;
   private final Splitter splitter;
@@ -77,16 +90,19 @@ final class JournalNode {
   /** The other members, the leader first. Read by the repair. */
   private volatile List<NodeId> peers = List.of();
 
-  private List<NodeId> initialVoters;
   private JournalMachine machine;
   private Member member;
-  private ActorRef<?> placement;
+
   private ActorRef<?> repair;
   private boolean isRestarting;
-  private boolean isMarked;
 
-  static Behavior<Message> create(
-      NodeContext node, ClusterJournalSettings settings, Splitter splitter) {
+  /** The content of the {@link LayoutFile}. */
+  private Layout stored;
+
+  /** The last report to the agent; null at first. */
+  private Layout reported;
+
+  static Behavior<Message> create(Shared shared, Splitter splitter) {
     String group = ClusterJournalSettings.group(splitter.group());
     return Behaviors.setup(
         context ->
@@ -94,38 +110,58 @@ final class JournalNode {
                 timers -> {
                   timers.startTimerWithFixedDelay(new Tick(), STATUS_INTERVAL);
                   try {
-                    Storage storage = storage(context, settings.folder(), group);
+                    Storage storage =
+                        storage(context.getSystem(), shared.settings(), splitter.group());
                     StorageLock lock = storage.lock();
-                    return new JournalNode(context, node, settings, splitter, storage).run(lock);
+                    return new JournalNode(context, shared, splitter, storage).run(lock);
                   } catch (IOException e) {
                     return fail(context, "the folder of " + group + " cannot be opened", e);
                   }
                 }));
   }
 
-  private static Storage storage(ActorContext<?> context, String folder, String group)
+  private static Optional<JournalStorageSetup> setup(ActorSystem<?> system) {
+    return Adapter.toClassic(system).settings().setup().get(JournalStorageSetup.class);
+  }
+
+  private static Storage storage(ActorSystem<?> system, ClusterJournalSettings settings, int group)
       throws IOException {
-    var given =
-        Adapter.toClassic(context.getSystem()).settings().setup().get(JournalStorageSetup.class);
+    String name = ClusterJournalSettings.group(group);
+    var given = setup(system);
     return given.isPresent()
-        ? given.get().journal(ClusterJournalSettings.PATH + "." + group)
-        : FileStorage.open(Path.of(folder, group));
+        ? given.get().journal(ClusterJournalSettings.PATH + "." + name)
+        : FileStorage.open(Path.of(settings.folder(), name));
+  }
+
+  /** Returns whether this node's disk has a replica of the group. It creates no folder. */
+  static boolean hasReplica(ActorSystem<?> system, ClusterJournalSettings settings, int group) {
+    Path folder = Path.of(settings.folder(), ClusterJournalSettings.group(group));
+    try {
+      return (setup(system).isPresent() || Files.isDirectory(folder))
+          && LayoutFile.isMember(storage(system, settings, group));
+    } catch (IOException e) {
+      return true; // starting the replica reports the failure
+    }
   }
 
   private JournalNode(
-      ActorContext<Message> context,
-      NodeContext node,
-      ClusterJournalSettings settings,
-      Splitter splitter,
-      Storage storage) {
+      ActorContext<Message> context, Shared shared, Splitter splitter, Storage storage) {
     this.context = context;
-    this.node = node;
-    this.settings = settings;
+    this.shared = shared;
+    this.node = shared.node();
+    this.settings = shared.settings();
     this.splitter = splitter;
     this.group = ClusterJournalSettings.group(splitter.group());
     this.storage = storage;
     this.replies = context.messageAdapter(ReplicatedLog.Reply.class, Replied::new);
     ActorRef<Message> self = context.getSelf();
+    this.registrar =
+        new Registrar(
+            splitter.groups(),
+            settings,
+            splitter.group(),
+            node.random("identity-" + group).nextLong(1, Long.MAX_VALUE),
+            error -> self.tell(new Foreign(error)));
     this.exchange =
         spawn(
             FileExchange.create(
@@ -141,14 +177,13 @@ final class JournalNode {
   }
 
   private Behavior<Message> run(StorageLock lock) throws IOException {
-    int number = splitter.group();
-    if (Placement.isSettled(node.id(), settings, number, storage)) {
-      start(settings.membersOf(number));
-    } else {
-      ActorRef<Message> self = context.getSelf();
-      var asking = Placement.create(node, settings, number, voters -> self.tell(new Start(voters)));
-      placement = spawn(asking, "placement", Props.empty());
-    }
+    stored = LayoutFile.read(storage, splitter.group());
+    // Until the member reports who else is one, any listed node may be.
+    var recorded = stored.voters(splitter.group()).orElse(List.of());
+    usePeers(
+        recorded.stream().map(NodeId::new), settings.copies() > 1 ? settings.nodes() : List.of());
+    startMember();
+    context.getSelf().tell(new Tick());
     return Behaviors.receive(Message.class)
         .onAnyMessage(this::receive)
         .onSignal(Terminated.class, this::terminated)
@@ -164,27 +199,22 @@ final class JournalNode {
 
   private Behavior<Message> receive(Message message) {
     switch (message) {
-      case Start(var voters) -> start(voters);
+      case Foreign(var error) -> {
+        return fail(context, group + " was stopped", new IllegalStateException(error));
+      }
       case Tick tick -> {
-        if (member != null && member.running().contains(member.replicator())) {
+        if (member.running().contains(member.replicator())) {
           member.replicator().tell(new GetStatus(0, replies));
         }
       }
       case Replied(var reply) -> observed((Status) reply);
       case Damaged(var files, var cause) -> {
-        if (member != null && files.orElse(member.files()) == member.files()) {
+        if (files.orElse(member.files()) == member.files()) {
           damaged(cause);
         }
       }
     }
     return Behaviors.same();
-  }
-
-  private void start(List<NodeId> voters) {
-    initialVoters = voters;
-    // Until the member reports who else is one, any listed node may be.
-    usePeers(voters.stream(), settings.copies() > 1 ? settings.nodes() : List.of());
-    startMember();
   }
 
   private void startMember() {
@@ -206,16 +236,26 @@ final class JournalNode {
           public void damaged(GroupFiles files, IOException cause) {
             self.tell(new Damaged(Optional.of(files), cause));
           }
+
+          @Override
+          public void warn(String message) {
+            context.getSystem().log().warn("{}: {}", group, message);
+          }
+
+          @Override
+          public boolean allowsBootstrap() {
+            return shared.placement().bootstrapObstacle(splitter.group()).isEmpty();
+          }
         };
     var started = new JournalMachine(storage, helper, settings.spareLag());
     machine = started;
+    shared.compaction().started(splitter.group(), started.files());
     maintenance.set(
         spawn(
             Maintenance.create(started.files(), settings.scrubInterval(), this::checkpoint),
             "merging",
             DispatcherSelector.blocking()));
-    var log =
-        settings.log(context.getSystem().settings().config(), splitter.group(), initialVoters);
+    var log = settings.log(context.getSystem().settings().config(), splitter.group());
     var replicator =
         spawn(
             Replicator.create(node, group, () -> started, log, LOCAL_PLUGINS),
@@ -235,10 +275,20 @@ final class JournalNode {
 
   private void observed(Status status) {
     usePeers(status.leader().stream(), status.members().all());
-    if (status.last() > 0 && !isMarked) {
+    registrar.observed(status);
+    Layout known = stored.with(machine.layout());
+    if (status.stored() > 0 || status.commit() > 0) {
+      known = known.with(splitter.group(), Registrar.voters(status));
+    }
+    if (!known.equals(reported)) {
+      reported = known;
+      shared.agent().tell(new NodeAgent.Local(splitter.group(), known));
+    }
+
+    if (!known.equals(stored)) {
       try {
-        Placement.markAsMember(storage);
-        isMarked = true;
+        LayoutFile.write(storage, known);
+        stored = known;
       } catch (IOException e) {
         context.getLog().debug("Could not write to {}: {}", storage.describe(), e.toString());
       }
@@ -285,15 +335,13 @@ final class JournalNode {
   private Behavior<Message> terminated(Terminated signal) throws IOException {
     ActorRef<?> child = signal.getRef();
     Throwable cause = signal instanceof ChildFailed failed ? failed.cause() : null;
-    if (cause == null && child.equals(placement)) {
-      return Behaviors.same();
-    }
+
     if (cause == null && child.equals(repair)) {
       repair = null;
       isRestarting = true;
       member.running().forEach(context::stop);
     } else {
-      boolean wasOfMember = member != null && member.running().remove(child);
+      boolean wasOfMember = member.running().remove(child);
       boolean hitDamage = repair != null && cause instanceof UncheckedIOException;
       if (!wasOfMember || !(isRestarting || hitDamage)) {
         return fail(context, "%s of %s has stopped".formatted(child.path().name(), group), cause);

@@ -3,6 +3,7 @@ package dev.troupe.clusterjournal;
 import dev.troupe.log.lsm.LsmTree;
 import dev.troupe.log.storage.CorruptFileException;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -64,7 +65,7 @@ final class Maintenance {
         case Merge(var job) -> job.write();
         case Tick tick -> tick();
       }
-    } catch (CorruptFileException e) {
+    } catch (CorruptFileException | NoSuchFileException e) {
       files.failure(e);
     } catch (IOException e) {
       context

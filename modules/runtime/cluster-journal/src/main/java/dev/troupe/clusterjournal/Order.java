@@ -1,5 +1,7 @@
 package dev.troupe.clusterjournal;
 
+import dev.troupe.clusterjournal.Admin.Gap;
+import dev.troupe.clusterjournal.Admin.Gaps;
 import dev.troupe.clusterjournal.Journal.Ordered;
 import dev.troupe.clusterjournal.Journal.OrderedPage;
 import dev.troupe.clusterjournal.Journal.ReadOrder;
@@ -43,10 +45,13 @@ final class Order {
   /** Loads what an entry refers to; empty if that was deleted. */
   @FunctionalInterface
   interface Content {
-    Optional<byte[]> of(String id, long number) throws IOException;
+    Optional<byte[]> of(String id, long number, long position) throws IOException;
   }
 
   private static final byte[] COUNT = {0, 0, 'n'};
+
+  /** Stored as {@link Admin.Gaps}. */
+  static final byte[] GAPS = {0, 0, 'o'};
 
   /** The limit of a reply, which must fit into a frame. A larger event is sent alone. */
   private static final int PAGE_BYTES = 100_000;
@@ -57,6 +62,7 @@ final class Order {
   private static final int MAX_SKIPPED = 5000;
 
   private final LsmTree tree;
+  private boolean indexesIds;
 
   Order(LsmTree tree) {
     this.tree = tree;
@@ -74,22 +80,53 @@ final class Order {
   long next(String id) throws IOException {
     long count = count() + 1;
     count(count);
-    return count * ClusterJournalSettings.SLICES + ClusterJournalSettings.slice(id);
+    return count * Slices.COUNT + Slices.slice(id);
   }
 
   /** Makes all later positions higher than this one. */
   void pass(long position) throws IOException {
-    count(Math.max(count(), position / ClusterJournalSettings.SLICES));
+    count(Math.max(count(), position / Slices.COUNT));
   }
 
   /** Returns whether nothing was ever written. */
   boolean isEmpty() throws IOException {
-    return count() == 0;
+    return count() == 0 || gaps().equals(List.of(new Gap(0, count() * Slices.COUNT)));
+  }
+
+  List<Gap> gaps() throws IOException {
+    return tree.get(GAPS).map(it -> ((Gaps) Journal.CODEC.message(it)).all()).orElse(List.of());
+  }
+
+  /** Replaces the gaps, and continues after the last one. */
+  void gaps(List<Gap> gaps) throws IOException {
+    tree.put(GAPS, Journal.CODEC.bytes(new Gaps(gaps)));
+    pass(gaps.getLast().before());
+  }
+
+  /** From feature level 2, an id records where it is listed, so that it can be erased quickly. */
+  void indexIds(boolean isEnabled) {
+    indexesIds = isEnabled;
+  }
+
+  /** Lists a new id in {@link Kind#IDS} or {@link Kind#STATE_IDS}. */
+  void list(Kind kind, String id) throws IOException {
+    long position = next(id);
+    put(kind, position, id, 0, List.of());
+    if (indexesIds) {
+      tree.put(
+          new EntityKeys(id).listing(kind.letter),
+          ByteBuffer.allocate(Long.BYTES).putLong(position).array());
+    }
+  }
+
+  /** Returns where an id is listed, if that was recorded. */
+  Optional<Long> listing(Kind kind, EntityKeys keys) throws IOException {
+    return tree.get(keys.listing(kind.letter)).map(it -> ByteBuffer.wrap(it).getLong());
   }
 
   /** Returns a position that is at least every allocated one, and below every future one. */
   long newest() throws IOException {
-    return (count() + 1) * ClusterJournalSettings.SLICES - 1;
+    return (count() + 1) * Slices.COUNT - 1;
   }
 
   private static byte[] key(Kind kind, long position) {
@@ -140,13 +177,14 @@ final class Order {
   }
 
   OrderedPage read(ReadOrder question, Content content) throws IOException {
+    checkOffset(question);
     var found = new ArrayList<Ordered>();
     int passed = 0;
     int read = 0;
     int bytes = 0;
     long seenTo = question.after();
-    for (Entries at = tree.from(key(question.kind(), seenTo + 1));
-        at.next() && isOf(question.kind(), at.key()); ) {
+    byte[] first = key(question.kind(), seenTo + 1);
+    for (Entries at = tree.from(first, Arrays.copyOf(first, 3)); at.next(); ) {
       var value = ByteBuffer.wrap(at.value());
       long number = value.getLong();
       String id = ByteSink.text(value);
@@ -155,7 +193,8 @@ final class Order {
       if (isWanted ? read++ == MAX_READ : passed++ == MAX_SKIPPED) {
         return new OrderedPage(found, seenTo, newest());
       }
-      Optional<byte[]> there = isWanted ? content.of(id, number) : Optional.empty();
+      Optional<byte[]> there =
+          isWanted ? content.of(id, number, position(at.key())) : Optional.empty();
       bytes += there.map(it -> it.length + 3 * id.length()).orElse(0);
       if (bytes > PAGE_BYTES && !found.isEmpty()) {
         return new OrderedPage(found, seenTo, newest());
@@ -166,5 +205,15 @@ final class Order {
       }
     }
     return new OrderedPage(found, newest(), newest());
+  }
+
+  /** The lists of ids have no offsets, and a restore lists ids inside a gap. */
+  private void checkOffset(ReadOrder question) throws IOException {
+    boolean hasOffsets = question.kind() == Kind.EVENTS || question.kind() == Kind.STATES;
+    if (hasOffsets && gaps().stream().anyMatch(gap -> gap.contains(question.after()))) {
+      throw new IllegalArgumentException(
+          "offset %d is unknown to this journal. It belongs to another journal, or is newer than the backup that this one was restored from, so continuing could skip events. Rebuild the view from the start"
+              .formatted(question.after()));
+    }
   }
 }

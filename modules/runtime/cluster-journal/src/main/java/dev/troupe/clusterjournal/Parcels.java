@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -53,8 +54,8 @@ final class Parcels {
   static int slice(byte[] key) {
     byte[] subject = subject(key);
     return EntityKeys.id(subject)
-        .map(ClusterJournalSettings::slice)
-        .orElseGet(() -> (int) (Order.position(subject) % ClusterJournalSettings.SLICES));
+        .map(Slices::slice)
+        .orElseGet(() -> (int) (Order.position(subject) % Slices.COUNT));
   }
 
   /**
@@ -102,9 +103,10 @@ final class Parcels {
       }
       next = new Cursor(Arrays.copyOf(key, key.length + 1), 0);
     }
-    // The consumers belong to no slice, and the new group must keep events for them too.
-    tree.get(Consumers.KEY)
-        .ifPresent(it -> pieces.add(new Piece(Consumers.KEY, 0, Optional.of(it))));
+    // These belong to no slice, and apply to the new group too.
+    for (byte[] key : List.of(Consumers.KEY, Order.GAPS)) {
+      tree.get(key).ifPresent(it -> pieces.add(new Piece(key, 0, Optional.of(it))));
+    }
     return new Parcel(pieces, next, !hasMore, !hasMore && isSealed, order.newest());
   }
 

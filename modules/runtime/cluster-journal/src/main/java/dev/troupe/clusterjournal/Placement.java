@@ -1,99 +1,70 @@
 package dev.troupe.clusterjournal;
 
-import dev.troupe.consensus.replicatedlog.ReplicatedLog;
-import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
-import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
-import dev.troupe.core.node.NodeContext;
+import dev.troupe.clusterjournal.Admin.Layout;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.log.storage.Storage;
-import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
-import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * Keeps a changed list of {@code nodes} from bootstrapping a group a second time, which would make
- * its actors recover empty.
- *
- * <p>Every listed node runs a member of every group, even if only an idle one, so the group's log
- * and not the list decides where its replicas are. Before a node starts as an initial voter, it
- * asks the others. If one has a log of the group, that log names the voters. The voters of the
- * settings apply only once all other listed nodes have answered that they have none.
+ * What this node knows about where the groups are. The settings only say where a new group starts.
+ * A group is new if no node knows it: bootstrapping it a second time would make its actors recover
+ * empty. {@link NodeAgent} keeps this up to date. Thread-safe.
  */
 final class Placement {
 
-  private static final Duration TICK = Duration.ofMillis(200);
-  private static final int TICKS_PER_WARNING = 150;
+  /**
+   * @param layout everything that any node has reported since this node started
+   * @param agents the nodes that have reported
+   * @param isComplete whether all nodes that were discovered have had time to report
+   */
+  record View(
+      Layout layout, SortedMap<String, ActorRef<NodeAgent.Message>> agents, boolean isComplete) {}
 
-  /** An empty file. It says that this node has the group's log, so it need not ask. */
-  private static final String MARKER = "member";
+  private final ClusterJournalSettings settings;
+  private volatile View view = new View(Layout.NONE, new TreeMap<>(), false);
 
-  sealed interface Message {}
-
-  private record Tick() implements Message {}
-
-  private record Replied(ReplicatedLog.Reply reply) implements Message {}
-
-  private Placement() {}
-
-  /** Returns whether the member can start at once, with the voters of the settings. */
-  static boolean isSettled(NodeId self, ClusterJournalSettings settings, int group, Storage storage)
-      throws IOException {
-    List<NodeId> voters = settings.membersOf(group);
-    return !voters.contains(self)
-        || voters.size() == settings.nodes().size() // the voters ask each other when they bootstrap
-        || storage.list().contains(MARKER);
+  Placement(ClusterJournalSettings settings) {
+    this.settings = settings;
   }
 
-  static void markAsMember(Storage storage) throws IOException {
-    if (!storage.list().contains(MARKER)) {
-      storage.openForAppend(MARKER).close();
-      storage.forceFolder();
-    }
+  void update(View next) {
+    view = next;
   }
 
-  /** Asks the other nodes until the voters are known, passes them on, and stops. */
-  static Behavior<Message> create(
-      NodeContext node, ClusterJournalSettings settings, int group, Consumer<List<NodeId>> start) {
+  List<NodeId> voters(int group) {
+    return view.layout().voters(group).orElse(List.of()).stream().map(NodeId::new).toList();
+  }
+
+  Optional<ActorRef<NodeAgent.Message>> agent(String node) {
+    return Optional.ofNullable(view.agents().get(node));
+  }
+
+  /** Returns why this group must not be bootstrapped now, and what to do. */
+  Optional<String> bootstrapObstacle(int group) {
+    View now = view;
     String name = ClusterJournalSettings.group(group);
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  var peers = node.discovery().peers(ReplicatedLog.key(name));
-                  var replies = context.messageAdapter(ReplicatedLog.Reply.class, Replied::new);
-                  var silent = new TreeSet<>(settings.nodes());
-                  settings.membersOf(group).forEach(silent::remove);
-                  var ticks = new AtomicLong();
-                  timers.startTimerWithFixedDelay(new Tick(), Duration.ZERO, TICK);
-                  return Behaviors.receiveMessage(
-                      message -> {
-                        if (message instanceof Replied(Status status)) {
-                          silent.remove(status.node());
-                          if (status.last() > 0 || silent.isEmpty()) {
-                            start.accept(
-                                status.last() > 0
-                                    ? status.members().voters()
-                                    : settings.membersOf(group));
-                            return Behaviors.stopped();
-                          }
-                        } else if (message instanceof Tick) {
-                          settings.nodes().forEach(it -> peers.tell(it, new GetStatus(0, replies)));
-                          if (ticks.incrementAndGet() % TICKS_PER_WARNING == 0) {
-                            context
-                                .getLog()
-                                .warn(
-                                    "{} cannot start here until {} have confirmed that they do not hold it. Start them with the same nodes and groups",
-                                    name,
-                                    silent);
-                          }
-                        }
-                        return Behaviors.same();
-                      });
-                }));
+    Optional<List<String>> voters = now.layout().voters(group);
+    if (voters.isPresent()) {
+      return Optional.of(
+          "%s has its replicas on %s, and is never started again empty. Run a majority of them with their original troupe.cluster-journal.node and folders, and list them in troupe.cluster-journal.nodes"
+              .formatted(
+                  name, voters.get().isEmpty() ? "the nodes that held it before" : voters.get()));
+    }
+    var silent =
+        settings.nodes().stream().filter(it -> !now.agents().containsKey(it.name())).toList();
+    if (!silent.isEmpty() || !now.isComplete()) {
+      return Optional.of(
+          "%s cannot start until %s have confirmed that it is new. Start them, with this version of Troupe"
+              .formatted(name, silent.isEmpty() ? "all nodes" : silent));
+    }
+    if (settings.journalId() != 0 && settings.journalId() != now.layout().journal()) {
+      return Optional.of(
+          "%s is not started, because no node has the journal with troupe.cluster-journal.journal-id = %d. Check the folders and node names, or set journal-id = 0 to start a new, empty journal"
+              .formatted(name, settings.journalId()));
+    }
+    return Optional.empty();
   }
 }

@@ -1,5 +1,7 @@
 package dev.troupe.clusterjournal;
 
+import dev.troupe.clusterjournal.Admin.Register;
+import dev.troupe.clusterjournal.Admin.RestoreGaps;
 import dev.troupe.clusterjournal.Journal.BeginRestore;
 import dev.troupe.clusterjournal.Journal.Change;
 import dev.troupe.clusterjournal.Journal.Done;
@@ -9,6 +11,7 @@ import dev.troupe.clusterjournal.Journal.Restorable;
 import dev.troupe.clusterjournal.Journal.Restoration;
 import dev.troupe.clusterjournal.Journal.Restore;
 import dev.troupe.clusterjournal.Journal.SavePart;
+import dev.troupe.clusterjournal.Journal.SetConsumer;
 import dev.troupe.clusterjournal.Split.Standing;
 import dev.troupe.log.lsm.LsmTree;
 import java.io.IOException;
@@ -27,7 +30,7 @@ final class Restoring {
   static final String IN_PROGRESS =
       "a backup is being restored into this cluster: start the actors after the restore completes, and run it again if it was interrupted";
 
-  private static final byte[] KEY = {0, 0, 'r'};
+  static final byte[] KEY = {0, 0, 'r'};
 
   private record Backup(long number, boolean hasEnded) {
 
@@ -98,6 +101,9 @@ final class Restoring {
   Optional<Refused> obstacle(Change change) throws IOException {
     return !isInProgress()
             || change instanceof Restoration
+            || change instanceof RestoreGaps
+            || change instanceof Register
+            || change instanceof SetConsumer
             || change instanceof SavePart part && part.writer() == Claims.NOBODY
         ? Optional.empty()
         : Optional.of(new Refused(IN_PROGRESS));
@@ -119,6 +125,13 @@ final class Restoring {
       default -> {
         // A retry after a lost reply.
       }
+    }
+    return new Done();
+  }
+
+  Done apply(RestoreGaps change) throws IOException {
+    if (isComing(change.backup())) {
+      order.gaps(change.gaps());
     }
     return new Done();
   }

@@ -121,6 +121,10 @@ final class Shares {
     return standing.taking().filter(it -> !it.whole() && it.parcels() == parcel).isPresent();
   }
 
+  boolean isGiving(Slices slices) {
+    return standing.giving().filter(it -> it.share().slices().overlap(slices)).isPresent();
+  }
+
   private boolean isGiving(Share share) {
     return standing.giving().filter(it -> it.share().equals(share)).isPresent();
   }

@@ -5,11 +5,19 @@ import java.util.Optional;
 /** An inclusive range of Pekko's slices of persistence ids. Stored in logs. */
 record Slices(int from, int to) {
 
-  static final Slices ALL = new Slices(0, ClusterJournalSettings.SLICES - 1);
+  /** Pekko's fixed number of slices. */
+  static final int COUNT = 1024;
+
+  static final Slices ALL = new Slices(0, COUNT - 1);
+
+  /** Returns the same slice as Pekko does. */
+  static int slice(String persistenceId) {
+    return Math.abs(persistenceId.hashCode() % COUNT);
+  }
 
   /** Returns the single slice of this id. */
   static Slices of(String id) {
-    int slice = ClusterJournalSettings.slice(id);
+    int slice = slice(id);
     return new Slices(slice, slice);
   }
 

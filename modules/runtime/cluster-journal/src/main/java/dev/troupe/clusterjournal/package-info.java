@@ -14,10 +14,14 @@
  * dev.troupe.consensus.replicatedlog.Replicator replicated log}. {@code JournalMachine} is a
  * group's state machine, and keeps its data in a {@link dev.troupe.log.lsm.LsmTree} on each
  * member's disk. A Raft snapshot only names the tree's files. {@code JournalNode} supervises a
- * member: {@code Placement} finds its voters, {@code FileExchange} copies files to it when it lags,
- * {@code Maintenance} compacts and scrubs them, and {@code Repair} replaces damaged ones. {@link
+ * member: {@code FileExchange} copies files to it when it lags, {@code Maintenance} compacts and
+ * scrubs them, and {@code Repair} replaces damaged ones. {@link
  * dev.troupe.clusterjournal.ClusterJournal} and {@link
  * dev.troupe.clusterjournal.ClusterSnapshotStore} are the Pekko plugins.
+ *
+ * <p><b>Placement.</b> Each group's leader records its voters in the logs of the other groups
+ * ({@code Registrar}), and each node reports what its logs say to all others ({@code NodeAgent}). A
+ * group is bootstrapped only if no node knows it ({@code Placement}).
  *
  * <p><b>Splits.</b> When {@code groups} is raised, the leader of each group moves half of its
  * slices to a new group by the steps of {@code Split}. A node routes by the initial number of
@@ -26,18 +30,22 @@
  * <p><b>Queries.</b> {@link dev.troupe.clusterjournal.ClusterReadJournal} works on any node, and
  * with Pekko Projections. Each event has a position, and a query that spans groups keeps their
  * counters in step. One number is therefore a consumer's offset, and it skips and repeats nothing.
- * A consumer misses events that are deleted before it reads them, unless it registers with {@link
- * dev.troupe.clusterjournal.ClusterReadJournal#seen}.
+ * A new or restored journal skips a random range of positions, which exposes the offsets of any
+ * other history. A consumer misses events that are deleted before it reads them, unless it
+ * registers with {@link dev.troupe.clusterjournal.ClusterReadJournal#seen}.
  *
  * <p><b>Durable state.</b> {@link dev.troupe.clusterjournal.ClusterDurableStateStore} keeps only
  * the latest state of each actor. Of two writers of the same revision, the second is rejected.
+ *
+ * <p><b>Erasure.</b> {@link dev.troupe.clusterjournal.ClusterJournalMaintenance} erases entities,
+ * and removes their bytes from all replicas.
  *
  * <p><b>Backups.</b> {@link dev.troupe.clusterjournal.JournalBackup} backs up a running journal,
  * and restores it into a cluster with any nodes and groups.
  *
  * <p><b>Stored data.</b> The Raft logs are in each node's {@code troupe.journal}, and contain the
- * records of {@code Journal} and {@code Split} under stable names. Each group has a folder with its
- * table files (format 1), and the small files {@code member} and {@code repair}.
+ * records of {@code Journal}, {@code Split} and {@code Admin} under stable names. Each group has a
+ * folder with its table files (format 1), and the small files {@code member} and {@code repair}.
  *
  * <p><b>Settings.</b> {@code troupe.cluster-journal}, {@code troupe.cluster-read-journal} and
  * {@code troupe.cluster-state-store}; see {@code reference.conf}.

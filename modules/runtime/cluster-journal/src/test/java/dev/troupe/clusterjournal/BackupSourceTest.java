@@ -127,7 +127,7 @@ class BackupSourceTest {
               });
       List<Object> records =
           source
-              .records()
+              .records(Admin.Catalog.NONE)
               .runWith(Sink.seq(), KIT.system())
               .toCompletableFuture()
               .get(60, TimeUnit.SECONDS);
@@ -196,7 +196,8 @@ class BackupSourceTest {
                 question.apply(slices) instanceof ReadPart
                     ? CompletableFuture.failedStage(new IllegalArgumentException("damaged"))
                     : CompletableFuture.completedStage(groups.ask(slices, question)));
-    var records = source.records().runWith(Sink.seq(), KIT.system()).toCompletableFuture();
+    var records =
+        source.records(Admin.Catalog.NONE).runWith(Sink.seq(), KIT.system()).toCompletableFuture();
     assertThat(records)
         .failsWithin(Duration.ofSeconds(30))
         .withThrowableThat()

@@ -1,5 +1,7 @@
 package dev.troupe.clusterjournal;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.troupe.core.node.NodeId;
 import dev.troupe.simulation.EnvironmentFault;
 import dev.troupe.simulation.Nemesis;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.typed.EventRejectedException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -100,6 +103,8 @@ class ClusterJournalSwarmTest {
         finish();
         if (!addsNodes && !replacesNode && swarm.enabled("backup")) {
           restoreBackup();
+        } else if (swarm.enabled("erasure", 0.4)) {
+          eraseEntities();
         } else if (swarm.enabled("cleanup")) {
           deleteEverything();
         }
@@ -223,6 +228,11 @@ class ClusterJournalSwarmTest {
       for (String node : List.of("n4", "n5", "n6", "n3", "n2", "n1")) {
         journal.restart(node, SimulatedJournal.nodes("n1", "n2", "n3", "n4", "n5", "n6"));
       }
+      if (swarm.enabled("members-unlisted")) {
+        for (String node : List.of("n4", "n5", "n6", "n3")) {
+          journal.restart(node, SimulatedJournal.nodes("n4", "n5", "n6"));
+        }
+      }
       awaitHealth();
     }
 
@@ -264,6 +274,8 @@ class ClusterJournalSwarmTest {
     private void restoreBackup() {
       Path file = folder.resolve("backup-" + seed);
       journal.await("n1", on -> JournalBackup.write(on, file, progress -> {}));
+      journal.await("n1", on -> SwarmStates.store(on).upsertObject("too late", 1, "lost", ""));
+      Offset ahead = journal.await("n1", on -> SwarmWorkload.queries(on).newest());
       hasConsumer = false;
       groups = swarm.pick("groups after the restore", 1, 2);
       for (SimulatedNode node : sim.nodes()) {
@@ -275,7 +287,30 @@ class ClusterJournalSwarmTest {
       awaitHealth();
       journal.await("n2", on -> JournalBackup.restore(on, file, progress -> {}));
       verify();
+      assertThat(
+              journal.<Throwable>await(
+                  "n3",
+                  on ->
+                      SwarmWorkload.queries(on)
+                          .currentEventsByTag(SwarmEntity.TAG, ahead)
+                          .run(on)
+                          .handle((done, failure) -> failure)))
+          .hasMessageContaining("unknown to this journal");
       sim.reached("restored");
+    }
+
+    private void eraseEntities() throws IOException {
+      for (String id : workload.ordinaryIds()) {
+        journal.await("app", on -> ClusterJournalMaintenance.of(on).erase(id));
+      }
+      sim.runFor(Duration.ofSeconds(3)); // a split that has just started completes
+      journal.await("app", on -> ClusterJournalMaintenance.of(on).compact());
+      for (SimulatedNode node : sim.nodes().stream().filter(SimulatedNode::isUp).toList()) {
+        assertThat(SimulatedJournal.filesContaining(node, groups, "entity|"))
+            .as("%s", node)
+            .isEmpty();
+      }
+      sim.reached("erased");
     }
 
     /** Deletes all events. Snapshots, states, ids and highest sequence numbers stay. */

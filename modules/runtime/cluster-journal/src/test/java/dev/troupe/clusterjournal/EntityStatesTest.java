@@ -29,7 +29,7 @@ class EntityStatesTest {
 
   @BeforeEach
   void open() throws IOException {
-    var tree = new LsmTree(FileStorage.open(folder), Compaction::new);
+    var tree = new LsmTree(FileStorage.open(folder), () -> new Compaction(warning -> {}));
     order = new Order(tree);
     states = new EntityStates(tree, order);
   }
@@ -64,7 +64,10 @@ class EntityStatesTest {
     save("one", 2, 72);
     save("one", 3, 73);
     var question = new ReadOrder(Kind.STATES, 0, Wanted.ALL);
-    var found = order.read(question, (id, number) -> Optional.of(states.read(id).bytes())).found();
+    var found =
+        order
+            .read(question, (id, number, position) -> Optional.of(states.read(id).bytes()))
+            .found();
     assertThat(found).extracting(Ordered::id).containsExactly("two", "one");
     assertThat(found.getLast().bytes()).containsExactly(3);
   }

@@ -34,7 +34,8 @@ class GroupClientTest {
     node.discovery().announce(ReplicatedLog.key(ClusterJournalSettings.group(0)), member.ref());
     var peers = node.discovery().peers(ReplicatedLog.key(ClusterJournalSettings.group(0)));
     member.awaitAssert(() -> peers.find(node.id()).orElseThrow());
-    kit.spawn(GroupClient.create(node, ClusterJournalSettings.from(TckConfig.in("client")), 0))
+    var settings = ClusterJournalSettings.from(TckConfig.in("client"));
+    kit.spawn(GroupClient.create(node, settings, new Placement(settings), 0))
         .tell(new GroupClient.Ask(CLAIMED_AT, () -> Bytes.NONE, answer));
   }
 

@@ -105,6 +105,11 @@ class GroupCountTest {
           }
 
           @Override
+          public CompletionStage<?> identify(int count) {
+            return CompletableFuture.completedStage(count);
+          }
+
+          @Override
           public CompletionStage<Object> begin(int group, int count) {
             return CompletableFuture.completedStage(count);
           }

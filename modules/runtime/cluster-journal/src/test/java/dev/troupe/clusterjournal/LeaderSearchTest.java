@@ -50,7 +50,8 @@ class LeaderSearchTest {
         ConfigFactory.parseString(
             "troupe.cluster-journal { nodes = [a, b, c, d, only], replication-factor = 5 }");
     var settings = ClusterJournalSettings.from(config.withFallback(ConfigFactory.load()));
-    var client = kit.spawn(GroupClient.create(silent.getFirst(), settings, 0));
+    var client =
+        kit.spawn(GroupClient.create(silent.getFirst(), settings, new Placement(settings), 0));
     var written = ask(client, GroupClient.Ask.CHANGE, new Changes(List.of()));
     var read = ask(client, GroupClient.Ask.EVERYTHING, new ReadGroups());
     assertThat(written).succeedsWithin(Duration.ofSeconds(30));

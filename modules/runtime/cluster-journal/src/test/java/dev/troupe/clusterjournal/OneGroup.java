@@ -59,6 +59,10 @@ final class OneGroup implements GroupFiles.Helper {
     return bytes;
   }
 
+  void featureLevelIs(int level) {
+    machine.featureLevelIs(level);
+  }
+
   Object answer(Object asked) {
     return asked instanceof Change change ? change(change) : ask((Question) asked);
   }

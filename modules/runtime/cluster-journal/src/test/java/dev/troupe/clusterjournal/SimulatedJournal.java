@@ -13,7 +13,10 @@ import dev.troupe.simulation.SimulationBuilder;
 import dev.troupe.simulation.network.Cut;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -203,5 +206,28 @@ final class SimulatedJournal {
         node.disk().rot(folder(0), file);
       }
     }
+  }
+
+  /**
+   * Returns the files of this node's replicas, Raft logs and Raft snapshots that contain a text.
+   */
+  static List<String> filesContaining(SimulatedNode node, int groups, String text)
+      throws IOException {
+    var folders = new ArrayList<>(List.of("journal", "snapshots"));
+    IntStream.range(0, groups).forEach(group -> folders.add(folder(group)));
+    var found = new ArrayList<String>();
+    for (String name : folders) {
+      var folder = node.disk().folder(name);
+      for (String file : folder.list()) {
+        try (var in = folder.openForRead(file)) {
+          var content = ByteBuffer.allocate((int) in.size());
+          in.read(content, 0);
+          if (new String(content.array(), StandardCharsets.ISO_8859_1).contains(text)) {
+            found.add(name + "/" + file);
+          }
+        }
+      }
+    }
+    return found;
   }
 }

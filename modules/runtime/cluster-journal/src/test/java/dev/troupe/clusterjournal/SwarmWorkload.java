@@ -28,6 +28,7 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Props;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
@@ -226,15 +227,22 @@ final class SwarmWorkload {
     sim.runFor(Duration.ofSeconds(1));
   }
 
+  List<String> ordinaryIds() {
+    return models.keySet().stream().filter(id -> id.startsWith("entity|")).toList();
+  }
+
+  static ClusterReadJournal queries(ActorSystem<?> system) {
+    return PersistenceQuery.get(system)
+        .getReadJournalFor(ClusterReadJournal.class, ClusterReadJournal.IDENTIFIER);
+  }
+
   /** Follows the tag on this node, and resumes from its offset after every failure. */
   void consume(SimulatedNode node) {
     int consumer = ++consumers;
     node.call(
         "consume",
         system -> {
-          var journal =
-              PersistenceQuery.get(system)
-                  .getReadJournalFor(ClusterReadJournal.class, ClusterReadJournal.IDENTIFIER);
+          var journal = queries(system);
           // An older build has no consumer offsets.
           Supplier<CompletionStage<Done>> register =
               () ->

@@ -8,8 +8,17 @@ public final class ConsumerCutOffException extends IOException {
   private static final long serialVersionUID = 1;
 
   ConsumerCutOffException(String name) {
+    this(name, "was too far behind (troupe.journal.consumer-lag)");
+  }
+
+  /**
+   * For journal plugins.
+   *
+   * @param reason completes the sentence "consumer NAME ..."
+   */
+  public ConsumerCutOffException(String name, String reason) {
     super(
-        "consumer %s was too far behind (troupe.journal.consumer-lag), so events that it has not seen may be deleted. Call forget() for it, then rebuild its view"
-            .formatted(name));
+        "consumer %s %s, so events that it has not seen may be deleted. Call forget() for it, then rebuild its view"
+            .formatted(name, reason));
   }
 }

@@ -1,0 +1,255 @@
+package dev.troupe.clusterjournal;
+
+import dev.troupe.clusterjournal.Admin.Catalog;
+import dev.troupe.clusterjournal.Admin.Erase;
+import dev.troupe.clusterjournal.Admin.ErasureStep;
+import dev.troupe.clusterjournal.Admin.OrderEntry;
+import dev.troupe.clusterjournal.Admin.PlanErasure;
+import dev.troupe.clusterjournal.Admin.ReadCatalog;
+import dev.troupe.clusterjournal.Journal.Claim;
+import dev.troupe.clusterjournal.Journal.ConsumerOffset;
+import dev.troupe.clusterjournal.Journal.SetConsumer;
+import dev.troupe.clusterjournal.Journal.Wanted;
+import dev.troupe.clusterjournal.Split.ReadStanding;
+import dev.troupe.clusterjournal.Split.Standing;
+import dev.troupe.core.ask.Asks;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.pattern.Patterns;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+
+/**
+ * Erases entities from the cluster journal, compacts its files, and manages its consumers. It works
+ * on any node, once all nodes support feature level 2. Its {@link #erase} and {@link #compact} are
+ * those of the embedded journal's {@link JournalMaintenance}. Thread-safe.
+ */
+public final class ClusterJournalMaintenance {
+
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  /** The number of failed or unanswered polls after which a node's compaction is given up. */
+  private static final int MAX_FAILURES = 30;
+
+  private final ActorSystem<?> system;
+  private final JournalGroups groups;
+
+  private ClusterJournalMaintenance(ActorSystem<?> system) {
+    this.system = system;
+    this.groups = JournalGroups.in(system);
+  }
+
+  /**
+   * Returns the maintenance of this system's cluster journal.
+   *
+   * @throws IllegalArgumentException if {@code troupe.cluster-journal.nodes} is empty
+   */
+  public static ClusterJournalMaintenance of(ClassicActorSystemProvider system) {
+    return new ClusterJournalMaintenance(Adapter.toTyped(system.classicSystem()));
+  }
+
+  /** Returns the journal's identity, for the setting {@code troupe.cluster-journal.journal-id}. */
+  public CompletionStage<Long> journalId() {
+    return groups.identity();
+  }
+
+  /**
+   * Erases an entity: its events, snapshots, durable state and highest sequence number. Queries no
+   * longer list the id, and an actor with this id starts again from sequence number 1.
+   *
+   * <p>Stop the entity's actor first; an event-sourced one is fenced. Consumers do not hold an
+   * erasure back and are not notified of it. The bytes can remain in files until {@link #compact}.
+   *
+   * @return completes when the erasure is durable on a majority. After a failure the entity may be
+   *     partly erased: call this again before starting its actor
+   */
+  public CompletionStage<Done> erase(String persistenceId) {
+    if (persistenceId.isEmpty()) { // the keys of the empty id are the groups' metadata
+      return CompletableFuture.failedStage(
+          new IllegalArgumentException("the persistence id is empty: pass the id of an entity"));
+    }
+    long writer = groups.uniqueNumber();
+    return groups
+        .begunWith()
+        .thenCompose(count -> groups.change(persistenceId, new Claim(persistenceId, writer, count)))
+        .thenCompose(claimed -> erase(persistenceId, writer, 0));
+  }
+
+  private CompletionStage<Done> erase(String id, long writer, long after) {
+    return groups
+        .read(id, new PlanErasure(id, after), ErasureStep.class)
+        .thenCompose(
+            step ->
+                search(id, step.unindexed())
+                    .thenApply(listed -> new Erase(id, writer, after, step.upTo(), listed))
+                    .thenCompose(erase -> groups.write(id, erase))
+                    .thenCompose(
+                        done ->
+                            step.upTo() == Long.MAX_VALUE
+                                ? CompletableFuture.completedStage(Done.getInstance())
+                                : erase(id, writer, step.upTo())));
+  }
+
+  /** Scans the lists of ids for an entry that predates their index. */
+  private CompletionStage<List<OrderEntry>> search(String id, List<Order.Kind> lists) {
+    if (lists.isEmpty()) {
+      return CompletableFuture.completedStage(List.of());
+    }
+    var streams = new OrderedStreams(system, POLL_INTERVAL);
+    return Source.from(lists)
+        .flatMapConcat(
+            kind ->
+                streams
+                    .current(kind, Wanted.ALL.in(Slices.of(id)), Offset.noOffset())
+                    .filter(entry -> entry.id().equals(id))
+                    .take(1)
+                    .map(entry -> new OrderEntry(kind, entry.position())))
+        .runWith(Sink.seq(), system);
+  }
+
+  /**
+   * Rewrites the table files, Raft logs and Raft snapshots of all replicas, so that none holds data
+   * that was erased before this call. Deleted events are removed too, unless a consumer has not
+   * seen them. Writes continue meanwhile. Do not call it while a node is being replaced.
+   *
+   * @return fails if a group is being split, or if a node with a replica is down or has no free
+   *     space for the live data of one group. The failure names that node
+   */
+  public CompletionStage<Done> compact() {
+    long request = groups.uniqueNumber();
+    return groups
+        .identity() // fails below feature level 2
+        .thenCompose(id -> JournalGroups.each(groups.count(), this::requireNoSplit))
+        .thenCompose(any -> Patterns.retry(this::replicas, MAX_FAILURES, POLL_INTERVAL, system))
+        .thenCompose(
+            replicas ->
+                CompletableFuture.allOf(
+                    replicas.entrySet().stream()
+                        .map(it -> compact(it.getKey(), request, it.getValue()))
+                        .toArray(CompletableFuture<?>[]::new)))
+        .thenApply(any -> Done.getInstance());
+  }
+
+  /** The old group keeps its copy of the moving entities until the split has ended. */
+  private CompletionStage<Object> requireNoSplit(int group) {
+    return groups
+        .read(group, new ReadStanding())
+        .thenApply(
+            reply -> {
+              if (((Standing) reply).giving().isPresent()) {
+                throw new IllegalStateException(
+                    ClusterJournalSettings.group(group)
+                        + " is being split: compact the journal when that has completed");
+              }
+              return reply;
+            });
+  }
+
+  /** Returns the groups of each node. */
+  private CompletionStage<SortedMap<String, List<Integer>>> replicas() {
+    return groups
+        .catalog()
+        .thenApply(
+            catalog -> {
+              var replicas = new TreeMap<String, List<Integer>>();
+              int count = Math.max(groups.count(), catalog.layout().groups().size());
+              for (int group = 0; group < count; group++) {
+                List<String> voters = catalog.layout().voters(group).orElse(List.of());
+                if (voters.isEmpty()) {
+                  throw new IllegalStateException(
+                      ClusterJournalSettings.group(group)
+                          + " has not recorded its members: upgrade and start all of them");
+                }
+                for (String node : voters) {
+                  replicas.computeIfAbsent(node, any -> new ArrayList<>()).add(group);
+                }
+              }
+              return replicas;
+            });
+  }
+
+  private CompletableFuture<Done> compact(String node, long request, List<Integer> replicas) {
+    var failures = new AtomicInteger();
+    return Source.tick(Duration.ZERO, POLL_INTERVAL, request)
+        .mapAsync(1, tick -> poll(node, request, replicas))
+        .takeWhile(progress -> !progress.isDone())
+        .runForeach(
+            progress -> {
+              if (progress.failure().isPresent() && failures.incrementAndGet() == MAX_FAILURES) {
+                throw new IllegalStateException(
+                    "%s has not compacted its files: %s. Repair or replace that node, and compact again"
+                        .formatted(node, progress.failure().get()));
+              }
+            },
+            system)
+        .toCompletableFuture();
+  }
+
+  private CompletionStage<NodeAgent.Progress> poll(
+      String node, long request, List<Integer> replicas) {
+    var silent = new NodeAgent.Progress(false, Optional.of("it does not reply"));
+    return groups
+        .placement()
+        .agent(node)
+        .map(
+            agent ->
+                Asks.get(system)
+                    .<NodeAgent.Message, NodeAgent.Progress>ask(
+                        agent, to -> new NodeAgent.Compact(request, replicas, to), POLL_INTERVAL)
+                    .exceptionally(timeout -> silent))
+        .orElse(CompletableFuture.completedStage(silent));
+  }
+
+  /**
+   * Returns the registered consumers with their offsets, without the evicted ones. The lowest
+   * offset decides which deleted events stay on disk.
+   */
+  public CompletionStage<SortedMap<String, Offset>> consumers() {
+    return groups
+        .read(0, new ReadCatalog())
+        .thenApply(
+            catalog -> {
+              var offsets = new TreeMap<String, Offset>();
+              ((Catalog) catalog)
+                  .consumers().stream()
+                      .filter(it -> it.position() != ConsumerOffset.EVICTED)
+                      .forEach(it -> offsets.put(it.name(), Offset.sequence(it.position())));
+              return offsets;
+            });
+  }
+
+  /**
+   * Releases the deleted events that are kept for a consumer. If the consumer returns, {@link
+   * ClusterReadJournal#seen} fails with {@link ConsumerCutOffException}, because it may have missed
+   * events. That lasts until {@link ClusterReadJournal#forget} frees its name.
+   */
+  public CompletionStage<Done> evict(String consumer) {
+    return groups
+        .read(0, new ReadCatalog())
+        .thenApply(it -> ((Catalog) it).consumers().stream().map(ConsumerOffset::name).toList())
+        .thenCompose(
+            known -> {
+              if (!known.contains(consumer)) {
+                throw new IllegalArgumentException(
+                    "there is no consumer '%.200s' to evict: the journal has %s"
+                        .formatted(consumer, known));
+              }
+              return groups.changeEach(
+                  Slices.ALL,
+                  slices -> new SetConsumer(consumer, Optional.of(ConsumerOffset.EVICTED), slices));
+            })
+        .thenApply(done -> Done.getInstance());
+  }
+}
