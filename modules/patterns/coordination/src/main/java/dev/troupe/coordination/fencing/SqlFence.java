@@ -4,6 +4,8 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Prevents a replaced holder from writing to a SQL database. The token is checked and recorded in
@@ -37,7 +39,10 @@ public final class SqlFence {
     }
   }
 
+  private static final Duration MAX_PAUSE = Duration.ofDays(1);
+
   private final String table;
+  private final Optional<Duration> maxPause;
 
   /** Creates a fence on the table {@code troupe_fence}. */
   public SqlFence() {
@@ -50,21 +55,43 @@ public final class SqlFence {
    * @param table may contain letters, digits, {@code _} and {@code .}
    */
   public SqlFence(String table) {
+    this(table, Optional.empty());
+  }
+
+  private SqlFence(String table, Optional<Duration> maxPause) {
     if (!table.matches("[A-Za-z0-9_.]+")) {
       throw new IllegalArgumentException(
           "invalid table name '%s': use letters, digits, _ and .".formatted(table));
     }
     this.table = table;
+    this.maxPause = maxPause;
+  }
+
+  /**
+   * Returns a fence at which a paused holder cannot block its successor indefinitely.
+   *
+   * <p>PostgreSQL aborts a checked transaction, and closes its connection, once it has been idle
+   * for this long. With any database, {@link #check} sets a query timeout of twice this time,
+   * rounded up to seconds, so that a successor that is still blocked gets an {@link SQLException}.
+   *
+   * @param limit from 1 ms to one day; longer than any gap between two statements of a transaction,
+   *     and usually the lease TTL
+   * @throws IllegalArgumentException if the limit is out of range
+   */
+  public SqlFence withMaxPause(Duration limit) {
+    if (limit.compareTo(Duration.ofMillis(1)) < 0 || limit.compareTo(MAX_PAUSE) > 0) {
+      throw new IllegalArgumentException(
+          "invalid maximum pause %s: use 1 ms to one day".formatted(limit));
+    }
+    return new SqlFence(table, Optional.of(limit));
   }
 
   /**
    * Accepts and records a token unless a higher one has been recorded. It locks the resource's row,
    * which serializes the transactions of all its writers.
    *
-   * <p>A holder that is paused before it commits therefore blocks its successor, by default
-   * indefinitely. Let the database abort such transactions: in PostgreSQL, set {@code
-   * idle_in_transaction_session_timeout} below the lease TTL, and {@code lock_timeout} to bound the
-   * wait.
+   * <p>A holder that is paused before it commits therefore blocks its successor, indefinitely
+   * unless the fence was created by {@link #withMaxPause}.
    *
    * @param connection the connection of the writing transaction, not in auto-commit mode
    * @throws StaleTokenException if a higher token has been recorded
@@ -76,11 +103,24 @@ public final class SqlFence {
     }
     String raise = "UPDATE %s SET token = ? WHERE resource = ? AND token <= ?".formatted(table);
     try (PreparedStatement update = connection.prepareStatement(raise)) {
+      if (maxPause.isPresent()) {
+        abortWhenIdle(connection, maxPause.get());
+        update.setQueryTimeout((int) Math.ceilDiv(2 * maxPause.get().toMillis(), 1_000));
+      }
       update.setLong(1, token);
       update.setString(2, resource);
       update.setLong(3, token);
       if (update.executeUpdate() == 0) {
         throw new StaleTokenException(resource, token, highest(connection, resource));
+      }
+    }
+  }
+
+  /** JDBC has no portable way to do this. The setting ends with the transaction. */
+  private static void abortWhenIdle(Connection connection, Duration limit) throws SQLException {
+    if (connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+      try (var statement = connection.createStatement()) {
+        statement.execute("SET LOCAL idle_in_transaction_session_timeout = " + limit.toMillis());
       }
     }
   }

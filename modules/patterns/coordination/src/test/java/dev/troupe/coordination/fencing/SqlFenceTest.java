@@ -7,6 +7,7 @@ import dev.troupe.coordination.fencing.SqlFence.StaleTokenException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -93,6 +94,17 @@ class SqlFenceTest {
     old.commit();
     later.get();
     assertThat(rows()).isEqualTo(3);
+  }
+
+  @Test
+  void fenceWithAMaximumPauseStillRejectsStaleTokens() throws SQLException {
+    var bounded = fence.withMaxPause(Duration.ofSeconds(10));
+    bounded.check(young, "invoices", 8);
+    young.commit();
+    assertThatThrownBy(() -> bounded.check(old, "invoices", 7))
+        .isInstanceOf(StaleTokenException.class);
+    assertThatThrownBy(() -> fence.withMaxPause(Duration.ZERO))
+        .hasMessageContaining("1 ms to one day");
   }
 
   @Test
