@@ -81,27 +81,15 @@ public record Coordination(
             LeaseHolder.create(node, group, settings.lease(), log.timing().drift()), "leases");
     context.watch(leases);
     if (hasMember) {
-      warnIfHeapIsTooSmall(context, settings.quota());
+      StartupWarnings.smallHeap(settings, Runtime.getRuntime().maxMemory())
+          .ifPresent(it -> context.getLog().warn(it));
     }
+    StartupWarnings.leaseMajority(config, log.founders().isVoter(node.id()))
+        .ifPresent(it -> context.getLog().warn(it));
     var started = new Coordination(context.getSystem(), node, group, leases, settings.patience());
     context.spawnAnonymous(
         Behaviors.supervise(started.selfTest()).onFailure(SupervisorStrategy.restart()));
     return started;
-  }
-
-  private static void warnIfHeapIsTooSmall(ActorContext<?> context, Quota quota) {
-    long heap = Runtime.getRuntime().maxMemory();
-    if (heap < quota.requiredHeap()) {
-      context
-          .getLog()
-          .warn(
-              "The heap of {} MiB is too small for troupe.coordination.max-bytes = {} and history-bytes = {}, which need {} MiB. Clients can make this node run out of memory. Raise -Xmx, or lower the limits (in an existing group with PUT /groups/{}/rules).",
-              heap >> 20,
-              quota.maxBytes(),
-              quota.historyBytes(),
-              quota.requiredHeap() >> 20,
-              GROUP);
-    }
   }
 
   /** Acquires and releases a lease. {@link #of} completes only after that has worked. */

@@ -3,6 +3,7 @@ package dev.troupe.coordination;
 import com.typesafe.config.Config;
 import dev.troupe.core.settings.Keys;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The settings {@code troupe.coordination}, which {@code reference.conf} documents. The four limits
@@ -50,6 +51,6 @@ public record CoordinationSettings(
   }
 
   Quota quota() {
-    return new Quota(maxEntries, maxBytes, historyBytes);
+    return new Quota(maxEntries, Optional.of(maxBytes), historyBytes, Optional.empty());
   }
 }

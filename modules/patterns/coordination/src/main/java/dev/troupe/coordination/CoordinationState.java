@@ -52,6 +52,7 @@ public record CoordinationState(
    *
    * @param most {@code max-entries}
    * @param idempotencyKeys empty in snapshots of builds that predate them
+   * @param baseline empty below feature level 2
    */
   public record Image(
       Leases leases,
@@ -60,7 +61,8 @@ public record CoordinationState(
       Jobs jobs,
       Limits limits,
       long most,
-      Optional<IdempotencyKeys> idempotencyKeys) {}
+      Optional<IdempotencyKeys> idempotencyKeys,
+      Optional<Quota.Baseline> baseline) {}
 
   static final CborForm<CoordinationState> CODEC =
       new CborForm<>(
@@ -83,7 +85,14 @@ public record CoordinationState(
   @Override
   public Object image() {
     return new Image(
-        leases, locks, keys, jobs, limits, quota.maxEntries(), Optional.of(idempotencyKeys));
+        leases,
+        locks,
+        keys,
+        jobs,
+        limits,
+        quota.maxEntries(),
+        Optional.of(idempotencyKeys),
+        quota.baseline());
   }
 
   @Override
@@ -96,7 +105,7 @@ public record CoordinationState(
         image.jobs().recounted(),
         image.limits().recounted(),
         image.idempotencyKeys().orElse(IdempotencyKeys.NONE),
-        new Quota(image.most(), quota.maxBytes(), quota.historyBytes()),
+        new Quota(image.most(), quota.maxBytes(), quota.historyBytes(), image.baseline()),
         featureLevel);
   }
 
@@ -104,7 +113,7 @@ public record CoordinationState(
   public SortedMap<String, Long> foundingLimits() {
     var rules = new TreeMap<String, Long>();
     rules.put(Quota.MAX_ENTRIES, quota.maxEntries());
-    rules.put(Quota.MAX_BYTES, quota.maxBytes());
+    quota.maxBytes().ifPresent(bytes -> rules.put(Quota.MAX_BYTES, bytes));
     rules.put(Quota.HISTORY_BYTES, quota.historyBytes());
     rules.put("history", (long) keys.kept());
     return rules;
@@ -126,7 +135,11 @@ public record CoordinationState(
 
   @Override
   public CoordinationState atFeatureLevel(int level) {
-    return new CoordinationState(leases, locks, keys, jobs, limits, idempotencyKeys, quota, level);
+    var next =
+        level >= FeatureLevel.LEVEL_2 && quota.baseline().isEmpty()
+            ? quota.with(new Quota.Baseline(keys.bytes(), jobs.bytes(), leaseUsage().bytes()))
+            : quota;
+    return new CoordinationState(leases, locks, keys, jobs, limits, idempotencyKeys, next, level);
   }
 
   @Override
@@ -142,7 +155,9 @@ public record CoordinationState(
     }
     var step = execute(change, moment);
     var violation = violation(step.state());
-    if (violation.isEmpty()) {
+    // A revocation grows the job pool, because it gives each claimed job a reason for its failure.
+    if (violation.isEmpty()
+        || change instanceof Lease.Revoke && featureLevel >= FeatureLevel.LEVEL_2) {
       return step;
     }
     // A worker must be able to return its job, however full the queue is.
@@ -157,6 +172,8 @@ public record CoordinationState(
       case Lease.Command<?> it -> then(leases.apply(it, moment), this::with);
       case Lock.Command<?> it -> then(locks.apply(it, moment), this::with);
       case Requests.Hold(var acquire) -> then(locks.hold(acquire), this::with);
+      case Requests.Withdraw it ->
+          then(locks.withdraw(it.name(), it.lease(), it.ticket()), this::with);
       case Key.Write it -> then(keys.apply(it, moment), this::with);
       case Job.Command<?> it -> then(jobs.apply(it, moment), this::with);
       case Limit.Claim it -> then(limits.apply(it, moment), this::with);
@@ -175,22 +192,23 @@ public record CoordinationState(
   }
 
   private Quota.Usage keyUsage() {
-    return new Quota.Usage("keys", keys.size(), keys.bytes());
+    return new Quota.Usage(Quota.Pool.KEYS, keys.size(), keys.bytes());
   }
 
   private Quota.Usage jobUsage() {
-    return new Quota.Usage("jobs", jobs.size(), jobs.bytes());
+    return new Quota.Usage(Quota.Pool.JOBS, jobs.size(), jobs.bytes());
   }
 
   private Quota.Usage leaseUsage() {
     return new Quota.Usage(
-        "leases, locks and rate limit shares",
+        Quota.Pool.LEASES,
         leases.held().size() + locks.size() + limits.size(),
         leases.bytes() + locks.bytes() + limits.bytes());
   }
 
   private Quota.Usage sharedUsage() {
-    return new Quota.Usage("all entries", leaseUsage().entries() + keys.size() + jobs.size(), 0);
+    return new Quota.Usage(
+        Quota.Pool.SHARED, leaseUsage().entries() + keys.size() + jobs.size(), 0);
   }
 
   private Step<CoordinationState> applyOnce(Requests.Once once, long moment) {
@@ -215,7 +233,7 @@ public record CoordinationState(
     if (violation.isEmpty()) {
       return Step.of(step.state().with(recorded), step.reply()).touching(step.touched());
     }
-    return isSafeToRepeat(command.get()) ? step : Step.refused(this, violation.get());
+    return freesResources(command.get(), step.reply()) ? step : Step.refused(this, violation.get());
   }
 
   private static Optional<Change<?>> decode(Bytes bytes) {
@@ -229,8 +247,11 @@ public record CoordinationState(
     }
   }
 
-  /** These free resources, so they are applied even when their key cannot be recorded. */
-  private static boolean isSafeToRepeat(Change<?> command) {
+  /** Such a command is applied even when its idempotency key cannot be recorded. */
+  private boolean freesResources(Change<?> command, Object reply) {
+    if (reply instanceof Lock.Released(int left) && featureLevel >= FeatureLevel.LEVEL_2) {
+      return left == 0; // the retry of an inner release would release the outer acquisition
+    }
     return command instanceof Lease.Revoke
         || command instanceof Lock.Release
         || command instanceof Job.Command<?> && !(command instanceof Job.Enqueue)

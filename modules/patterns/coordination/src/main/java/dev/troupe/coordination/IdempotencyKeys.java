@@ -53,7 +53,7 @@ public record IdempotencyKeys(PSortedMap<String, Entry> entries, Timetable expir
   }
 
   Quota.Usage usage() {
-    return new Quota.Usage("the idempotency keys of the last 10 minutes", entries.size(), bytes);
+    return new Quota.Usage(Quota.Pool.IDEMPOTENCY_KEYS, entries.size(), bytes);
   }
 
   private static long bytes(String key, Entry entry) {

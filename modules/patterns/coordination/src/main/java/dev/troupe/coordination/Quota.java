@@ -5,42 +5,73 @@ import java.util.SortedMap;
 import org.apiguardian.api.API;
 
 /**
- * The group's limits. They come from its rules, so they are the same on all members.
+ * The group's limits. They come from its log, so they are the same on all members.
  *
  * @param maxEntries of each pool
- * @param maxBytes of each pool
+ * @param maxBytes of each pool; empty in a group whose rules predate {@code max-bytes}
  * @param historyBytes of the writes that are retained for watchers
+ * @param baseline present from feature level 2
  */
 @API(status = API.Status.INTERNAL)
-public record Quota(long maxEntries, long maxBytes, long historyBytes) {
+public record Quota(
+    long maxEntries, Optional<Long> maxBytes, long historyBytes, Optional<Baseline> baseline) {
 
   static final String MAX_ENTRIES = "max-entries";
   static final String MAX_BYTES = "max-bytes";
   static final String HISTORY_BYTES = "history-bytes";
 
-  /** Keys; jobs; leases with locks and rate limit shares; idempotency keys. */
-  private static final int POOLS = 4;
-
-  /** The state, the snapshot that is being written, and one that is being received. */
-  private static final int COPIES = 3;
-
   /** For a group whose rules predate {@code history-bytes}. Replay depends on this value. */
-  private static final long UNRULED_HISTORY_BYTES = 8 << 20;
+  private static final long DEFAULT_HISTORY_BYTES = 8 << 20;
+
+  /** How far a pool may grow beyond its {@link Baseline}. Replay depends on this value. */
+  private static final long DEFAULT_GROWTH_BYTES = 32 << 20;
+
+  /** The parts of the state that are limited separately. */
+  enum Pool {
+    KEYS("keys"),
+    JOBS("jobs"),
+    LEASES("leases, locks and rate limit shares"),
+    IDEMPOTENCY_KEYS("the idempotency keys of the last 10 minutes"),
+    /** The only pool below feature level 1. */
+    SHARED("all entries");
+
+    private final String description;
+
+    Pool(String description) {
+      this.description = description;
+    }
+  }
 
   /** How much of one pool is in use. */
-  record Usage(String pool, long entries, long bytes) {}
+  record Usage(Pool pool, long entries, long bytes) {}
 
-  /** Returns the quota under these rules. Without a rule for it, there is no limit in bytes. */
+  /**
+   * The bytes in each pool when the group reached feature level 2. A group without a rule for
+   * {@code max-bytes} is limited relative to them, so that one that is already large keeps working.
+   */
+  public record Baseline(long keys, long jobs, long leases) {
+
+    private long of(Pool pool) {
+      return switch (pool) {
+        case KEYS -> keys;
+        case JOBS -> jobs;
+        case LEASES -> leases;
+        case IDEMPOTENCY_KEYS, SHARED -> 0;
+      };
+    }
+  }
+
+  /** Returns the quota under these rules. */
   Quota under(SortedMap<String, Long> rules) {
     return new Quota(
         rules.getOrDefault(MAX_ENTRIES, maxEntries),
-        rules.getOrDefault(MAX_BYTES, Long.MAX_VALUE),
-        rules.getOrDefault(HISTORY_BYTES, UNRULED_HISTORY_BYTES));
+        Optional.ofNullable(rules.get(MAX_BYTES)),
+        rules.getOrDefault(HISTORY_BYTES, DEFAULT_HISTORY_BYTES),
+        baseline);
   }
 
-  /** Returns the heap that a member needs when all pools are full. */
-  long requiredHeap() {
-    return COPIES * (POOLS * maxBytes + historyBytes);
+  Quota with(Baseline recorded) {
+    return new Quota(maxEntries, maxBytes, historyBytes, Optional.of(recorded));
   }
 
   /** Returns why a change is rejected. One that does not grow the pool never is. */
@@ -48,15 +79,15 @@ public record Quota(long maxEntries, long maxBytes, long historyBytes) {
     if (after.entries() > Math.max(maxEntries, before.entries())) {
       return Optional.of(exceeded(after.pool(), after.entries(), MAX_ENTRIES, maxEntries));
     }
-    if (after.bytes() > Math.max(maxBytes, before.bytes())) {
-      return Optional.of(exceeded(after.pool(), after.bytes(), MAX_BYTES, maxBytes));
-    }
-    return Optional.empty();
+    return maxBytes
+        .or(() -> baseline.map(it -> it.of(after.pool()) + DEFAULT_GROWTH_BYTES))
+        .filter(limit -> after.bytes() > Math.max(limit, before.bytes()))
+        .map(limit -> exceeded(after.pool(), after.bytes(), MAX_BYTES, limit));
   }
 
-  private static String exceeded(String pool, long needed, String limit, long value) {
+  private static String exceeded(Pool pool, long needed, String limit, long value) {
     return ("%s would use %d, which exceeds %s = %d. Nothing was changed. Free some, or raise the"
             + " limit with PUT /groups/%s/rules")
-        .formatted(pool, needed, limit, value, Coordination.GROUP);
+        .formatted(pool.description, needed, limit, value, Coordination.GROUP);
   }
 }

@@ -49,6 +49,19 @@ public final class Requests {
     }
   }
 
+  /**
+   * Removes a lease from a lock's queue, unless its ticket has been served. Unlike {@link
+   * Lock.Release} it never frees a permit, which another request of the lease may have reported as
+   * acquired. The reply is {@link Lock.Acquired} or {@link Lock.Gone}.
+   */
+  public record Withdraw(String name, long lease, long ticket) implements Change<Lock.Reply> {
+
+    @Override
+    public int requiredFeatureLevel() {
+      return FeatureLevel.LEVEL_2;
+    }
+  }
+
   /** Looks up the queue of a job. */
   public record FindJob(long job) implements Ask<JobQueue> {}
 

@@ -126,6 +126,79 @@ class QuotaTest {
   }
 
   @Test
+  void groupWithoutALimitInBytesMayGrowBy32MiBAfterItsUpgrade() {
+    String mebibyte = "x".repeat((1 << 20) - 204);
+    state = state.limitedBy(new TreeMap<>());
+    for (int i = 100; i < 140; i++) {
+      apply(put("a" + i, mebibyte));
+    }
+    state = state.atFeatureLevel(FeatureLevel.LEVEL_2);
+    assertThat(fill(i -> put("b" + (100 + i), mebibyte))).contains("max-bytes = " + (72 << 20));
+    assertThat(fill(i -> new Job.Enqueue("q", mebibyte, 5, 0, 3)))
+        .contains("max-bytes = " + (32 << 20));
+
+    state = state.limitedBy(new TreeMap<>(Map.of("max-bytes", 80L << 20)));
+    assertThat(fill(i -> put("c" + (100 + i), mebibyte))).contains("max-bytes = " + (80 << 20));
+  }
+
+  /** Otherwise a member that restarts would have a higher limit than the others. */
+  @Test
+  void sizeAtTheUpgradeSurvivesASnapshot() throws IOException {
+    apply(put("before", "v"));
+    state = state.atFeatureLevel(FeatureLevel.LEVEL_2);
+    apply(put("after", "v"));
+    var snapshot = new ByteArrayOutputStream();
+    CoordinationState.CODEC.write(state.image(), snapshot);
+    assertThat(read(snapshot.toByteArray()).atFeatureLevel(FeatureLevel.LEVEL_2).quota().baseline())
+        .contains(new Quota.Baseline(207, 0, 0));
+  }
+
+  /** Level 1 keeps its behaviour, because existing logs are replayed at it. */
+  @Test
+  void leaseWithAClaimedJobIsRevokedEvenIfTheJobPoolIsFull() {
+    state = empty(1_000, 2_020, FeatureLevel.LEVEL_1);
+    fill(i -> new Job.Enqueue("q", "job", 5, 0, 3));
+    long lease = lease();
+    apply(new Job.Take("q", lease, 500));
+    assertThat(apply(new Lease.Revoke(lease))).isInstanceOf(Ask.Refusal.class);
+    state = state.atFeatureLevel(FeatureLevel.LEVEL_2);
+    assertThat(apply(new Lease.Revoke(lease))).isEqualTo(new Lease.Revoked(true));
+  }
+
+  @Test
+  void innerReleaseIsRejectedIfItsIdempotencyKeyDoesNotFit() {
+    state = empty(5, 32 << 20, FeatureLevel.LEVEL_2);
+    var acquire = new Lock.Acquire("door", lease(), "");
+    apply(acquire);
+    apply(acquire);
+    fill(i -> Requests.Once.of("k" + i, put("a", "v")));
+    var release = new Lock.Release("door", acquire.lease());
+    assertThat(apply(Requests.Once.of("inner", release))).isInstanceOf(Ask.Refusal.class);
+    assertThat(apply(release)).isEqualTo(new Lock.Released(1));
+    assertThat(apply(Requests.Once.of("outer", release))).isEqualTo(new Lock.Released(0));
+  }
+
+  @Test
+  void withdrawalLeavesTheQueueButNeverFreesAPermit() {
+    long holder = lease();
+    long served = lease();
+    long waiting = lease();
+    apply(new Lock.Acquire("door", holder, ""));
+    long first = ((Lock.Queued) apply(new Lock.Acquire("door", served, ""))).ticket();
+    long second = ((Lock.Queued) apply(new Lock.Acquire("door", waiting, ""))).ticket();
+    apply(new Lock.Release("door", holder));
+
+    assertThat(apply(new Requests.Withdraw("door", served, first)))
+        .isInstanceOf(Lock.Acquired.class);
+    assertThat(apply(new Requests.Withdraw("door", holder, second))).isEqualTo(new Lock.Gone());
+    assertThat(((Lock.View) query(new Lock.Look("door"))).waiting()).isOne();
+    assertThat(apply(new Requests.Withdraw("door", waiting, second))).isEqualTo(new Lock.Gone());
+    var view = (Lock.View) query(new Lock.Look("door"));
+    assertThat(view.waiting()).isZero();
+    assertThat(view.holders()).extracting(Lock.Holder::lease).containsExactly(served);
+  }
+
+  @Test
   void failureIsRecordedEvenIfItsReasonDoesNotFit() {
     state = empty(1_000, 2_000, FeatureLevel.LEVEL_1);
     fill(i -> new Job.Enqueue("q", "job", 5, 0, 3));

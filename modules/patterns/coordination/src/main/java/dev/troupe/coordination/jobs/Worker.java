@@ -59,6 +59,8 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
 
   private record Finished(Taken job, Optional<String> failure) implements Message {}
 
+  private record TimedOut(Taken job) implements Message {}
+
   private record ExtendClaim() implements Message {}
 
   private record Retry(HeldLease lease) implements Message {}
@@ -143,6 +145,7 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
       case Retry(HeldLease of) when lease.equals(Optional.of(of)) -> take();
       case Finished(Taken job, var failure) when running.equals(Optional.of(job)) ->
           finish(job, failure);
+      case TimedOut(Taken job) when running.equals(Optional.of(job)) -> timeOut(job);
       case ExtendClaim extend ->
           running.ifPresent(
               job ->
@@ -183,9 +186,7 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
   private void start(Taken job) {
     running = Optional.of(job);
     coordination.node().trace().emit("job-taken", "job", job.job(), "token", job.token());
-    String timedOut =
-        "the attempt exceeded the job timeout of %d ms".formatted(jobTimeout.toMillis());
-    timers.startSingleTimer(Finished.class, new Finished(job, Optional.of(timedOut)), jobTimeout);
+    timers.startSingleTimer(TimedOut.class, new TimedOut(job), jobTimeout);
     getContext()
         .pipeToSelf(
             run(job),
@@ -201,9 +202,22 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
     }
   }
 
+  private void timeOut(Taken job) {
+    String reason =
+        "the attempt exceeded the job timeout of %d ms".formatted(jobTimeout.toMillis());
+    getContext()
+        .getLog()
+        .warn(
+            "Job {} of queue {} failed: {}. Its work may still be running. If jobs take longer, raise troupe.coordination.job-timeout or pass a timeout to Worker.create.",
+            job.job(),
+            Texts.cut(queue, 100),
+            reason);
+    finish(job, Optional.of(reason));
+  }
+
   private void finish(Taken job, Optional<String> failure) {
     running = Optional.empty();
-    timers.cancel(Finished.class);
+    timers.cancel(TimedOut.class);
     Ask<Job.Reply> report =
         failure
             .map(reason -> Texts.cut(reason, MAX_REASON_LENGTH))

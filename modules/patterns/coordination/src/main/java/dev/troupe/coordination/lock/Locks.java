@@ -151,6 +151,17 @@ public record Locks(
     return Step.of(step.state(), new Released(0)).touching(step.touched());
   }
 
+  /** Removes the lease's ticket from the queue, or reports that it has been served. */
+  public Step<Locks> withdraw(String name, long lease, long ticket) {
+    LockEntry entry = entries.getOrDefault(name, LockEntry.free(1));
+    Place held = entry.holders().get(lease);
+    if (held != null) {
+      return Step.of(this, held.ticket() == ticket ? new Acquired(held.token()) : new Gone());
+    }
+    boolean waits = entry.queue().containsKey(ticket) && leases.number(lease, name) == ticket;
+    return waits ? leave(name, lease, 0).replying(new Gone()) : Step.of(this, new Gone());
+  }
+
   /**
    * Removes a lease from a lock's holders or its queue.
    *
@@ -292,15 +303,16 @@ public record Locks(
     var touched = new ArrayList<String>();
     Locks left = this;
     for (long due = delayed.next(); due <= moment; due = left.delayed.next()) {
-      String name = left.delayed.dueAt(due).getFirst();
-      LockEntry before = left.entries.get(name);
-      LockEntry after = before.filledAt(due);
-      var step =
-          left.delaying(left.delayed.minus(due, name))
-              .plusBytes((after.size() - before.size()) * bytes(name, ""))
-              .callNext(name, after);
-      left = step.state();
-      touched.addAll(step.touched());
+      for (String name : left.delayed.dueAt(due)) {
+        LockEntry before = left.entries.get(name);
+        LockEntry after = before.filledAt(due);
+        var step =
+            left.delaying(left.delayed.minus(due, name))
+                .plusBytes((after.size() - before.size()) * bytes(name, ""))
+                .callNext(name, after);
+        left = step.state();
+        touched.addAll(step.touched());
+      }
     }
     return Step.of(left, null).touching(touched);
   }
