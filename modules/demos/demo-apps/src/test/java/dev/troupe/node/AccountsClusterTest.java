@@ -47,6 +47,10 @@ class AccountsClusterTest {
       transfer("", "ada", "bob", 1, 400, "1 to 256 characters");
       transfer("self", "ada", "ada", 1, 400, "must differ from the account in from");
       transfer("lost", "ada", "zoe", 1, 400, "one of [ada, bob, eve]");
+      String ticket = cluster.get("node-1", "/transactions/ticket").body().replaceAll("\\D", "");
+      String tip = "{\"id\":\"tip\",\"from\":\"ada\",\"to\":\"bob\",\"cents\":1}";
+      tells(cluster.post("node-1", "/transfers?ticket=" + ticket, tip), 200, "done");
+      tells(cluster.post("node-1", "/transfers?ticket=-1", tip), 400, "ticket");
       tells(cluster.get("node-1", "/transfers/rent"), 200, "done");
       tells(cluster.get("node-1", "/transfers/yacht"), 200, "would be overdrawn");
       tells(cluster.get("node-1", "/transfers/never"), 404, "is not decided");

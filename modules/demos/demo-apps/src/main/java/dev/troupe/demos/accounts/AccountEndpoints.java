@@ -3,6 +3,7 @@ package dev.troupe.demos.accounts;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.node.accounts.Accounts;
 import dev.troupe.node.api.Answer;
+import dev.troupe.node.api.Asked;
 import dev.troupe.node.api.BadRequest;
 import dev.troupe.node.api.Endpoint;
 import dev.troupe.node.endpoints.ActorClient;
@@ -35,9 +36,12 @@ public final class AccountEndpoints {
       List.of(
           Endpoint.keyed(
               Endpoint.post(
-                  "/transfers", Transfer.class, (desk, asked, form) -> desk.transfer(form)),
+                  "/transfers?ticket=7",
+                  Transfer.class,
+                  (desk, asked, form) -> desk.transfer(asked, form)),
               "id"),
           Endpoint.get("/transfers/{id}", (desk, asked) -> desk.find(asked.part("id"))),
+          Endpoint.get("/transactions/ticket", (desk, asked) -> desk.ticket()),
           Endpoint.get("/accounts", (desk, asked) -> desk.read()),
           Endpoint.get("/transactions/in-doubt", (desk, asked) -> desk.inDoubt()));
 
@@ -57,7 +61,7 @@ public final class AccountEndpoints {
             system, node, TwoPhase.GROUP, "this node's client of the group transactions", patience);
   }
 
-  private CompletionStage<Answer> transfer(Transfer wanted) {
+  private CompletionStage<Answer> transfer(Asked asked, Transfer wanted) {
     if (wanted.id() == null || wanted.cents() < 1 || wanted.cents() > 1_000_000_000_000L) {
       throw new BadRequest("a transfer needs an id of your choice, and cents from 1 to 10^12");
     }
@@ -66,11 +70,31 @@ public final class AccountEndpoints {
     if (changes.put(known("to", wanted.to()), wanted.cents()) != null) {
       throw new BadRequest("to: must differ from the account in from");
     }
+    var orders = accounts.orders(changes);
+    var ticket =
+        asked
+            .query("ticket")
+            .map(sent -> new TwoPhase.Ticket(asked.number("ticket", 0, Long.MAX_VALUE, 0)));
+    return started(
+        transactions ->
+            ticket
+                .map(it -> transactions.run(wanted.id(), it, orders))
+                .orElseGet(() -> transactions.run(wanted.id(), orders))
+                .thenApply(end -> answer(end, done -> done(wanted.id()))));
+  }
+
+  private CompletionStage<Answer> ticket() {
     return started(
         transactions ->
             transactions
-                .run(wanted.id(), accounts.orders(changes))
-                .thenApply(end -> answer(end, done -> done(wanted.id()))));
+                .ticket()
+                .handle(
+                    (ticket, failure) ->
+                        failure == null
+                            ? Answer.of(200, "ticket", ticket.value())
+                            : Answer.error(
+                                503,
+                                "no ticket was issued, because the group transactions has no quorum or is full: retry later")));
   }
 
   private String known(String field, String account) {
@@ -102,6 +126,7 @@ public final class AccountEndpoints {
           Answer.error(
               aborted.isNameTaken() ? 422 : 409,
               aborted.why() + ": nothing was done; to try again, take a new id");
+      case Unknown unknown when unknown.isExpired() -> Answer.error(410, unknown.why());
       case Unknown(String why) ->
           Answer.of(
               504,
@@ -109,7 +134,7 @@ public final class AccountEndpoints {
               "unknown",
               "error",
               why
-                  + ": the transfer may or may not have committed; retry the same request within troupe.two-phase.decision-ttl, because a later retry is executed again");
+                  + ": the transfer may or may not have committed; retry the same request. Unless it has a ticket, a retry after troupe.two-phase.decision-ttl is executed again");
     };
   }
 

@@ -43,10 +43,13 @@ public final class PaymentsEndpoints {
                             WHAT,
                             to -> new Read(customer, from, limit, to)));
               }),
-          Endpoint.post(
-              "/payments/by-day/rebuild",
-              (desk, asked) ->
-                  desk.at(home -> desk.inquiry.ask(PaymentsReport.KEY, home, WHAT, Rebuild::new))));
+          Endpoint.idempotent(
+              Endpoint.post(
+                  "/payments/by-day/rebuild",
+                  (desk, asked) ->
+                      desk.at(
+                          home ->
+                              desk.inquiry.ask(PaymentsReport.KEY, home, WHAT, Rebuild::new)))));
 
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 

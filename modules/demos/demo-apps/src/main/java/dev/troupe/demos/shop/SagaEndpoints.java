@@ -57,11 +57,12 @@ public final class SagaEndpoints {
               ResumeRequest.class,
               (desk, asked, word) ->
                   desk.resume(asked.part("client"), asked.number("sequence"), word)),
-          Endpoint.post(
-              "/sagas" + ONE + "/abandon",
-              AbandonRequest.class,
-              (desk, asked, word) ->
-                  desk.abandon(asked.part("client"), asked.number("sequence"), word)));
+          Endpoint.idempotent(
+              Endpoint.post(
+                  "/sagas" + ONE + "/abandon",
+                  AbandonRequest.class,
+                  (desk, asked, word) ->
+                      desk.abandon(asked.part("client"), asked.number("sequence"), word))));
 
   private CompletionStage<Answer> list(Asked asked) {
     return list(

@@ -28,6 +28,21 @@ public record Answer(int status, Object body) {
     return of(status, "error", message);
   }
 
+  /**
+   * Creates the response for an unknown outcome, with advice that holds for every endpoint.
+   *
+   * @param reason why it is unknown
+   */
+  public static Answer unknown(String reason) {
+    return of(
+        504,
+        "outcome",
+        "unknown",
+        "error",
+        reason
+            + ": the request may have been applied, or may still be. A retry may be applied again, unless both attempts have the same Idempotency-Key, id or sequence number, or acquire a lock with reentrant=false");
+  }
+
   /** Returns the body's fields, or an empty map if it is not an object. */
   @SuppressWarnings("unchecked")
   public Map<String, Object> fields() {

@@ -96,7 +96,12 @@ public record Asked(
    * @throws BadRequest if it is neither {@code true} nor {@code false}
    */
   public boolean flag(String name) {
-    return switch (query(name).orElse("false")) {
+    return flag(name, false);
+  }
+
+  /** Returns a boolean query parameter with the given default; see {@link #flag(String)}. */
+  public boolean flag(String name, boolean otherwise) {
+    return switch (query(name).orElse(Boolean.toString(otherwise))) {
       case "true" -> true;
       case "false" -> false;
       default ->

@@ -7,6 +7,10 @@ import java.util.concurrent.CompletionStage;
 /**
  * One HTTP endpoint of a node.
  *
+ * <p>An endpoint other than a GET rejects the header {@code Idempotency-Key}, unless it declares
+ * why a retry is safe: see {@link #keyed}, {@link #deduplicated}, {@link #idempotent} and {@link
+ * #idempotentWith}.
+ *
  * @param <D> the type of the object that handles it
  */
 public final class Endpoint<D> {
@@ -53,7 +57,16 @@ public final class Endpoint<D> {
   }
 
   private Endpoint(String method, String path, Optional<Class<?>> body, Reader<D> reader) {
-    this(method, PathTemplate.parse(path), body, reader, new IdempotencyKey.NotNeeded());
+    this(
+        method,
+        PathTemplate.parse(path),
+        body,
+        reader,
+        method.equals("GET")
+            ? new IdempotencyKey.NotNeeded()
+            : new IdempotencyKey.Unsupported(
+                "Omit the header, and check whether the request was applied before you retry it",
+                Optional.empty()));
   }
 
   /**
@@ -65,9 +78,34 @@ public final class Endpoint<D> {
     return endpoint.with(new IdempotencyKey.InBody(List.of(fields)));
   }
 
-  /** Returns this endpoint with a handler that deduplicates by {@link Asked#idempotencyKey}. */
-  public Endpoint<D> readingIdempotencyKey() {
-    return with(new IdempotencyKey.ForHandler());
+  /** Declares that the handler deduplicates by {@link Asked#idempotencyKey}. */
+  public static <D> Endpoint<D> deduplicated(Endpoint<D> endpoint) {
+    return endpoint.with(new IdempotencyKey.ForHandler());
+  }
+
+  /** Declares that repeating a request does no harm. */
+  public static <D> Endpoint<D> idempotent(Endpoint<D> endpoint) {
+    return endpoint.with(new IdempotencyKey.NotNeeded());
+  }
+
+  /**
+   * Declares that a query parameter makes a retry safe.
+   *
+   * @param remedy for a client that sends {@code Idempotency-Key} without that parameter
+   */
+  public static <D> Endpoint<D> idempotentWith(
+      Endpoint<D> endpoint, String parameter, String remedy) {
+    return endpoint.with(new IdempotencyKey.Unsupported(remedy, Optional.of(parameter)));
+  }
+
+  /**
+   * Declares that a retry is applied again, with advice for a client that sends {@code
+   * Idempotency-Key}.
+   *
+   * @param remedy what to do instead
+   */
+  public static <D> Endpoint<D> notIdempotent(Endpoint<D> endpoint, String remedy) {
+    return endpoint.with(new IdempotencyKey.Unsupported(remedy, Optional.empty()));
   }
 
   private Endpoint<D> with(IdempotencyKey other) {
@@ -141,7 +179,7 @@ public final class Endpoint<D> {
     return path;
   }
 
-  /** Returns whether this endpoint supports the {@code Idempotency-Key} header. */
+  /** Returns whether {@code Idempotency-Key} stands for fields of the body. */
   boolean isKeyed() {
     return key instanceof IdempotencyKey.InBody;
   }
@@ -155,6 +193,14 @@ public final class Endpoint<D> {
     }
     return switch (key) {
       case IdempotencyKey.NotNeeded none -> reader.answer(desk, asked, json);
+      case IdempotencyKey.Unsupported(var remedy, var parameter) -> {
+        if (parameter.flatMap(asked::query).isEmpty()) {
+          throw new BadRequest(
+              "%s: this endpoint does not deduplicate by it, so nothing was done. %s"
+                  .formatted(Endpoints.IDEMPOTENCY_KEY, remedy));
+        }
+        yield reader.answer(desk, asked, json);
+      }
       case IdempotencyKey.InBody(var fields) ->
           reader.answer(desk, asked, Json.with(json, fields, IdempotencyKey.parse(header.get())));
       case IdempotencyKey.ForHandler handler ->

@@ -1,6 +1,7 @@
 package dev.troupe.node.api;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -12,8 +13,16 @@ sealed interface IdempotencyKey {
   /** A structured field string (RFC 8941), with parameters that are ignored. */
   Pattern QUOTED = Pattern.compile("\"((?:[ !#-\\[\\]-~]|\\\\[\"\\\\])++)\"(?: *;.*)?");
 
-  /** The header is ignored: the request is idempotent by itself, or is deduplicated otherwise. */
+  /** The header is accepted, because a retry is safe without it. */
   record NotNeeded() implements IdempotencyKey {}
+
+  /**
+   * The header is rejected, because a retry would be applied again.
+   *
+   * @param remedy what the client should do instead
+   * @param unlessParameter a query parameter that makes a retry safe, and the header acceptable
+   */
+  record Unsupported(String remedy, Optional<String> unlessParameter) implements IdempotencyKey {}
 
   /**
    * The key stands for fields of the body.

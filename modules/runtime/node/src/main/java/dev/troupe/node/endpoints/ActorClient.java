@@ -65,25 +65,18 @@ public record ActorClient(ActorSystem<?> system, NodeContext node, Duration pati
    */
   public <Q, R> CompletionStage<R> ask(
       ProtocolKey<Q> key, NodeId home, String what, Function<ActorRef<R>, Q> question) {
-    String nobodyKnows = "it may or may not have acted; repeat the request as it is";
-    return ask(
-        key,
-        home,
-        what,
-        question,
-        Answer.of(504, "outcome", "unknown", "error", late(what, home, nobodyKnows)));
+    return ask(key, home, what, question, Answer.unknown(late(what, home)));
   }
 
   /** Sends a read-only request, for which a timeout means that nothing was done. */
   public <Q, R> CompletionStage<R> look(
       ProtocolKey<Q> key, NodeId home, String what, Function<ActorRef<R>, Q> question) {
-    String late = late(what, home, "nothing was done, try again");
+    String late = late(what, home) + ": nothing was done, try again";
     return ask(key, home, what, question, Answer.error(503, late));
   }
 
-  private String late(String what, NodeId home, String so) {
-    return "%s on %s did not answer within %d s: %s"
-        .formatted(what, home, patience.toSeconds(), so);
+  private String late(String what, NodeId home) {
+    return "%s on %s did not answer within %d s".formatted(what, home, patience.toSeconds());
   }
 
   private <Q, R> CompletionStage<R> ask(

@@ -82,14 +82,7 @@ final class CoordinationClient {
               .orElseGet(() -> new Answer(200, Json.object(reply)));
       case Refused<?>(String reason) -> Answer.error(409, reason);
       case NotDone<?>(String reason) -> Answer.error(503, reason + ": nothing was done, try again");
-      case Unknown<?>(String reason) ->
-          Answer.of(
-              504,
-              "outcome",
-              "unknown",
-              "error",
-              reason
-                  + ": the request may have been applied, or may still be. A retry is safe if both have the same Idempotency-Key");
+      case Unknown<?>(String reason) -> Answer.unknown(reason);
     };
   }
 

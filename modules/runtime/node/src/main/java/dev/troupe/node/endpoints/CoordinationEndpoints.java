@@ -30,7 +30,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -46,52 +45,60 @@ public final class CoordinationEndpoints {
   private static final Duration CLAIM_TIME = Duration.ofSeconds(30);
 
   static final List<Endpoint<CoordinationEndpoints>> ENDPOINTS =
-      Stream.<Endpoint<CoordinationEndpoints>>of(
+      List.of(
+          Endpoint.deduplicated(
               Endpoint.post(
                   "/leases",
                   NewLease.class,
                   (desk, asked, form) ->
-                      desk.group.change(asked, new Lease.Grant(form.owner(), form.millis()))),
-              Endpoint.get(
-                  "/leases?after=0&limit=100",
-                  (desk, asked) -> desk.group.ask(new Lease.Browse(after(asked), limit(asked)))),
+                      desk.group.change(asked, new Lease.Grant(form.owner(), form.millis())))),
+          Endpoint.get(
+              "/leases?after=0&limit=100",
+              (desk, asked) -> desk.group.ask(new Lease.Browse(after(asked), limit(asked)))),
+          Endpoint.idempotent(
               Endpoint.post(
                   "/leases/{lease}/renewal",
-                  (desk, asked) -> desk.group.ask(new Lease.Renew(List.of(asked.number("lease"))))),
+                  (desk, asked) ->
+                      desk.group.ask(new Lease.Renew(List.of(asked.number("lease")))))),
+          Endpoint.deduplicated(
               Endpoint.delete(
                   "/leases/{lease}",
                   (desk, asked) ->
-                      desk.group.change(asked, new Lease.Revoke(asked.number("lease")))),
-              Endpoint.get(
-                  "/locks/{name}?after=0&limit=100",
-                  (desk, asked) ->
-                      desk.look(new Lock.Browse(asked.part("name"), after(asked), limit(asked)))),
+                      desk.group.change(asked, new Lease.Revoke(asked.number("lease"))))),
+          Endpoint.get(
+              "/locks/{name}?after=0&limit=100",
+              (desk, asked) ->
+                  desk.look(new Lock.Browse(asked.part("name"), after(asked), limit(asked)))),
+          Endpoint.deduplicated(
               Endpoint.put(
-                  "/locks/{name}?wait=5s&places=1&delay=0s&stay=false&ticket=7&reentrant=false",
+                  "/locks/{name}?wait=5s&places=1&delay=0s&stay=false&ticket=7&reentrant=true",
                   Claim.class,
-                  (desk, asked, form) -> new LockAcquisition(desk.group, asked, form).run()),
+                  (desk, asked, form) -> new LockAcquisition(desk.group, asked, form).run())),
+          Endpoint.deduplicated(
               Endpoint.delete(
                   "/locks/{name}?lease=1",
                   (desk, asked) ->
                       desk.group.change(
-                          asked, new Lock.Release(asked.part("name"), positive(asked, "lease")))),
-              Endpoint.get(
-                  "/keys?beginning=app/&after=app/b&limit=100",
-                  (desk, asked) ->
-                      desk.group.ask(
-                          new Key.Browse(
-                              asked.query("beginning").orElse(""),
-                              asked.query("after").orElse(""),
-                              limit(asked)))),
-              Endpoint.get(
-                  "/keys/{key}", (desk, asked) -> desk.group.ask(new Key.Get(asked.part("key")))),
-              Endpoint.post("/keys", Writes.class, (desk, asked, form) -> desk.write(asked, form)),
-              Endpoint.get(
-                  "/changes?beginning=app/&after=0&limit=100",
-                  (desk, asked) ->
-                      desk.changes(
-                          new Key.Watch(
-                              asked.query("beginning").orElse(""), after(asked), limit(asked)))),
+                          asked, new Lock.Release(asked.part("name"), positive(asked, "lease"))))),
+          Endpoint.get(
+              "/keys?beginning=app/&after=app/b&limit=100",
+              (desk, asked) ->
+                  desk.group.ask(
+                      new Key.Browse(
+                          asked.query("beginning").orElse(""),
+                          asked.query("after").orElse(""),
+                          limit(asked)))),
+          Endpoint.get(
+              "/keys/{key}", (desk, asked) -> desk.group.ask(new Key.Get(asked.part("key")))),
+          Endpoint.deduplicated(
+              Endpoint.post("/keys", Writes.class, (desk, asked, form) -> desk.write(asked, form))),
+          Endpoint.get(
+              "/changes?beginning=app/&after=0&limit=100",
+              (desk, asked) ->
+                  desk.changes(
+                      new Key.Watch(
+                          asked.query("beginning").orElse(""), after(asked), limit(asked)))),
+          Endpoint.deduplicated(
               Endpoint.post(
                   "/jobs/{queue}?priority=5&delay=0s&attempts=3",
                   Payload.class,
@@ -103,34 +110,35 @@ public final class CoordinationEndpoints {
                               form.payload(),
                               (int) asked.number("priority", 0, 9, 5),
                               asked.duration("delay", Duration.ZERO).toMillis(),
-                              (int) asked.number("attempts", 1, 1_000, 3)))),
-              Endpoint.get(
-                  "/jobs/{queue}?dead=false&after=0&limit=100",
-                  (desk, asked) ->
-                      desk.group.ask(
-                          new Job.Browse(
-                              asked.part("queue"),
-                              asked.flag("dead"),
-                              after(asked),
-                              limit(asked)))),
+                              (int) asked.number("attempts", 1, 1_000, 3))))),
+          Endpoint.get(
+              "/jobs/{queue}?dead=false&after=0&limit=100",
+              (desk, asked) ->
+                  desk.group.ask(
+                      new Job.Browse(
+                          asked.part("queue"), asked.flag("dead"), after(asked), limit(asked)))),
+          Endpoint.deduplicated(
               Endpoint.post(
                   "/jobs/{queue}/attempts?lease=1&time=30s",
                   (desk, asked) ->
                       desk.group.change(
                           asked,
                           new Job.Take(
-                              asked.part("queue"), positive(asked, "lease"), claimMillis(asked)))),
+                              asked.part("queue"), positive(asked, "lease"), claimMillis(asked))))),
+          Endpoint.idempotent(
               Endpoint.put(
                   "/attempts/{token}?job=1&time=30s",
                   (desk, asked) ->
                       desk.group.ask(
                           new Job.Extend(
-                              positive(asked, "job"), asked.number("token"), claimMillis(asked)))),
+                              positive(asked, "job"), asked.number("token"), claimMillis(asked))))),
+          Endpoint.deduplicated(
               Endpoint.delete(
                   "/attempts/{token}?job=1",
                   (desk, asked) ->
                       desk.group.change(
-                          asked, new Job.Complete(positive(asked, "job"), asked.number("token")))),
+                          asked, new Job.Complete(positive(asked, "job"), asked.number("token"))))),
+          Endpoint.deduplicated(
               Endpoint.post(
                   "/attempts/{token}/failure?job=1&delay=1s",
                   Failure.class,
@@ -141,22 +149,24 @@ public final class CoordinationEndpoints {
                               positive(asked, "job"),
                               asked.number("token"),
                               form.why(),
-                              asked.duration("delay", Duration.ofSeconds(1)).toMillis()))),
+                              asked.duration("delay", Duration.ofSeconds(1)).toMillis())))),
+          Endpoint.deduplicated(
               Endpoint.delete(
                   "/jobs/{queue}/{job}",
-                  (desk, asked) -> desk.changeJob(asked, new Job.Discard(asked.number("job")))),
+                  (desk, asked) -> desk.changeJob(asked, new Job.Discard(asked.number("job"))))),
+          Endpoint.deduplicated(
               Endpoint.post(
                   "/jobs/{queue}/{job}/revival",
-                  (desk, asked) -> desk.changeJob(asked, new Job.Revive(asked.number("job")))),
+                  (desk, asked) -> desk.changeJob(asked, new Job.Revive(asked.number("job"))))),
+          Endpoint.notIdempotent(
               Endpoint.post(
                   "/limits/{name}/permits?per_second=100",
                   (desk, asked) ->
                       desk.permit(asked.part("name"), required(asked, "per_second", 1_000_000))),
-              Endpoint.get(
-                  "/limits/{name}",
-                  (desk, asked) -> desk.group.ask(new Limit.Look(asked.part("name")))))
-          .map(Endpoint::readingIdempotencyKey)
-          .toList();
+              "Omit the header: every request takes a permit"),
+          Endpoint.get(
+              "/limits/{name}",
+              (desk, asked) -> desk.group.ask(new Limit.Look(asked.part("name")))));
 
   static final BodyLimit LIMIT =
       BodyLimit.ofTexts(1 << 16, "a command is limited by troupe.replicated-log.max-command-bytes");

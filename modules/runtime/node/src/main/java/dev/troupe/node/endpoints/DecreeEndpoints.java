@@ -24,10 +24,11 @@ public final class DecreeEndpoints {
   static final List<Endpoint<DecreeEndpoints>> ENDPOINTS =
       List.of(
           Endpoint.get("/decrees/{name}", (desk, asked) -> desk.find(asked.part("name"))),
-          Endpoint.put(
-              "/decrees/{name}",
-              Proposal.class,
-              (desk, asked, proposal) -> desk.propose(asked.part("name"), proposal)),
+          Endpoint.idempotent(
+              Endpoint.put(
+                  "/decrees/{name}",
+                  Proposal.class,
+                  (desk, asked, proposal) -> desk.propose(asked.part("name"), proposal))),
           Endpoint.get("/decrees/{name}/status", (desk, asked) -> desk.status(asked.part("name"))));
 
   static final BodyLimit LIMIT = BodyLimit.ofTexts(65_536, "a value has at most 65,536 characters");

@@ -33,10 +33,11 @@ public final class GossipEndpoints {
   static final List<Endpoint<GossipEndpoints>> ENDPOINTS =
       List.of(
           Endpoint.get("/gossip", (gossip, asked) -> gossip.answer()),
-          Endpoint.put(
-              "/gossip/profile",
-              Description.class,
-              (gossip, asked, description) -> gossip.describe(description)));
+          Endpoint.idempotent(
+              Endpoint.put(
+                  "/gossip/profile",
+                  Description.class,
+                  (gossip, asked, description) -> gossip.describe(description))));
 
   /** The discovery key of a node's emergent leader actor. */
   public static final ProtocolKey<Emergent.Command> EMERGENT =

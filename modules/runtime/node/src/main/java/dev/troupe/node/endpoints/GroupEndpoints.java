@@ -39,25 +39,31 @@ public final class GroupEndpoints {
   static final List<Endpoint<GroupEndpoints>> ENDPOINTS =
       List.of(
           Endpoint.get("/groups/{name}", (desk, asked) -> desk.status(asked.part("name"))),
-          Endpoint.post(
-              "/groups/{name}/leader",
-              Heir.class,
-              (desk, asked, heir) -> desk.transfer(asked.part("name"), id("to", heir.to()))),
-          Endpoint.put(
-              "/groups/{name}/members/{node}?as=voter|learner&unheard=false",
-              (desk, asked) ->
-                  desk.add(asked.part("name"), member(asked), as(asked), asked.flag("unheard"))),
-          Endpoint.delete(
-              "/groups/{name}/members/{node}",
-              (desk, asked) -> desk.remove(asked.part("name"), member(asked))),
-          Endpoint.put(
-              "/groups/{name}/rules",
-              RulesForm.class,
-              (desk, asked, rules) -> desk.rules(asked.part("name"), rules)),
-          Endpoint.post(
-              "/groups/{name}/founding",
-              Founding.class,
-              (desk, asked, founding) -> desk.foundAnew(asked.part("name"), founding.ids())));
+          Endpoint.idempotent(
+              Endpoint.post(
+                  "/groups/{name}/leader",
+                  Heir.class,
+                  (desk, asked, heir) -> desk.transfer(asked.part("name"), id("to", heir.to())))),
+          Endpoint.idempotent(
+              Endpoint.put(
+                  "/groups/{name}/members/{node}?as=voter|learner&unheard=false",
+                  (desk, asked) ->
+                      desk.add(
+                          asked.part("name"), member(asked), as(asked), asked.flag("unheard")))),
+          Endpoint.idempotent(
+              Endpoint.delete(
+                  "/groups/{name}/members/{node}",
+                  (desk, asked) -> desk.remove(asked.part("name"), member(asked)))),
+          Endpoint.idempotent(
+              Endpoint.put(
+                  "/groups/{name}/rules",
+                  RulesForm.class,
+                  (desk, asked, rules) -> desk.rules(asked.part("name"), rules))),
+          Endpoint.idempotent(
+              Endpoint.post(
+                  "/groups/{name}/founding",
+                  Founding.class,
+                  (desk, asked, founding) -> desk.foundAnew(asked.part("name"), founding.ids()))));
 
   /**
    * The body of {@code POST /groups/NAME/leader}.

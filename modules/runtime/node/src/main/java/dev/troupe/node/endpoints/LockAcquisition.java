@@ -46,7 +46,7 @@ final class LockAcquisition {
               .formatted(group.timeout().toSeconds()));
     }
     givenTicket = asked.number("ticket", 1, Long.MAX_VALUE, 0);
-    staysInQueue = asked.flag("stay") || givenTicket > 0;
+    staysInQueue = asked.flag("stay", givenTicket > 0);
     acquire =
         new Lock.Acquire(
             asked.part("name"),
@@ -58,28 +58,14 @@ final class LockAcquisition {
   }
 
   CompletionStage<Answer> run() {
-    boolean reentrant = asked.flag("reentrant");
+    Change<?> command = asked.flag("reentrant", true) ? acquire : new Requests.Hold(acquire);
     var response =
         givenTicket > 0
             ? awaitTurn(givenTicket)
-            : (reentrant ? send(acquire) : hold()).thenCompose(this::awaitIfQueued);
+            : group
+                .outcome(CoordinationClient.keyed(asked, command), group.timeout())
+                .thenCompose(this::awaitIfQueued);
     return ActorClient.told(response, it -> it);
-  }
-
-  private CompletionStage<Outcome<?>> send(Change<?> command) {
-    return group
-        .outcome(CoordinationClient.keyed(asked, command), group.timeout())
-        .thenApply(it -> it);
-  }
-
-  /** A group that is being upgraded rejects {@code Hold}. Any other rejection is just repeated. */
-  private CompletionStage<Outcome<?>> hold() {
-    return send(new Requests.Hold(acquire))
-        .thenCompose(
-            outcome ->
-                outcome instanceof Refused
-                    ? send(acquire)
-                    : CompletableFuture.completedFuture(outcome));
   }
 
   private CompletionStage<Answer> awaitIfQueued(Outcome<?> outcome) {
@@ -103,25 +89,38 @@ final class LockAcquisition {
                               ticket,
                               "error",
                               "the lock is still held by another lease"));
-                  case NotDone<Lock.Reply> timedOut -> leaveQueue();
+                  case NotDone<Lock.Reply> timedOut -> leaveQueue(ticket);
                   case Answered<Lock.Reply>(Lock.Acquired acquired) when givenTicket > 0 ->
                       confirmOwner(acquired);
                   default -> CompletableFuture.completedFuture(CoordinationClient.response(turn));
                 });
   }
 
-  /** If the release is not confirmed, the lease may still be queued, or hold the lock. */
-  private CompletionStage<Answer> leaveQueue() {
+  /**
+   * A retry of this request shares its ticket, and may have reported the lock as acquired by now.
+   * So a release is only the fallback for a group that is being upgraded.
+   */
+  private CompletionStage<Answer> leaveQueue(long ticket) {
     return group
-        .outcome(new Lock.Release(acquire.name(), acquire.lease()), group.timeout())
-        .thenApply(
+        .outcome(new Requests.Withdraw(acquire.name(), acquire.lease(), ticket), group.timeout())
+        .thenCompose(
             outcome ->
-                outcome instanceof Answered
-                    ? Answer.error(
-                        409,
-                        "the lock is still held by another lease: this lease has left the queue")
-                    : CoordinationClient.response(
-                        new Unknown<>("the lease could not leave the queue")));
+                outcome instanceof Refused
+                    ? group
+                        .outcome(new Lock.Release(acquire.name(), acquire.lease()), group.timeout())
+                        .thenApply(LockAcquisition::afterLeaving)
+                    : CompletableFuture.completedFuture(afterLeaving(outcome)));
+  }
+
+  /** Without a reply, the lease may still be queued, or hold the lock. */
+  private static Answer afterLeaving(Outcome<?> outcome) {
+    return switch (outcome) {
+      case Answered<?>(Lock.Acquired served) -> CoordinationClient.response(outcome);
+      case Answered<?> left ->
+          Answer.error(
+              409, "the lock is still held by another lease: this lease has left the queue");
+      default -> CoordinationClient.response(new Unknown<>("the lease could not leave the queue"));
+    };
   }
 
   /** The ticket came from the client, so it may be another lease's. */

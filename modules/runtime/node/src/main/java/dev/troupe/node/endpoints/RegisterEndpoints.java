@@ -50,33 +50,47 @@ public final class RegisterEndpoints {
    */
   record Exchange(String expect, String value) {}
 
+  private static final String USE_A_SESSION =
+      "Open a session with POST /registers-sessions, and send the same session and sequence with every attempt";
+
   static final List<Endpoint<RegisterEndpoints>> ENDPOINTS =
       List.of(
           Endpoint.get(
               "/registers/{key}?read=linearizable|lease|bounded:500ms|local",
               (desk, asked) -> desk.get(asked.part("key"), asked.query("read"))),
-          Endpoint.put(
-              "/registers/{key}?session=1&sequence=1&token=1",
-              NewValue.class,
-              (desk, asked, form) ->
-                  desk.change(asked, new Put(asked.part("key"), desk.value(form.value())))),
-          Endpoint.post(
-              "/registers/{key}/compare-and-set?session=1&sequence=2&token=1",
-              Exchange.class,
-              (desk, asked, form) ->
-                  desk.change(
-                      asked,
-                      new CompareAndSet(
-                          asked.part("key"),
-                          Optional.ofNullable(form.expect()),
-                          desk.value(form.value())))),
-          Endpoint.delete(
-              "/registers/{key}?session=1&sequence=3&token=1",
-              (desk, asked) -> desk.change(asked, new Delete(asked.part("key")))),
-          Endpoint.post(
-              "/registers-sessions",
-              (desk, asked) ->
-                  desk.told(replyTo -> new OpenSession(0, replyTo), RegisterEndpoints::opened)));
+          Endpoint.idempotentWith(
+              Endpoint.put(
+                  "/registers/{key}?session=1&sequence=1&token=1",
+                  NewValue.class,
+                  (desk, asked, form) ->
+                      desk.change(asked, new Put(asked.part("key"), desk.value(form.value())))),
+              "session",
+              USE_A_SESSION),
+          Endpoint.idempotentWith(
+              Endpoint.post(
+                  "/registers/{key}/compare-and-set?session=1&sequence=2&token=1",
+                  Exchange.class,
+                  (desk, asked, form) ->
+                      desk.change(
+                          asked,
+                          new CompareAndSet(
+                              asked.part("key"),
+                              Optional.ofNullable(form.expect()),
+                              desk.value(form.value())))),
+              "session",
+              USE_A_SESSION),
+          Endpoint.idempotentWith(
+              Endpoint.delete(
+                  "/registers/{key}?session=1&sequence=3&token=1",
+                  (desk, asked) -> desk.change(asked, new Delete(asked.part("key")))),
+              "session",
+              USE_A_SESSION),
+          Endpoint.idempotent(
+              Endpoint.post(
+                  "/registers-sessions",
+                  (desk, asked) ->
+                      desk.told(
+                          replyTo -> new OpenSession(0, replyTo), RegisterEndpoints::opened))));
 
   /** Lets the reply to the forwarder's own timeout arrive first. */
   private static final Duration GRACE = Duration.ofSeconds(1);

@@ -21,7 +21,7 @@ public final class RepairEndpoints {
 
   static final List<Endpoint<RepairEndpoints>> ENDPOINTS =
       List.of(
-          Endpoint.post("/repair", (desk, asked) -> desk.ask(Repair::new)),
+          Endpoint.idempotent(Endpoint.post("/repair", (desk, asked) -> desk.ask(Repair::new))),
           Endpoint.get("/repair", (desk, asked) -> desk.ask(GetProgress::new)));
 
   private static final Duration PATIENCE = Duration.ofSeconds(1);

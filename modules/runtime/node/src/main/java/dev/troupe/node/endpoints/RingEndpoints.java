@@ -29,10 +29,12 @@ public final class RingEndpoints {
   static final List<Endpoint<RingEndpoints>> ENDPOINTS =
       List.of(
           Endpoint.get("/ring", (desk, asked) -> desk.get()),
-          Endpoint.post("/ring/{node}", (desk, asked) -> desk.join(node(asked))),
-          Endpoint.delete(
-              "/ring/{node}?gone=false",
-              (desk, asked) -> desk.leave(node(asked), asked.flag("gone"))));
+          Endpoint.idempotent(
+              Endpoint.post("/ring/{node}", (desk, asked) -> desk.join(node(asked)))),
+          Endpoint.idempotent(
+              Endpoint.delete(
+                  "/ring/{node}?gone=false",
+                  (desk, asked) -> desk.leave(node(asked), asked.flag("gone")))));
 
   /** Equal to the time for which a node retries a change of the ring. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);

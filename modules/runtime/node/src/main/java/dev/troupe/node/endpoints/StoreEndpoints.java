@@ -48,13 +48,16 @@ public final class StoreEndpoints {
                   asked.query("session").isPresent()
                       ? desk.sessions().get(asked, asked.query("session").get())
                       : desk.get(asked.part("key"), asked.query("level"))),
-          Endpoint.put(
-              "/store/{key}?level=one|zone|sloppy|quorum|all&token=1&session=SESSION",
-              StoreForm.class,
-              StoreEndpoints::put),
-          Endpoint.delete(
-              "/store/{key}?context=CONTEXT&level=one|zone|sloppy|quorum|all&token=1&session=SESSION",
-              StoreEndpoints::delete));
+          Endpoint.notIdempotent(
+              Endpoint.put(
+                  "/store/{key}?level=one|zone|sloppy|quorum|all&token=1&session=SESSION",
+                  StoreForm.class,
+                  StoreEndpoints::put),
+              "Omit the header. A retry may add a sibling with the same value, which a write with the context of a later read replaces"),
+          Endpoint.idempotent(
+              Endpoint.delete(
+                  "/store/{key}?context=CONTEXT&level=one|zone|sloppy|quorum|all&token=1&session=SESSION",
+                  StoreEndpoints::delete)));
 
   /** Added to the store's own timeout, so that the store's reply arrives first. */
   private static final Duration GRACE = Duration.ofSeconds(1);

@@ -50,13 +50,7 @@ public final class RequestTimeout {
 
   /** Responds to a timeout with 504. Pekko's default of 503 would claim that nothing was done. */
   static Route told(Route route) {
-    var late =
-        Answer.of(
-            504,
-            "outcome",
-            "unknown",
-            "error",
-            "this node did not answer in time: it may or may not have acted; repeat the request as it is");
+    var late = Answer.unknown("this node did not answer in time");
     var close = Connection.create("close"); // Pekko closes it without saying so
     return Directives.withRequestTimeoutResponse(
         request -> Api.response(late).addHeader(close), () -> route);

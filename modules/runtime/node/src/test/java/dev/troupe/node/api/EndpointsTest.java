@@ -95,12 +95,31 @@ class EndpointsTest {
     }
   }
 
+  private static String withKey(Endpoint<String> endpoint, String target) {
+    var answer =
+        Endpoints.none()
+            .with(List.of(endpoint), "")
+            .call(endpoint.method(), target)
+            .with(new byte[0], Optional.of("\"k1\""))
+            .toCompletableFuture()
+            .join();
+    return answer.status() + " " + Json.tree(answer).elements().next().asText();
+  }
+
   @Test
-  void idempotencyKeyIsAcceptedByAnEndpointThatDoesNotUseIt() {
-    Endpoint<String> counter =
-        Endpoint.post("/count", (desk, asked) -> CompletableFuture.completedFuture(Answer.of(200)));
-    var call = Endpoints.none().with(List.of(counter), "desk").call("POST", "/count");
-    assertThat(call.with(new byte[0], Optional.of("\"k1\"")).toCompletableFuture().join().status())
-        .isEqualTo(200);
+  void idempotencyKeyIsRejectedUnlessARetryIsSafe() {
+    Endpoint<String> count = Endpoint.post("/count?session=1", (handler, asked) -> told("counted"));
+    assertThat(withKey(count, "/count"))
+        .startsWith("400 Idempotency-Key")
+        .contains("Omit the header");
+    assertThat(withKey(Endpoint.notIdempotent(count, "Read first"), "/count"))
+        .startsWith("400")
+        .endsWith("Read first");
+    assertThat(withKey(Endpoint.idempotent(count), "/count")).isEqualTo("200 counted");
+    assertThat(withKey(ROWS.getLast(), "/keys")).isEqualTo("200 all");
+
+    var inSession = Endpoint.idempotentWith(count, "session", "Use a session");
+    assertThat(withKey(inSession, "/count")).startsWith("400").endsWith("Use a session");
+    assertThat(withKey(inSession, "/count?session=3")).isEqualTo("200 counted");
   }
 }

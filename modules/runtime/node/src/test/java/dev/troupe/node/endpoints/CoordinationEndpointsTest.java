@@ -110,47 +110,51 @@ class CoordinationEndpointsTest {
         ask -> {
           asked.add(ask);
           return switch (ask) {
-            case Requests.Hold any -> new Answered<>(new Lock.Queued(7, 1));
+            case Lock.Acquire any -> new Answered<>(new Lock.Queued(7, 1));
             case Lock.AwaitTurn any when asked.size() > 2 -> new Answered<>(new Lock.Acquired(9));
             case Lock.AwaitTurn any -> new NotDone<>("nothing came");
             case Lock.Look any ->
                 new Answered<>(new Lock.View(List.of(new Lock.Holder(2, "bob", 9)), 0, 9));
-            default -> new Answered<>(new Lock.Released(0));
+            default -> new Answered<>(new Lock.Gone());
           };
         });
     assertThat(acquire("&stay=true"))
         .isEqualTo("409 {\"ticket\":7,\"error\":\"the lock is still held by another lease\"}");
     assertThat(acquire("&ticket=7")).isEqualTo("200 {\"token\":9}");
-    assertThat(asked).noneMatch(Lock.Release.class::isInstance);
+    assertThat(asked)
+        .noneMatch(it -> it instanceof Lock.Release || it instanceof Requests.Withdraw);
 
     asked.clear();
     assertThat(acquire("")).startsWith("409").contains("has left the queue");
-    assertThat(asked).last().isEqualTo(new Lock.Release("door", 2));
+    assertThat(asked).last().isEqualTo(new Requests.Withdraw("door", 2, 7));
   }
 
   /** Lets the real state machine answer. */
   private void realGroup() {
+    group(stateMachine());
+  }
+
+  private static Function<Ask<?>, Outcome<?>> stateMachine() {
     var second = Duration.ofSeconds(1);
     var state =
         new AtomicReference<>(
             Coordination.group(new CoordinationSettings(100, 100, second, second))
                 .empty()
-                .atFeatureLevel(FeatureLevel.LEVEL_1));
-    group(
-        ask -> {
-          if (!(ask instanceof Change<?> change)) {
-            return state
-                .get()
-                .answer(ask)
-                .<Outcome<?>>map(Answered::new)
-                .orElse(new NotDone<>("no answer yet"));
-          }
-          var step = state.get().apply(change, 1);
-          state.set(step.state());
-          return step.reply() instanceof Ask.Refusal(String why)
-              ? new Refused<>(why)
-              : new Answered<>(step.reply());
-        });
+                .atFeatureLevel(FeatureLevel.NEWEST));
+    return ask -> {
+      if (!(ask instanceof Change<?> change)) {
+        return state
+            .get()
+            .answer(ask)
+            .<Outcome<?>>map(Answered::new)
+            .orElse(new NotDone<>("no answer yet"));
+      }
+      var step = state.get().apply(change, 1);
+      state.set(step.state());
+      return step.reply() instanceof Ask.Refusal(String why)
+          ? new Refused<>(why)
+          : new Answered<>(step.reply());
+    };
   }
 
   private String send(String request, String body, String... key) {
@@ -175,25 +179,80 @@ class CoordinationEndpointsTest {
   }
 
   @Test
-  void repeatedAcquireCountsOnlyIfItIsReentrant() {
+  void nestedAcquisitionKeepsTheLockAtItsInnerRelease() {
     realGroup();
     send("POST /leases", "{'owner':'me','millis':1000}");
-    for (String query : List.of("", "", "?reentrant=true")) {
-      assertThat(send("PUT /locks/door" + query, "{'lease':1,'note':''}"))
-          .isEqualTo("200 {'token':1}");
-    }
+    send("PUT /locks/door", "{'lease':1,'note':''}");
+    send("PUT /locks/door", "{'lease':1,'note':''}");
     assertThat(send("DELETE /locks/door?lease=1", "")).isEqualTo("200 {'left':1}");
-    assertThat(send("DELETE /locks/door?lease=1", "")).isEqualTo("200 {'left':0}");
+    assertThat(send("GET /locks/door", "")).contains("'lease':1");
   }
 
   @Test
-  void lockIsAcquiredInAGroupThatIsBeingUpgraded() {
+  void retriedAcquisitionCountsOnceWithAKeyOrWithoutReentrancy() {
+    realGroup();
+    send("POST /leases", "{'owner':'me','millis':1000}");
+    for (int attempt = 0; attempt < 2; attempt++) {
+      assertThat(send("PUT /locks/a", "{'lease':1,'note':''}", "k1")).startsWith("200");
+      assertThat(send("PUT /locks/b?reentrant=false", "{'lease':1,'note':''}")).startsWith("200");
+    }
+    assertThat(send("DELETE /locks/a?lease=1", "")).isEqualTo("200 {'left':0}");
+    assertThat(send("DELETE /locks/b?lease=1", "")).isEqualTo("200 {'left':0}");
+  }
+
+  @Test
+  void unknownOutcomeSaysWhatMakesARetrySafe() {
+    group(ask -> new Outcome.Unknown<>("the leader changed"));
+    assertThat(acquire("")).startsWith("504").contains("Idempotency-Key", "reentrant=false");
+  }
+
+  /** The client's retry on another node may have been told that it holds the lock. */
+  @Test
+  void waitThatTimesOutWhileItsTicketIsServedDoesNotReleaseTheLock() {
+    var machine = stateMachine();
     group(
-        ask ->
-            ask instanceof Lock.Acquire
-                ? new Answered<>(new Lock.Acquired(3))
-                : new Refused<>("unknown command"));
-    assertThat(acquire("")).isEqualTo("200 {\"token\":3}");
+        ask -> {
+          if (ask instanceof Lock.AwaitTurn) {
+            machine.apply(new Lock.Release("door", 1));
+            return new NotDone<>("this node is cut off");
+          }
+          return machine.apply(ask);
+        });
+    send("POST /leases", "{'owner':'ada','millis':1000}");
+    send("POST /leases", "{'owner':'bob','millis':1000}");
+    send("PUT /locks/door", "{'lease':1,'note':''}");
+    String response = acquire("");
+    assertThat(send("GET /locks/door", "")).contains("'lease':2");
+    assertThat(response).startsWith("200");
+  }
+
+  @Test
+  void ticketWithStayFalseLeavesTheQueue() {
+    realGroup();
+    send("POST /leases", "{'owner':'ada','millis':1000}");
+    send("POST /leases", "{'owner':'bob','millis':1000}");
+    send("PUT /locks/door", "{'lease':1,'note':''}");
+    assertThat(acquire("&stay=true")).contains("\"ticket\":2");
+    assertThat(acquire("&ticket=2&stay=false")).contains("has left the queue");
+    assertThat(send("GET /locks/door", "")).contains("'waiting':0");
+  }
+
+  @Test
+  void groupThatIsBeingUpgradedServesOnlyReentrantAcquisitions() {
+    var asked = new ConcurrentLinkedQueue<Ask<?>>();
+    group(
+        ask -> {
+          asked.add(ask);
+          return switch (ask) {
+            case Lock.Acquire any -> new Answered<>(new Lock.Queued(7, 1));
+            case Lock.AwaitTurn any -> new NotDone<>("no turn yet");
+            case Lock.Release any -> new Answered<>(new Lock.Released(0));
+            default -> new Refused<>("upgrade all members");
+          };
+        });
+    assertThat(acquire("")).contains("has left the queue");
+    assertThat(asked).last().isEqualTo(new Lock.Release("door", 2));
+    assertThat(acquire("&reentrant=false")).startsWith("409").contains("upgrade all members");
   }
 
   @Test

@@ -169,7 +169,7 @@ class RegisterEndpointsTest {
     node.discovery().announce(Forwarder.key(Registers.GROUP), silent.getRef());
     assertThat(put())
         .isEqualTo(
-            "504 {\"outcome\":\"unknown\",\"error\":\"the group of registers on n1 did not answer within 1 s: it may or may not have acted; repeat the request as it is\"}");
+            "504 {\"outcome\":\"unknown\",\"error\":\"the group of registers on n1 did not answer within 1 s: the request may have been applied, or may still be. A retry may be applied again, unless both attempts have the same Idempotency-Key, id or sequence number, or acquire a lock with reentrant=false\"}");
   }
 
   @Test
@@ -224,5 +224,17 @@ class RegisterEndpointsTest {
 
   private static void bad(String answer, String error) {
     assertThat(answer).startsWith("400 ").contains(error);
+  }
+
+  @Test
+  void writeWithAnIdempotencyKeyButNoSessionIsRejected() {
+    var answer =
+        endpoints
+            .call("DELETE", "/registers/a")
+            .with(new byte[0], Optional.of("k1"))
+            .toCompletableFuture()
+            .join();
+    assertThat(answer.status()).isEqualTo(400);
+    assertThat(Json.tree(answer).toString()).contains("POST /registers-sessions");
   }
 }
