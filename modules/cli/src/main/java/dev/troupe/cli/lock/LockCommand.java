@@ -98,17 +98,17 @@ public final class LockCommand implements Runnable {
     var text = new StringBuilder();
     for (JsonNode holder : view.path("holders")) {
       text.append(
-          "%s has it, by lease %s with token %s%n"
+          "holder: %s (lease %s, token %s)%n"
               .formatted(
                   holder.path("note").asText(),
                   holder.path("lease").asText(),
                   holder.path("token").asText()));
     }
-    text.append(text.isEmpty() ? "nobody has it\n" : "");
-    text.append("%s wait for it%n".formatted(view.path("waiting").asText()));
+    text.append(text.isEmpty() ? "no holder\n" : "");
+    text.append("waiters: %s%n".formatted(view.path("waiting").asText()));
     for (JsonNode waiter : view.path("queue")) {
       text.append(
-          "  %s, by lease %s%n"
+          "  %s (lease %s)%n"
               .formatted(waiter.path("note").asText(), waiter.path("lease").asText()));
     }
     return text.toString();

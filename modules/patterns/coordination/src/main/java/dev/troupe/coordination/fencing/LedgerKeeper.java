@@ -34,7 +34,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
  */
 public final class LedgerKeeper extends AbstractBehavior<Message> {
 
-  private static final LedgerForm FORM = new LedgerForm();
+  private static final LedgerCodec FORM = new LedgerCodec();
 
   private final ActorRef<Request> group;
 

@@ -69,7 +69,7 @@ final class LedgerState implements ReplicatedState<LedgerState> {
   }
 
   static StateGroup<LedgerState> group(LedgerSettings settings, Fence lowered) {
-    return new StateGroup<>(Ledger.GROUP, new LedgerState(settings, lowered), new LedgerForm());
+    return new StateGroup<>(Ledger.GROUP, new LedgerState(settings, lowered), new LedgerCodec());
   }
 
   @Override
@@ -98,12 +98,13 @@ final class LedgerState implements ReplicatedState<LedgerState> {
 
   private Step<LedgerState> refuse(Fenced<?> order, Step<LedgerState> step) {
     return order instanceof Book book
-        ? told("write-refused", book, step)
+        ? traced("write-refused", book, step)
             .replying(new BookingStale(book.key(), book.token(), fence.highest()))
         : step.replying(new StaleToken(order.token(), fence.highest()));
   }
 
-  private Step<LedgerState> told(String what, Book order, Step<LedgerState> step, Object... more) {
+  private Step<LedgerState> traced(
+      String what, Book order, Step<LedgerState> step, Object... more) {
     var details = new ArrayList<Object>();
     details.addAll(List.of("token", order.token().number(), "highest", fence.highest().number()));
     details.addAll(List.of("by", order.by().name(), "invoice", order.invoice().id().toString()));
@@ -150,7 +151,7 @@ final class LedgerState implements ReplicatedState<LedgerState> {
       bookings.forgetOldestClient(); // an old leader, which the fence rejects anyway
     }
     bookings.answered(order.key(), answer, order.at());
-    return told("write-accepted", order, step, "number", entry.number()).replying(answer);
+    return traced("write-accepted", order, step, "number", entry.number()).replying(answer);
   }
 
   private void add(Entry entry) {
@@ -166,7 +167,7 @@ final class LedgerState implements ReplicatedState<LedgerState> {
           case Find find -> find(find);
           case Read read -> read(read);
           case Change<?> change ->
-              throw new IllegalArgumentException(change + " goes into the log");
+              throw new IllegalArgumentException(change + " is a command, not a query");
         });
   }
 

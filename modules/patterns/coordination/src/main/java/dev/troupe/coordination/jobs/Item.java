@@ -80,7 +80,7 @@ public record Item(
         : waiting(from > now ? from : 0, reason);
   }
 
-  Item revived() {
+  Item redriven() {
     return with(State.READY, 0, 0, token, 0, why);
   }
 

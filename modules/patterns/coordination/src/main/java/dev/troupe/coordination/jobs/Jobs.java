@@ -96,7 +96,7 @@ public record Jobs(
         Item item = items.get(job);
         yield item == null || item.state() != State.DEAD
             ? Step.of(this, new Lost())
-            : replaced(job, item.revived(), new Done());
+            : replaced(job, item.redriven(), new Done());
       }
     };
   }
@@ -148,7 +148,7 @@ public record Jobs(
     var times = due;
     long used = bytes - bytes(before) + bytes(item);
     if (before != null) {
-      queues = before.state() == State.READY ? unlisted(before, job) : queues;
+      queues = before.state() == State.READY ? withoutReady(before, job) : queues;
       attached = before.lease() == 0 ? attached : attached.minus(before.lease(), name);
       times = times.minus(before.until(), name);
     }
@@ -165,7 +165,7 @@ public record Jobs(
     return item.state() == State.READY ? step.touching(Job.topic(item.queue())) : step;
   }
 
-  private PSortedMap<String, PSortedMap<Long, Long>> unlisted(Item item, long job) {
+  private PSortedMap<String, PSortedMap<Long, Long>> withoutReady(Item item, long job) {
     var left = ready.get(item.queue()).minus(item.order(job));
     return left.isEmpty() ? ready.minus(item.queue()) : ready.plus(item.queue(), left);
   }
@@ -197,14 +197,14 @@ public record Jobs(
 
   @Override
   public Step<Jobs> leaseEnded(long lease, long moment) {
-    return giveUp(
+    return changeAll(
         leases.names(lease).stream().toList(),
         item -> item.failed("its worker is gone", 0, moment));
   }
 
   @Override
   public Step<Jobs> pass(long moment) {
-    return giveUp(
+    return changeAll(
         due.dueAt(moment),
         item ->
             item.state() == State.DELAYED
@@ -212,7 +212,7 @@ public record Jobs(
                 : item.failed("its worker took too long", 0, moment));
   }
 
-  private Step<Jobs> giveUp(List<String> jobs, UnaryOperator<Item> change) {
+  private Step<Jobs> changeAll(List<String> jobs, UnaryOperator<Item> change) {
     var touched = new ArrayList<String>();
     Jobs left = this;
     for (String job : jobs) {

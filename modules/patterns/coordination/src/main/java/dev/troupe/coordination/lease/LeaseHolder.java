@@ -49,16 +49,16 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
    */
   public record Subscribe(ActorRef<News> subscriber) implements Message {}
 
-  private record Left(ActorRef<News> subscriber) implements Message {}
+  private record SubscriberStopped(ActorRef<News> subscriber) implements Message {}
 
   private record Tick() implements Message {}
 
-  private record Again(ActorRef<News> subscriber) implements Message {}
+  private record RetryGrant(ActorRef<News> subscriber) implements Message {}
 
-  private record GrantAnswer(ActorRef<News> subscriber, long askedAt, Outcome<Granted> outcome)
+  private record GrantReply(ActorRef<News> subscriber, long sentAt, Outcome<Granted> outcome)
       implements Message {}
 
-  private record RenewAnswer(List<Long> leases, long askedAt, Outcome<Renewed> outcome)
+  private record RenewReply(List<Long> leases, long sentAt, Outcome<Renewed> outcome)
       implements Message {}
 
   /** An event for a subscriber. */
@@ -82,12 +82,12 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
   private final Duration renewalInterval;
 
   /** For how many nanoseconds after its request a lease is certain to be valid. */
-  private final long safe;
+  private final long validityNanos;
 
   private final TreeMap<Long, ActorRef<News>> subscribers = new TreeMap<>();
   private final Map<ActorRef<News>, Long> leaseOf = new LinkedHashMap<>();
   private final TreeMap<Long, HeldLease> leases = new TreeMap<>();
-  private final List<ActorRef<News>> without = new ArrayList<>();
+  private final List<ActorRef<News>> awaitingLease = new ArrayList<>();
   private long renewedAt;
 
   /** Whether the latest grant was rejected, so that a series of rejections is logged once. */
@@ -155,7 +155,7 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
     this.group = group;
     this.length = length;
     this.renewalInterval = renewalInterval;
-    this.safe = (long) (length.toNanos() * (1 - drift));
+    this.validityNanos = (long) (length.toNanos() * (1 - drift));
     timers.startTimerWithFixedDelay(new Tick(), length.dividedBy(60));
   }
 
@@ -168,64 +168,65 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
     long now = node.monotonic().nanos();
     switch (message) {
       case Subscribe(var subscriber) -> {
-        getContext().watchWith(subscriber, new Left(subscriber));
+        getContext().watchWith(subscriber, new SubscriberStopped(subscriber));
         subscribe(subscriber, now);
       }
-      case GrantAnswer(var subscriber, long askedAt, var outcome) ->
-          granted(subscriber, askedAt, outcome, now);
-      case RenewAnswer(var renewed, long askedAt, Answered<Renewed>(Renewed(var ended))) -> {
+      case GrantReply(var subscriber, long sentAt, var outcome) ->
+          granted(subscriber, sentAt, outcome, now);
+      case RenewReply(var renewed, long sentAt, Answered<Renewed>(Renewed(var ended))) -> {
         ended.forEach(lease -> lose(lease, now));
         renewed.stream()
             .filter(leases::containsKey)
-            .forEach(lease -> leases.get(lease).extend(askedAt + safe));
+            .forEach(lease -> leases.get(lease).extend(sentAt + validityNanos));
       }
-      case RenewAnswer failed -> {
+      case RenewReply failed -> {
         // The next renewal follows before the lease expires.
       }
       case Tick tick -> tick(now);
-      case Again(var subscriber) when without.contains(subscriber) -> grant(subscriber, now);
-      case Again(var gone) -> {
+      case RetryGrant(var subscriber) when awaitingLease.contains(subscriber) ->
+          grant(subscriber, now);
+      case RetryGrant(var gone) -> {
         // The subscriber has stopped.
       }
-      case Left(var subscriber) -> leave(subscriber);
+      case SubscriberStopped(var subscriber) -> leave(subscriber);
     }
     return this;
   }
 
   /**
-   * A supervisor's restart keeps the actor's reference, so only this tells of a new incarnation.
+   * A supervisor's restart keeps the actor's reference, so a second subscription is the only sign
+   * of one.
    */
   private void subscribe(ActorRef<News> subscriber, long now) {
     Long lease = leaseOf.get(subscriber);
     if (lease != null) {
       lose(lease, now);
-    } else if (!without.contains(subscriber)) {
+    } else if (!awaitingLease.contains(subscriber)) {
       obtain(subscriber, now);
     }
   }
 
   private void obtain(ActorRef<News> subscriber, long now) {
-    without.add(subscriber);
+    awaitingLease.add(subscriber);
     grant(subscriber, now);
   }
 
   private void grant(ActorRef<News> subscriber, long now) {
     ask(
         new Grant(node.id().name(), length.toMillis()),
-        outcome -> new GrantAnswer(subscriber, now, outcome));
+        outcome -> new GrantReply(subscriber, now, outcome));
   }
 
-  private void granted(
-      ActorRef<News> subscriber, long askedAt, Outcome<Granted> outcome, long now) {
-    boolean wanted = without.remove(subscriber);
-    boolean inTime = now < askedAt + safe;
+  private void granted(ActorRef<News> subscriber, long sentAt, Outcome<Granted> outcome, long now) {
+    boolean wanted = awaitingLease.remove(subscriber);
+    boolean inTime = now < sentAt + validityNanos;
     if (outcome instanceof Refused<Granted>(String reason) && !rejected) {
       getContext().getLog().warn("This node was denied a lease, and keeps retrying: {}", reason);
     }
     rejected = outcome instanceof Refused;
     if (outcome instanceof Answered<Granted>(Granted(long lease))) {
       if (wanted && inTime) {
-        leases.put(lease, new HeldLease(lease, node.monotonic(), askedAt + safe));
+        leases.put(lease, new HeldLease(lease, node.monotonic(), sentAt + validityNanos));
         subscribers.put(lease, subscriber);
         leaseOf.put(subscriber, lease);
         subscriber.tell(new Held(leases.get(lease)));
@@ -234,8 +235,8 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
       revoke(lease);
     }
     if (wanted) {
-      without.add(subscriber);
-      getContext().scheduleOnce(RETRY_DELAY, getContext().getSelf(), new Again(subscriber));
+      awaitingLease.add(subscriber);
+      getContext().scheduleOnce(RETRY_DELAY, getContext().getSelf(), new RetryGrant(subscriber));
     }
   }
 
@@ -250,7 +251,7 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
       var all = List.copyOf(leases.keySet());
       for (int from = 0; from < all.size(); from += MAX_RENEWAL_BATCH) {
         var some = all.subList(from, Math.min(all.size(), from + MAX_RENEWAL_BATCH));
-        ask(new Renew(some), outcome -> new RenewAnswer(some, now, outcome));
+        ask(new Renew(some), outcome -> new RenewReply(some, now, outcome));
       }
     }
   }
@@ -274,7 +275,7 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
   }
 
   private void leave(ActorRef<News> subscriber) {
-    without.remove(subscriber);
+    awaitingLease.remove(subscriber);
     Long lease = leaseOf.remove(subscriber);
     if (lease != null) {
       subscribers.remove(lease);

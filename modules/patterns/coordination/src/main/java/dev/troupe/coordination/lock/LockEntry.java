@@ -41,7 +41,7 @@ public record LockEntry(
     return new LockEntry(places, TreePMap.empty(), TreePMap.empty(), List.of());
   }
 
-  boolean hasRoom() {
+  boolean hasFreePermit() {
     return holders.size() + emptyUntil.size() < places;
   }
 
@@ -56,16 +56,16 @@ public record LockEntry(
         .toList();
   }
 
-  LockEntry heldBy(long lease, Place place) {
+  LockEntry withHolder(long lease, Place place) {
     return new LockEntry(places, holders.plus(lease, place), queue, emptyUntil);
   }
 
-  LockEntry waitedFor(long ticket, Waiter waiter) {
+  LockEntry withWaiter(long ticket, Waiter waiter) {
     return new LockEntry(places, holders, queue.plus(ticket, waiter), emptyUntil);
   }
 
   /** Gives a permit to the first waiter. */
-  LockEntry called(long token) {
+  LockEntry withFirstWaiterServed(long token) {
     long ticket = queue.firstKey();
     Waiter first = queue.get(ticket);
     var place = new Place(token, ticket, 1, first.note(), first.delay());
@@ -77,13 +77,13 @@ public record LockEntry(
     return new LockEntry(places, holders.minus(lease), queue.minus(ticket), emptyUntil);
   }
 
-  LockEntry emptyUntil(long moment) {
+  LockEntry withDelayUntil(long moment) {
     var more = new ArrayList<>(emptyUntil);
     more.add(moment);
     return new LockEntry(places, holders, queue, more);
   }
 
-  LockEntry filledAt(long moment) {
+  LockEntry withoutExpiredDelays(long moment) {
     return new LockEntry(
         places, holders, queue, emptyUntil.stream().filter(until -> until > moment).toList());
   }

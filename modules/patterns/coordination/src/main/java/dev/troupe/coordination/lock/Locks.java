@@ -39,7 +39,8 @@ import org.pcollections.TreePMap;
  *
  * @param leases for each lease, the locks that it holds or waits for, with its token or ticket
  * @param delayed the ends of lock delays, by the lock's name
- * @param last the highest token or ticket so far
+ * @param last the highest token or ticket so far. It also grows when a lease leaves a lock, so it
+ *     versions views
  */
 @API(status = API.Status.INTERNAL)
 public record Locks(
@@ -116,25 +117,25 @@ public record Locks(
           "lock %s has been acquired %d times, which is the maximum: release it"
               .formatted(Texts.cut(name, 100), MAX_ACQUISITIONS));
     } else if (held != null) {
-      var again = entry.heldBy(wanted.lease(), held.times(held.times() + 1));
+      var again = entry.withHolder(wanted.lease(), held.times(held.times() + 1));
       return Step.of(with(name, again), new Acquired(held.token()));
     } else if (leases.number(wanted.lease(), name) > 0) {
       long ticket = leases.number(wanted.lease(), name);
       return Step.of(this, new Queued(ticket, entry.queue().headMap(ticket).size()));
-    } else if (entry.hasRoom()) {
+    } else if (entry.hasFreePermit()) {
       var place = new Place(last + 1, 0, 1, wanted.note(), wanted.delay());
       return Step.of(
-              numbered(wanted.lease(), name)
+              withNextNumber(wanted.lease(), name)
                   .plusBytes(bytes(name, wanted.note()))
-                  .with(name, entry.heldBy(wanted.lease(), place)),
+                  .with(name, entry.withHolder(wanted.lease(), place)),
               new Acquired(last + 1))
           .touching(Lock.seen(name));
     } else if (wanted.queue()) {
       var waiter = new Waiter(wanted.lease(), wanted.note(), wanted.delay());
       return Step.of(
-          numbered(wanted.lease(), name)
+          withNextNumber(wanted.lease(), name)
               .plusBytes(bytes(name, wanted.note()))
-              .with(name, entry.waitedFor(last + 1, waiter)),
+              .with(name, entry.withWaiter(last + 1, waiter)),
           new Queued(last + 1, entry.queue().size()));
     }
     return Step.of(this, new Busy(entry.view(new ReplyBudget())));
@@ -144,7 +145,7 @@ public record Locks(
     LockEntry entry = entries.get(name);
     Place held = entry == null ? null : entry.holders().get(lease);
     if (held != null && held.times() > 1) {
-      var less = entry.heldBy(lease, held.times(held.times() - 1));
+      var less = entry.withHolder(lease, held.times(held.times() - 1));
       return Step.of(with(name, less), new Released(held.times() - 1));
     }
     var step = leases.number(lease, name) == 0 ? Step.of(this, null) : leave(name, lease, 0);
@@ -178,24 +179,24 @@ public record Locks(
         new Locks(entries, leases.minus(lease, name), delayed, last + 1, bytes - bytes(name, note));
     if (held != null && ended > 0 && held.delay() > 0) {
       long until = Timetable.rounded(ended + held.delay());
-      left = left.emptyUntil(until);
-      now = now.delaying(delayed.plus(until, name)).plusBytes(bytes(name, ""));
+      left = left.withDelayUntil(until);
+      now = now.withDelays(delayed.plus(until, name)).plusBytes(bytes(name, ""));
     }
-    var step = now.callNext(name, left);
+    var step = now.serveWaiters(name, left);
     return held != null ? step : step.touching(Lock.seen(name), Lock.turn(name, ticket));
   }
 
   /** Gives the free permits to the first waiters. */
-  private Step<Locks> callNext(String name, LockEntry entry) {
+  private Step<Locks> serveWaiters(String name, LockEntry entry) {
     var touched = new ArrayList<String>();
     touched.add(Lock.seen(name));
     Locks now = this;
     LockEntry left = entry;
-    while (left.hasRoom() && !left.queue().isEmpty()) {
+    while (left.hasFreePermit() && !left.queue().isEmpty()) {
       long ticket = left.queue().firstKey();
       touched.add(Lock.turn(name, ticket));
-      now = now.numbered(left.queue().get(ticket).lease(), name);
-      left = left.called(now.last);
+      now = now.withNextNumber(left.queue().get(ticket).lease(), name);
+      left = left.withFirstWaiterServed(now.last);
     }
     return Step.of(now.with(name, left), null).touching(touched);
   }
@@ -213,12 +214,12 @@ public record Locks(
     return new Locks(entries, leases, delayed, last, bytes + more);
   }
 
-  private Locks delaying(Timetable other) {
+  private Locks withDelays(Timetable other) {
     return new Locks(entries, leases, other, last, bytes);
   }
 
   /** Assigns the next number to the lease, as its ticket or token. */
-  private Locks numbered(long lease, String name) {
+  private Locks withNextNumber(long lease, String name) {
     return new Locks(entries, leases.plus(lease, name, last + 1), delayed, last + 1, bytes);
   }
 
@@ -305,11 +306,11 @@ public record Locks(
     for (long due = delayed.next(); due <= moment; due = left.delayed.next()) {
       for (String name : left.delayed.dueAt(due)) {
         LockEntry before = left.entries.get(name);
-        LockEntry after = before.filledAt(due);
+        LockEntry after = before.withoutExpiredDelays(due);
         var step =
-            left.delaying(left.delayed.minus(due, name))
+            left.withDelays(left.delayed.minus(due, name))
                 .plusBytes((after.size() - before.size()) * bytes(name, ""))
-                .callNext(name, after);
+                .serveWaiters(name, after);
         left = step.state();
         touched.addAll(step.touched());
       }

@@ -166,7 +166,7 @@ final class LeaseActor extends AbstractBehavior<LeaseActor.Message> {
       }
       case LeaseNews(var of, LeaseHolder.Lost lost) -> lose();
       case LockReply(HeldLease of, var outcome) when lease.equals(Optional.of(of)) ->
-          heard(of, outcome);
+          onReply(of, outcome);
       case LockReply late -> {
         // It belongs to a lease that was lost or released since.
       }
@@ -219,7 +219,7 @@ final class LeaseActor extends AbstractBehavior<LeaseActor.Message> {
             (outcome, never) -> new LockReply(of, outcome));
   }
 
-  private void heard(HeldLease of, Outcome<Lock.Reply> outcome) {
+  private void onReply(HeldLease of, Outcome<Lock.Reply> outcome) {
     switch (outcome) {
       case Answered<Lock.Reply>(Acquired(long token)) when of.isValid() -> {
         shared.held = new Held(token, of);

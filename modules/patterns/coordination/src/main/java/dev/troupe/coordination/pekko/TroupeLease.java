@@ -95,12 +95,12 @@ public final class TroupeLease extends Lease {
    */
   @Override
   public CompletionStage<Boolean> acquire(Consumer<Optional<Throwable>> lost) {
-    return inTime(actor.thenCompose(it -> it.acquire(lost)));
+    return withTimeout(actor.thenCompose(it -> it.acquire(lost)));
   }
 
   @Override
   public CompletionStage<Boolean> release() {
-    return inTime(actor.thenCompose(LeaseActor.Handle::release));
+    return withTimeout(actor.thenCompose(LeaseActor.Handle::release));
   }
 
   /** Pekko creates one lease for each name and owner. */
@@ -109,7 +109,7 @@ public final class TroupeLease extends Lease {
     return "lease-" + URLEncoder.encode(name, StandardCharsets.UTF_8);
   }
 
-  private CompletionStage<Boolean> inTime(CompletableFuture<Boolean> answer) {
+  private CompletionStage<Boolean> withTimeout(CompletableFuture<Boolean> answer) {
     Duration limit = settings.timeoutSettings().getOperationTimeout();
     CompletionStage<Boolean> late =
         Patterns.after(

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** A number that many change. */
+/** A counter with concurrent writers. */
 record Counter(Coordination coordination, String key) {
 
   /** Adds one, and retries if another client changed the key first. */

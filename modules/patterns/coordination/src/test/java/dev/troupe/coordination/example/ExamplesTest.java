@@ -6,11 +6,11 @@ import dev.troupe.coordination.fencing.FencingToken;
 import dev.troupe.core.node.NodeId;
 import org.junit.jupiter.api.Test;
 
-/** The example of this module's manual page, run. */
+/** Runs the fencing example of this module's manual page. */
 class ExamplesTest {
 
   @Test
-  void aLeaderThatWakesTooLateWritesNothing() {
+  void pausedLeaderCannotWriteAfterItIsReplaced() {
     var diary = new Diary();
     var sleeper = new NodeId("node-1");
     var successor = new NodeId("node-2");

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
-/** What the nodes of a shop agree on. */
+/** The coordination needs of an online shop. */
 record Shop(ActorContext<?> context, Coordination coordination, String node) {
 
   /** Reports the keys with the prefix {@code shop/}, now and after every change. */

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 
 /** How the actor translates the group's replies. */
 class LedgerKeeperTest {
-  private static final LedgerForm FORM = new LedgerForm();
+  private static final LedgerCodec FORM = new LedgerCodec();
   private static final NodeId N1 = new NodeId("n1");
   private static final FencingToken TOKEN = new FencingToken(1);
   private static final Submit SUBMIT =

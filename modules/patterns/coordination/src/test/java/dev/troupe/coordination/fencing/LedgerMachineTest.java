@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class LedgerMachineTest {
   private static final NodeId N1 = new NodeId("n1");
   private static final NodeId N2 = new NodeId("n2");
-  private static final LedgerForm FORM = new LedgerForm();
+  private static final LedgerCodec FORM = new LedgerCodec();
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
   private final List<String> traced = new ArrayList<>();
@@ -61,7 +61,7 @@ class LedgerMachineTest {
   }
 
   @Test
-  void theHighestTokenOutlivesARestartSoTheZombieIsRefusedAfterIt() {
+  void highestTokenSurvivesARestart() {
     assertThat(apply(new Raise(new FencingToken(1), N1)))
         .isEqualTo(new Raised(new FencingToken(1)));
     assertThat(apply(book(1, N1, 1, 1))).isInstanceOf(Booked.class);
@@ -87,9 +87,9 @@ class LedgerMachineTest {
     assertThat(page().entries()).hasSize(1);
   }
 
-  /** As when a simulated node is started again: what it had in memory is gone. */
+  /** A restarted simulated node must not see the state of its previous incarnation. */
   @Test
-  void membersThatAreMadeOfOneGroupShareNothing() {
+  void membersOfOneGroupShareNoMutableState() {
     var group = LedgerState.group(LedgerStateTest.settings(""), Fence.lowered());
     var one = new TypedMachine<>(group, Trace.none());
     one.apply(1, FORM.bytes(new Submit(LedgerStateTest.invoice(1), NOW)));
@@ -98,7 +98,7 @@ class LedgerMachineTest {
   }
 
   @Test
-  void aSnapshotAndTheOrdersAfterItGiveTheWholeLedger() {
+  void snapshotAndLaterCommandsRestoreTheLedger() {
     apply(new Raise(new FencingToken(1), N1));
     for (int i = 1; i <= 34; i++) {
       apply(book(1, N1, i, i));

@@ -102,9 +102,9 @@ class LedgerStateTest {
     assertThat(page(1, 10).entries()).isEmpty();
   }
 
-  /** As a number of 32 bits the larger one would be 1. */
+  /** Truncated to 32 bits, the larger token would be 1. */
   @Test
-  void aTokenBeyond32BitsRefusesASmallOne() {
+  void tokenBeyond32BitsRejectsALowerOne() {
     long large = (1L << 32) + 1;
     assertThat(raise(7, N1)).isInstanceOf(Raised.class);
     assertThat(raise(large, N2)).isEqualTo(new Raised(new FencingToken(large)));
@@ -113,7 +113,7 @@ class LedgerStateTest {
   }
 
   @Test
-  void theSameTokenFromAnotherNodeIsRefused() {
+  void sameTokenFromAnotherNodeIsRejected() {
     raise(1, N1);
     assertThat(raise(1, N2)).isInstanceOf(StaleToken.class);
     assertThat(book(1, N2, 1, invoice(1))).isInstanceOf(BookingStale.class);
@@ -139,7 +139,7 @@ class LedgerStateTest {
   }
 
   @Test
-  void aRepeatedBookingIsAppendedOnce() {
+  void retriedBookingIsAppendedOnce() {
     raise(1, N1);
     assertThat(book(1, N1, 1, invoice(1))).isEqualTo(new Booked(new RequestKey("n1@1", 1), 1));
     assertThat(book(1, N1, 1, invoice(1))).isEqualTo(new Booked(new RequestKey("n1@1", 1), 1));
@@ -147,7 +147,7 @@ class LedgerStateTest {
   }
 
   @Test
-  void anInvoiceIsDueUntilItIsBooked() {
+  void invoiceIsDueUntilItIsBooked() {
     submit(invoice(1));
     submit(invoice(2));
     raise(1, N1);
@@ -157,7 +157,7 @@ class LedgerStateTest {
   }
 
   @Test
-  void aRepeatedSubmissionIsDueOnceAlsoAfterItWasBooked() {
+  void retriedSubmissionIsNotDueAgainAfterItsBooking() {
     assertThat(submit(invoice(1))).isEqualTo(new Submitted(invoice(1).id()));
     assertThat(submit(invoice(1))).isEqualTo(new Submitted(invoice(1).id()));
     raise(1, N1);
@@ -167,14 +167,14 @@ class LedgerStateTest {
   }
 
   @Test
-  void aKeyUsedForAnotherInvoiceIsAConflict() {
+  void keyReusedForAnotherInvoiceIsAConflict() {
     submit(invoice(1));
     var other = new Invoice(invoice(1).id(), "somebody else", 7);
     assertThat(submit(other)).isEqualTo(new Conflict(invoice(1).id(), invoice(1)));
   }
 
   @Test
-  void aBookingKeyUsedForAnotherInvoiceIsAConflictNotAConfirmation() {
+  void bookingKeyReusedForAnotherInvoiceIsAConflict() {
     raise(1, N1);
     book(1, N1, 1, invoice(1));
     assertThat(book(1, N1, 1, invoice(2)))
@@ -253,7 +253,7 @@ class LedgerStateTest {
 
   /** A snapshot taken anywhere changes nothing that the ledger decides later. */
   @Test
-  void aLedgerRestoredFromASnapshotDecidesAlike() {
+  void restoredLedgerMakesTheSameDecisions() {
     for (int seed = 0; seed < 50; seed++) {
       var random = new SplittableRandom(seed);
       ledger = new LedgerState(settings, Fence.lowered());

@@ -89,7 +89,7 @@ class SqlFenceTest {
                 throw new IllegalStateException(e);
               }
             });
-    write(old, 7); // the row is its own until it commits
+    write(old, 7); // the old holder has the row lock until it commits
     assertThat(later).isNotDone();
     old.commit();
     later.get();

@@ -33,7 +33,7 @@ class WorkerTest {
                   coordination,
                   "numbers",
                   job -> {
-                    Integer.parseInt(job.payload()); // fails before there is a stage
+                    Integer.parseInt(job.payload()); // throws before it returns a stage
                     done.add(job.payload());
                     return CompletableFuture.completedFuture(null);
                   }),

@@ -43,19 +43,19 @@ class TroupeLeaseTest {
     return sim;
   }
 
-  private static CompletableFuture<Boolean> told(CompletionStage<Boolean> answer) {
+  private static CompletableFuture<Boolean> future(CompletionStage<Boolean> answer) {
     return answer.toCompletableFuture();
   }
 
   @Test
   void releaseCancelsAPendingAcquire() {
     try (var sim = start(1)) {
-      var first = told(leases.get("n1").acquire());
-      var released = told(leases.get("n1").release());
+      var first = future(leases.get("n1").acquire());
+      var released = future(leases.get("n1").release());
       sim.runFor(Duration.ofSeconds(2));
       assertThat(first).isCompletedWithValue(false);
       assertThat(released).isCompletedWithValue(true);
-      var other = told(leases.get("n2").acquire());
+      var other = future(leases.get("n2").acquire());
       sim.runFor(Duration.ofSeconds(2));
       assertThat(other).isCompletedWithValue(true);
       assertThat(leases.get("n1").checkLease()).isFalse();
@@ -69,18 +69,18 @@ class TroupeLeaseTest {
     try (var sim = start(2)) {
       sim.node("n2").crash();
       sim.node("n3").crash();
-      var late = told(leases.get("n1").acquire());
+      var late = future(leases.get("n1").acquire());
       sim.runFor(Duration.ofSeconds(6));
       assertThat(late).isCompletedExceptionally();
       sim.node("n2").restart();
       sim.node("n3").restart();
       sim.runFor(Duration.ofSeconds(10));
-      var again = told(leases.get("n1").acquire());
+      var again = future(leases.get("n1").acquire());
       sim.runFor(Duration.ofSeconds(2));
       assertThat(again).isCompletedWithValue(true);
       leases.get("n1").release();
       sim.runFor(Duration.ofSeconds(5));
-      var other = told(leases.get("n2").acquire());
+      var other = future(leases.get("n2").acquire());
       sim.runFor(Duration.ofSeconds(2));
       assertThat(other).isCompletedWithValue(true);
     }
@@ -90,7 +90,7 @@ class TroupeLeaseTest {
   @Test
   void leaseExpiresIfItsReleaseIsLost() {
     try (var sim = start(3)) {
-      var first = told(leases.get("n1").acquire());
+      var first = future(leases.get("n1").acquire());
       sim.runFor(Duration.ofSeconds(2));
       assertThat(first).isCompletedWithValue(true);
       sim.node("n2").crash();
@@ -100,7 +100,7 @@ class TroupeLeaseTest {
       sim.node("n2").restart();
       sim.node("n3").restart();
       sim.runFor(Duration.ofSeconds(15));
-      var other = told(leases.get("n2").acquire());
+      var other = future(leases.get("n2").acquire());
       sim.runFor(Duration.ofSeconds(2));
       assertThat(other).isCompletedWithValue(true);
     }

@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The guarantees of each pattern, shown on the replicated state. */
-class PromisesTest {
+class GuaranteesTest {
 
   private static final long LEASE = 1_000;
 
@@ -120,7 +120,7 @@ class PromisesTest {
   }
 
   @Test
-  void aWriteThatExpectsAnOlderVersionIsRefused() {
+  void writeThatExpectsAnOlderVersionIsRejected() {
     var first = Operation.put("colour", "red");
     does(new Key.Write(0, List.of(Condition.absent("colour")), List.of(first)));
     does(new Key.Write(0, List.of(), List.of(Operation.put("colour", "blue"))));
@@ -162,7 +162,7 @@ class PromisesTest {
   }
 
   @Test
-  void aJobThatAlwaysFailsIsADeadLetter() {
+  void jobThatAlwaysFailsIsDeadLettered() {
     does(new Job.Enqueue("mails", "Ada", 5, 0, 2));
     long worker = lease();
     for (int attempt = 1; attempt <= 2; attempt++) {
@@ -185,7 +185,7 @@ class PromisesTest {
   }
 
   @Test
-  void aLimitLowerThanTheNumberOfNodesIsSharedAsWell() {
+  void limitBelowTheNumberOfNodesIsShared() {
     var leases = List.of(lease(), lease(), lease());
     for (int round = 0; round < 3; round++) {
       leases.forEach(lease -> does(new Limit.Claim("mails", lease, 1, 5)));

@@ -40,9 +40,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What earlier versions have put into a log is still read, with the same meaning, and written. */
-class StoredFormTest {
-  private static final LedgerForm FORM = new LedgerForm();
+/** Logs of earlier versions are read with the same meaning, and written in the same format. */
+class StoredFormatTest {
+  private static final LedgerCodec FORM = new LedgerCodec();
   private static final LedgerState EMPTY =
       new LedgerState(LedgerStateTest.settings(""), Fence.lowered());
   private static final Instant AT = Instant.parse("2026-11-21T03:00:00.123456Z");
@@ -81,7 +81,7 @@ class StoredFormTest {
           List.of(new Sessions.Entry<>(KEY, new Booked(KEY, 1), AT)),
           List.of(new RequestKey("node-1@3", 1)));
 
-  /** With {@code -Dtroupe.golden=FOLDER} a file is made there of what this version writes. */
+  /** With {@code -Dtroupe.golden=FOLDER} this version's output is written to that folder. */
   @Test
   void version1LogIsReadWithTheSameMeaning() throws IOException {
     String folder = System.getProperty("troupe.golden");
@@ -98,7 +98,7 @@ class StoredFormTest {
   }
 
   private static List<byte[]> version1() throws IOException {
-    try (var in = StoredFormTest.class.getResourceAsStream("log-version-1.txt")) {
+    try (var in = StoredFormatTest.class.getResourceAsStream("log-version-1.txt")) {
       var lines = new String(in.readAllBytes(), StandardCharsets.UTF_8).lines();
       return lines.map(HexFormat.of()::parseHex).toList();
     }

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /** The ledger's codec. Its stored format predates {@code CborRecords}. */
-final class LedgerForm implements StateForm<LedgerState> {
+final class LedgerCodec implements StateForm<LedgerState> {
 
   @Override
   public byte[] bytes(Object message) {
