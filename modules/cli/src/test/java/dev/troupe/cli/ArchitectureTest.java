@@ -1,11 +1,13 @@
 package dev.troupe.cli;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
@@ -14,7 +16,10 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchCondition;
+import java.net.http.HttpClient;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +27,10 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the dependencies between modules, and what pattern code must not call. */
 class ArchitectureTest {
@@ -180,7 +188,66 @@ class ArchitectureTest {
 
   @Test
   void packagesHaveNoCycles() {
-    slices().matching("dev.troupe.(*).(*)..").should().beFreeOfCycles().check(TROUPE);
+    // The root package of a module may be a facade over subpackages that use its types.
+    slices()
+        .matching("dev.troupe.(**)")
+        .should()
+        .beFreeOfCycles()
+        .ignoreDependency(resideInAnyPackage("dev.troupe.*"), DescribedPredicate.alwaysTrue())
+        .check(TROUPE);
+  }
+
+  /** State and storage classes are testable alone only if they do not refer back to their users. */
+  @ParameterizedTest
+  @ValueSource(strings = {"transactions.outbox.OutboxState"})
+  void classIsPartOfNoCycle(String name) {
+    assertThat(isInCycle(TROUPE.get("dev.troupe." + name))).isFalse();
+  }
+
+  /** Follows the dependencies between top-level classes, each with its nested classes. */
+  private static boolean isInCycle(JavaClass start) {
+    var parts = TROUPE.stream().collect(Collectors.groupingBy(ArchitectureTest::topLevel));
+    var reached = new HashSet<JavaClass>();
+    var pending = new ArrayDeque<>(List.of(start));
+    while (!pending.isEmpty()) {
+      JavaClass from = pending.remove();
+      parts.get(from).stream()
+          .flatMap(part -> part.getDirectDependenciesFromSelf().stream())
+          .map(dependency -> topLevel(dependency.getTargetClass().getBaseComponentType()))
+          .filter(to -> !to.equals(from) && parts.containsKey(to) && reached.add(to))
+          .forEach(pending::add);
+    }
+    return reached.contains(start);
+  }
+
+  private static JavaClass topLevel(JavaClass type) {
+    return type.getEnclosingClass().map(ArchitectureTest::topLevel).orElse(type);
+  }
+
+  /** Each role implements {@code Roles.Role}, and {@code Roles} lists the standard ones. */
+  @Test
+  void cycleDetectionFindsAKnownCycle() {
+    assertThat(isInCycle(TROUPE.get("dev.troupe.node.Roles"))).isTrue();
+  }
+
+  @Test
+  void toolsShareTheirJsonMapperAndHttpClientSetup() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(
+            "dev.troupe.harness..",
+            "dev.troupe.reports..",
+            "dev.troupe.scenarios..",
+            "dev.troupe.mutants..",
+            "dev.troupe.cli..")
+        .and()
+        .haveNameNotMatching(
+            ".*\\.(Tooling|ValueConverter|LogDump)") // the last two parse other syntaxes
+        .should()
+        .accessTargetWhere(
+            calls(ObjectMapper.class.getName(), "<init>")
+                .or(calls(HttpClient.class.getName(), "newBuilder|newHttpClient")))
+        .check(TROUPE);
   }
 
   /** Pekko's ask can receive another request's reply; see the Javadoc of {@code core.ask}. */

@@ -155,6 +155,16 @@ class NodeConfigTest {
         .isEqualTo("tls-tcp");
   }
 
+  @Test
+  void productionProfileStartsNoDemoAndHostsProfileKeepsItsRoles() {
+    Path profiles = Path.of("../../../conf/profiles");
+    var production = NodeConfig.load(profiles.resolve("production.conf"));
+    assertThat(production.getStringList("troupe.node.roles")).containsExactly("coordination");
+    assertThat(production.getString("pekko.remote.artery.transport")).isEqualTo("tls-tcp");
+    assertThat(NodeConfig.load(profiles.resolve("hosts.conf")).getStringList("troupe.node.roles"))
+        .containsExactly("contender", "ledger");
+  }
+
   /**
    * The launcher's short timeouts would down a working majority when a link between hosts flaps.
    */
