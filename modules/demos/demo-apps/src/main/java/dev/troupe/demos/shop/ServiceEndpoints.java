@@ -38,16 +38,16 @@ public final class ServiceEndpoints {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final ActorClient inquiry;
-  private final SortedMap<String, NodeId> homes;
+  private final SortedMap<String, NodeId> owners;
 
   /**
-   * @param homes the owner node of each service
+   * @param owners the owner node of each service
    */
   public ServiceEndpoints(
-      ActorSystem<?> system, NodeContext node, SortedMap<String, NodeId> homes) {
+      ActorSystem<?> system, NodeContext node, SortedMap<String, NodeId> owners) {
     this.inquiry = new ActorClient(system, node, TIMEOUT);
-    this.homes = homes;
-    homes.forEach((service, home) -> inquiry.lookFor(Service.key(service), home));
+    this.owners = owners;
+    owners.forEach((service, home) -> inquiry.lookFor(Service.key(service), home));
   }
 
   /**
@@ -57,7 +57,7 @@ public final class ServiceEndpoints {
    * @param limit the page size, from 1 to {@link Service#MOST_PER_ANSWER}
    */
   public CompletionStage<Answer> read(String service, long from, int limit) {
-    NodeId home = homes.get(service);
+    NodeId home = owners.get(service);
     if (home == null) {
       return CompletableFuture.completedFuture(
           Answer.error(

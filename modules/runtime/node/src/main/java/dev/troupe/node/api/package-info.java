@@ -5,10 +5,10 @@
  * code parses requests on real JVMs and in the simulation.
  *
  * <pre>
- * static final List&lt;Endpoint&lt;LocksDesk&gt;&gt; ENDPOINTS = List.of(
- *     get("/locks/{name}", (desk, asked) -&gt; desk.find(asked.part("name"))),
+ * static final List&lt;Endpoint&lt;LockEndpoints&gt;&gt; ENDPOINTS = List.of(
+ *     get("/locks/{name}", (locks, asked) -&gt; locks.find(asked.part("name"))),
  *     put("/locks/{name}?wait=5s", Acquire.class,
- *         (desk, asked, body) -&gt; desk.acquire(asked.part("name"), asked.query("wait"), body)));
+ *         (locks, asked, body) -&gt; locks.acquire(asked.part("name"), asked.query("wait"), body)));
  * </pre>
  *
  * <p>Requests are parsed strictly. Text must be well-formed UTF-8, unknown parameters and fields

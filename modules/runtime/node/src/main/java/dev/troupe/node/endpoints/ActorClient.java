@@ -20,9 +20,9 @@ import org.apache.pekko.pattern.Patterns;
  * discovered, or its protocol rejects the request, nothing was done. After a timeout the outcome is
  * unknown, unless the request was read-only.
  *
- * @param patience the timeout
+ * @param timeout how long to wait for a reply
  */
-public record ActorClient(ActorSystem<?> system, NodeContext node, Duration patience) {
+public record ActorClient(ActorSystem<?> system, NodeContext node, Duration timeout) {
 
   private static final Duration LOOK_EVERY = Duration.ofMillis(50);
 
@@ -46,7 +46,7 @@ public record ActorClient(ActorSystem<?> system, NodeContext node, Duration pati
    * Returns whether the actor is discovered within the timeout. The first lookup takes a moment.
    */
   public <Q> CompletionStage<Boolean> isHeardOf(ProtocolKey<Q> key, NodeId home) {
-    return isHeardOf(key, home, patience.dividedBy(LOOK_EVERY.toMillis()).toMillis());
+    return isHeardOf(key, home, timeout.dividedBy(LOOK_EVERY.toMillis()).toMillis());
   }
 
   private <Q> CompletionStage<Boolean> isHeardOf(ProtocolKey<Q> key, NodeId home, long looks) {
@@ -76,7 +76,7 @@ public record ActorClient(ActorSystem<?> system, NodeContext node, Duration pati
   }
 
   private String late(String what, NodeId home) {
-    return "%s on %s did not answer within %d s".formatted(what, home, patience.toSeconds());
+    return "%s on %s did not answer within %d s".formatted(what, home, timeout.toSeconds());
   }
 
   private <Q, R> CompletionStage<R> ask(
@@ -93,7 +93,7 @@ public record ActorClient(ActorSystem<?> system, NodeContext node, Duration pati
                   503,
                   "%s on %s is not found: nothing was done, try again".formatted(what, home))));
     }
-    CompletionStage<R> reply = Asks.get(system).ask(found.get(), question, patience);
+    CompletionStage<R> reply = Asks.get(system).ask(found.get(), question, timeout);
     return reply.handle(
         (answer, failure) -> {
           if (failure != null) {

@@ -41,12 +41,12 @@ public final class DecreeEndpoints {
 
   /**
    * @param system this node's actor system
-   * @param patience the Paxos timeout; empty if this node does not run Paxos
+   * @param timeout the Paxos timeout; empty if this node does not run Paxos
    */
-  public DecreeEndpoints(ActorSystem<?> system, NodeContext node, Optional<Duration> patience) {
+  public DecreeEndpoints(ActorSystem<?> system, NodeContext node, Optional<Duration> timeout) {
     this.node = node;
     this.inquiry =
-        patience.map(
+        timeout.map(
             time -> new ActorClient(system, node, time.plus(GRACE)).lookFor(Paxos.KEY, node.id()));
   }
 

@@ -14,7 +14,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Unknown;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
 import dev.troupe.node.api.Answer;
 
-/** What any group replies when it does not do what was asked, as its clients are told. */
+/** Converts a Raft group's rejections and unknown outcomes to HTTP responses. */
 final class GroupAnswers {
 
   private GroupAnswers() {}
@@ -22,7 +22,7 @@ final class GroupAnswers {
   static Answer otherwise(Reply reply) {
     return switch (reply) {
       case NotLeader(long id, var leader) ->
-          Answer.error(503, "nobody is known to lead now: nothing was done, try again");
+          Answer.error(503, "no leader is known: nothing was done, try again");
       case Overloaded(long id, long entries, long bytes) ->
           Answer.error(
               429,
@@ -31,7 +31,7 @@ final class GroupAnswers {
       case SessionExpired(long id, long session) ->
           Answer.error(
               410,
-              "session %d, or its answer to this, is forgotten: nothing was done now, whether before nobody knows; open another"
+              "session %d or its cached response has expired: this request was not applied, but an earlier attempt may have been; open a new session"
                   .formatted(session));
       case Unknown(long id, String why) ->
           Answer.of(

@@ -23,12 +23,12 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
- * A replicated group that this node hosts, with the members that it has now: whom it was founded
- * with says little after a while.
+ * Queries a Raft group that this node hosts. It follows the current membership, which may no longer
+ * include the initial voters.
  */
 public final class GroupProbe {
 
-  /** For one member's answer: a paused one must not make everybody wait. */
+  /** The timeout for one member's reply; short, because a member may be paused. */
   public static final Duration QUESTION = Duration.ofMillis(700);
 
   private final ActorSystem<?> system;
@@ -42,11 +42,11 @@ public final class GroupProbe {
     this.node = node;
     this.group = group;
     this.settings = settings;
-    settings.founders().all().forEach(this::find); // looked for from now on
+    settings.founders().all().forEach(this::find); // start discovery now
     find(node.id());
   }
 
-  /** What the group waits for before it can serve, as this node sees it; empty when it can. */
+  /** Returns what the group still needs before it can serve; empty if it is ready. */
   public CompletionStage<Optional<String>> missing() {
     return ask(node.id())
         .thenApply(
@@ -63,7 +63,7 @@ public final class GroupProbe {
         .map(missing -> "a vote in the group %s: this node %s".formatted(group, missing.why()));
   }
 
-  /** Some rules let few commit, but then more elect: without a leader nothing is committed. */
+  /** Needs both quorums, because a rule with a small commit quorum has a large election quorum. */
   private Optional<String> missing(Members members) {
     var found = new TreeSet<>(members.all());
     found.removeIf(member -> find(member).isEmpty());
@@ -77,7 +77,7 @@ public final class GroupProbe {
                 .formatted(group, members, found));
   }
 
-  /** Whoever says that it leads, with a lease, in the newest term. */
+  /** Returns the status of the leader with a valid lease and the highest term. */
   public CompletionStage<Optional<Status>> leader() {
     var first = new TreeSet<>(settings.founders().all());
     first.add(node.id());
@@ -90,7 +90,7 @@ public final class GroupProbe {
                     .max(Comparator.comparing(Status::term)));
   }
 
-  /** Asks these, then whom their answers name, and so on until they name nobody new. */
+  /** Queries these nodes, and then all further members that their replies name. */
   private CompletionStage<List<Status>> survey(
       Set<NodeId> named, Set<NodeId> asked, List<Status> heard) {
     var next = new TreeSet<>(named);

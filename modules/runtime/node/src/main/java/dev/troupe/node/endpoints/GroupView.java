@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** A group's status as it is shown. */
+/** Converts a group's status to its JSON response. */
 final class GroupView {
 
   private GroupView() {}

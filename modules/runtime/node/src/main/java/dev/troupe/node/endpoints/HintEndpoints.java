@@ -30,16 +30,16 @@ public final class HintEndpoints {
 
   private final NodeId self;
   private final ActorClient inquiry;
-  private final List<NodeId> homes;
+  private final List<NodeId> nodes;
 
   /**
-   * @param homes the nodes of the store; empty if this cluster has none
+   * @param nodes the nodes of the store; empty if this cluster has none
    */
-  public HintEndpoints(ActorSystem<?> system, NodeContext node, List<NodeId> homes) {
+  public HintEndpoints(ActorSystem<?> system, NodeContext node, List<NodeId> nodes) {
     this.self = node.id();
     this.inquiry = new ActorClient(system, node, TIMEOUT);
-    this.homes = List.copyOf(homes);
-    if (!homes.isEmpty()) {
+    this.nodes = List.copyOf(nodes);
+    if (!nodes.isEmpty()) {
       inquiry.lookFor(Hints.KEY, self);
     }
   }
@@ -92,11 +92,11 @@ public final class HintEndpoints {
    */
   public CompletionStage<Answer> leftOver(String target) {
     refuseWithoutStore();
-    var found = homes.stream().filter(node -> node.name().equals(target)).findFirst();
+    var found = nodes.stream().filter(node -> node.name().equals(target)).findFirst();
     if (found.isEmpty()) {
       return CompletableFuture.completedFuture(
           Answer.error(
-              404, "'%s' is not a node of the store. Its nodes are %s.".formatted(target, homes)));
+              404, "'%s' is not a node of the store. Its nodes are %s.".formatted(target, nodes)));
     }
     NodeId home = found.get();
     return ActorClient.told(
@@ -117,7 +117,7 @@ public final class HintEndpoints {
   }
 
   private void refuseWithoutStore() {
-    if (homes.isEmpty()) {
+    if (nodes.isEmpty()) {
       throw new BadRequest("This cluster has no store: troupe.store.nodes is empty.");
     }
   }

@@ -18,10 +18,10 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * Asks a replicated state machine through this node's client of its group.
  *
  * @param client describes that client for error messages: {@code this node's ledger client}
- * @param patience the timeout
+ * @param timeout how long to wait for a reply
  */
 public record StateMachineClient(
-    ActorSystem<?> system, NodeContext node, String group, String client, Duration patience) {
+    ActorSystem<?> system, NodeContext node, String group, String client, Duration timeout) {
 
   public StateMachineClient {
     node.discovery().peers(StateGroup.key(group)).find(node.id()); // start discovery now
@@ -33,7 +33,7 @@ public record StateMachineClient(
     if (found.isEmpty()) {
       return CompletableFuture.completedFuture(nothing(client + " is not found"));
     }
-    return StateGroup.ask(system, found.get(), ask, patience)
+    return StateGroup.ask(system, found.get(), ask, timeout)
         .thenApply(
             outcome ->
                 switch (outcome) {

@@ -66,12 +66,12 @@ public final class StoreEndpoints {
   private final Optional<ActorClient> inquiry;
 
   /**
-   * @param patience the store's timeout; empty if this cluster has no store
+   * @param timeout the store's timeout; empty if this cluster has no store
    */
-  public StoreEndpoints(ActorSystem<?> system, NodeContext node, Optional<Duration> patience) {
+  public StoreEndpoints(ActorSystem<?> system, NodeContext node, Optional<Duration> timeout) {
     this.node = node;
     this.inquiry =
-        patience.map(
+        timeout.map(
             time -> new ActorClient(system, node, time.plus(GRACE)).lookFor(Store.KEY, node.id()));
   }
 

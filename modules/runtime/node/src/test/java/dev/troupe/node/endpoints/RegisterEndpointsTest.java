@@ -135,14 +135,14 @@ class RegisterEndpointsTest {
     group(request -> new SessionExpired(0, 5));
     assertThat(put())
         .isEqualTo(
-            "410 {\"error\":\"session 5, or its answer to this, is forgotten: nothing was done now, whether before nobody knows; open another\"}");
+            "410 {\"error\":\"session 5 or its cached response has expired: this request was not applied, but an earlier attempt may have been; open a new session\"}");
   }
 
   @Test
   void unappliedRequestIsReportedAsNotDone() {
     group(request -> new NotLeader(0, Optional.empty()));
     assertThat(put())
-        .isEqualTo("503 {\"error\":\"nobody is known to lead now: nothing was done, try again\"}");
+        .isEqualTo("503 {\"error\":\"no leader is known: nothing was done, try again\"}");
     group(request -> new Overloaded(0, 12, 3));
     assertThat(put())
         .isEqualTo(
