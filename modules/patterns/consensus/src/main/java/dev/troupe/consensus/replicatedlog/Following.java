@@ -140,6 +140,7 @@ final class Following implements Role {
     long previous = append.previous();
     // Entries before the base are committed, so they match the leader's.
     if (previous >= log.base() && !log.has(previous, append.previousTerm())) {
+      server.requireUncommitted(previous);
       server.send(from, rejected(append, now));
       return;
     }

@@ -45,6 +45,7 @@ final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.Step> {
   private record TooLate() implements Step {}
 
   private final Request request;
+  private final FrameLimit frame;
   private final Supplier<Optional<ActorRef<Command>>> firstContact;
   private final Peers<Command> members;
   private final TimerScheduler<Step> timers;
@@ -61,11 +62,12 @@ final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.Step> {
   private Optional<NodeId> named = Optional.empty();
 
   /**
-   * @param door supplies the member to try first, and again while there is no leader
+   * @param firstContact supplies the member to try first, and again while there is no leader
    * @param hedge for reads only: how long to wait for a reply before also trying the next member
    */
   static Behavior<Step> create(
       Request request,
+      FrameLimit frame,
       Supplier<Optional<ActorRef<Command>>> firstContact,
       Peers<Command> members,
       Duration patience,
@@ -76,12 +78,13 @@ final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.Step> {
                 timers -> {
                   timers.startSingleTimer(new TooLate(), patience);
                   return new ForwardedRequest(
-                      request, firstContact, members, hedge, context, timers);
+                      request, frame, firstContact, members, hedge, context, timers);
                 }));
   }
 
   private ForwardedRequest(
       Request request,
+      FrameLimit frame,
       Supplier<Optional<ActorRef<Command>>> firstContact,
       Peers<Command> members,
       Optional<Duration> hedge,
@@ -89,6 +92,7 @@ final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.Step> {
       TimerScheduler<Step> timers) {
     super(context);
     this.request = request;
+    this.frame = frame;
     this.firstContact = firstContact;
     this.members = members;
     this.hedge = hedge;
@@ -130,9 +134,14 @@ final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.Step> {
     timers.startSingleTimer(new Again(), PAUSE);
   }
 
-  private void ask(ActorRef<Command> who) {
+  private void ask(ActorRef<Command> member) {
+    Optional<String> tooLarge = frame.checkRequest(payloadBytes(request), member);
+    if (tooLarge.isPresent()) {
+      answers.tell(new Refused(request.id(), tooLarge.get(), true));
+      return;
+    }
     sent = true;
-    who.tell(answeredHere());
+    member.tell(answeredHere());
     hedge.ifPresent(silence -> timers.startSingleTimer(new Again(), silence));
   }
 
@@ -178,6 +187,14 @@ final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.Step> {
       case TransferLeadership(long id, var target, var to) ->
           new TransferLeadership(id, target, answers);
       case GetStatus(long id, var to) -> new GetStatus(id, answers);
+    };
+  }
+
+  static int payloadBytes(Request request) {
+    return switch (request) {
+      case Propose propose -> propose.command().length();
+      case Read read -> read.query().length();
+      default -> 0;
     };
   }
 }

@@ -1,7 +1,6 @@
 package dev.troupe.consensus.replicatedlog;
 
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
-import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Read;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Refused;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Request;
@@ -37,7 +36,7 @@ public final class Forwarder {
 
   /** Creates the actor that routes one request. */
   private interface Routing {
-    Behavior<ForwardedRequest.Step> on(Request request);
+    Behavior<ForwardedRequest.Step> on(Request request, FrameLimit frame);
   }
 
   private Forwarder() {}
@@ -87,8 +86,8 @@ public final class Forwarder {
       Supplier<Optional<ActorRef<Command>>> firstContact,
       Peers<Command> members,
       Duration patience) {
-    return request ->
-        ForwardedRequest.create(request, firstContact, members, patience, Optional.empty());
+    return (request, frame) ->
+        ForwardedRequest.create(request, frame, firstContact, members, patience, Optional.empty());
   }
 
   private static Routing nearFirst(
@@ -102,14 +101,15 @@ public final class Forwarder {
     var first = new ArrayList<>(near);
     var then = new ArrayList<>(known);
     then.removeAll(near);
-    return request -> {
+    return (request, frame) -> {
       if (!(request instanceof Read)) {
-        return others.on(request);
+        return others.on(request, frame);
       }
       Collections.rotate(first, 1);
       Collections.rotate(then, 1);
       var order = Stream.concat(first.stream(), then.stream()).toList();
-      return ForwardedRequest.create(request, members.inTurn(order), members, patience, hedge);
+      return ForwardedRequest.create(
+          request, frame, members.inTurn(order), members, patience, hedge);
     };
   }
 
@@ -124,10 +124,10 @@ public final class Forwarder {
           return Behaviors.receiveMessage(
               request -> {
                 frame
-                    .checkRequest(payloadBytes(request))
+                    .checkRequest(ForwardedRequest.payloadBytes(request))
                     .ifPresentOrElse(
                         reason -> request.replyTo().tell(new Refused(request.id(), reason, true)),
-                        () -> context.spawnAnonymous(resuming(routing.on(request))));
+                        () -> context.spawnAnonymous(resuming(routing.on(request, frame))));
                 return Behaviors.same();
               });
         });
@@ -136,13 +136,5 @@ public final class Forwarder {
   /** After an exception the request's timeout still answers the caller. */
   private static Behavior<ForwardedRequest.Step> resuming(Behavior<ForwardedRequest.Step> request) {
     return Behaviors.supervise(request).onFailure(SupervisorStrategy.resume());
-  }
-
-  private static int payloadBytes(Request request) {
-    return switch (request) {
-      case Propose propose -> propose.command().length();
-      case Read read -> read.query().length();
-      default -> 0;
-    };
   }
 }

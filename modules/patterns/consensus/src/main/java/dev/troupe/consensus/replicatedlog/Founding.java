@@ -61,7 +61,7 @@ final class Founding {
    *
    * @return whether it had another journal before
    */
-  boolean asked(NodeId from, long identity, AskFounder question) {
+  boolean asked(NodeId from, long identity, int level, AskFounder question) {
     boolean replaced = blank.containsKey(from) && blank.get(from) != identity;
     if (replaced) {
       blank.remove(from);
@@ -69,12 +69,24 @@ final class Founding {
         server.found(server.settings.founders());
       }
     }
-    server.sendWhenStored(from, new Founder(identity, server.isBlank(), known()));
+    Members known =
+        server.isBlank() ? foundersAsSeenBy(level, question.founders()) : server.members();
+    server.sendWhenStored(from, new Founder(identity, server.isBlank(), known));
     return replaced;
   }
 
-  private Members known() {
-    return server.isBlank() ? founders : server.members();
+  /**
+   * Returns the initial configuration for comparison with another member's. If that member runs an
+   * older build, the limits that it does not name are left out, because it cannot know them.
+   */
+  private Members foundersAsSeenBy(int level, Members theirs) {
+    if (level >= FeatureLevel.NEWEST || theirs.rules().isEmpty()) {
+      return founders;
+    }
+    Rules own = Rules.of(server.settings);
+    var limits = new TreeMap<>(own.limits());
+    limits.keySet().retainAll(theirs.rules().get().limits().keySet());
+    return founders.ruledBy(new Rules(own.quorum(), own.sessions(), own.answersEach(), limits));
   }
 
   void answered(NodeId from, long identity, int level, Founder answer) {
@@ -86,7 +98,7 @@ final class Founding {
       obstacles.put(
           from,
           "has a log, of %s: this node waits to be added to that group".formatted(answer.known()));
-    } else if (!answer.known().equals(founders)) {
+    } else if (!answer.known().equals(foundersAsSeenBy(level, answer.known()))) {
       obstacles.put(
           from,
           "would bootstrap another group, of %s: give all initial voters the same settings"

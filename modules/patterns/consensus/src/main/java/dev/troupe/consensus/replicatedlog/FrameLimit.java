@@ -1,7 +1,9 @@
 package dev.troupe.consensus.replicatedlog;
 
 import com.typesafe.config.Config;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apiguardian.api.API;
 
@@ -9,53 +11,85 @@ import org.apiguardian.api.API;
  * The largest payload that one message between nodes can carry. Pekko's remoting drops a larger
  * message without notifying either side, so the caller would wait for its timeout.
  *
- * @param maxPayload in bytes
+ * @param maxPayload in bytes, for any recipient
+ * @param maxLargePayload in bytes, for a recipient that is a large-message destination
+ * @param largeDestinations the paths of those recipients
  */
 @API(status = API.Status.INTERNAL)
-public record FrameLimit(long maxPayload) {
+public record FrameLimit(long maxPayload, long maxLargePayload, List<Pattern> largeDestinations) {
 
   private static final String PROVIDER = "pekko.actor.provider";
   static final String FRAME_SIZE = "pekko.remote.artery.advanced.maximum-frame-size";
   private static final String LARGE_SIZE = "pekko.remote.artery.advanced.maximum-large-frame-size";
-  private static final String LARGE_DESTINATIONS = "pekko.remote.artery.large-message-destinations";
+  static final String LARGE_DESTINATIONS = "pekko.remote.artery.large-message-destinations";
 
   /** Bytes reserved for Artery's header, actor paths and the other fields of a message. */
   private static final int ENVELOPE = 4 * 1024;
 
-  /** With Artery's default frame size. */
-  private static final int DEFAULT_MAX_PAYLOAD = 256 * 1024 - ENVELOPE;
+  private static final int DEFAULT_FRAME = 256 * 1024;
 
   /** Returns the limit of an actor system with this configuration; none without remoting. */
   public static FrameLimit of(Config config) {
     if (!config.hasPath(PROVIDER) || config.getString(PROVIDER).equals("local")) {
-      return new FrameLimit(Long.MAX_VALUE);
+      return new FrameLimit(Long.MAX_VALUE, Long.MAX_VALUE, List.of());
     }
-    if (!config.hasPath(FRAME_SIZE)) {
-      return new FrameLimit(DEFAULT_MAX_PAYLOAD); // the simulation needs no remoting module
-    }
-    boolean large =
-        config.hasPath(LARGE_DESTINATIONS) && !config.getList(LARGE_DESTINATIONS).isEmpty();
-    long frame = Math.max(config.getBytes(FRAME_SIZE), large ? config.getBytes(LARGE_SIZE) : 0);
-    return new FrameLimit(frame - ENVELOPE);
+    // The simulation needs no remoting module, so its settings may be absent.
+    long frame = config.hasPath(FRAME_SIZE) ? config.getBytes(FRAME_SIZE) : DEFAULT_FRAME;
+    List<String> paths =
+        config.hasPath(LARGE_DESTINATIONS) ? config.getStringList(LARGE_DESTINATIONS) : List.of();
+    long large = paths.isEmpty() ? frame : config.getBytes(LARGE_SIZE);
+    return new FrameLimit(
+        frame - ENVELOPE, large - ENVELOPE, paths.stream().map(FrameLimit::wildcards).toList());
   }
 
-  /** Returns the reason why a request of this size cannot be sent, or empty if it fits. */
+  /** As in Artery, {@code *} matches within one name, and {@code **} matches several names. */
+  private static Pattern wildcards(String path) {
+    return Pattern.compile(
+        Pattern.quote(path).replace("**", "\\E.+\\Q").replace("*", "\\E[^/]*\\Q"));
+  }
+
+  /** The largest payload that some recipient can receive. */
+  long maxForAnyRecipient() {
+    return Math.max(maxPayload, maxLargePayload);
+  }
+
+  /** The largest payload that this actor can receive from another node. */
+  long maxFor(ActorRef<?> recipient) {
+    String path = recipient.path().toStringWithoutAddress();
+    return largeDestinations.stream().anyMatch(large -> large.matcher(path).matches())
+        ? maxLargePayload
+        : maxPayload;
+  }
+
+  /** Returns the reason why a request of this size can reach no other node, or empty if it may. */
   public Optional<String> checkRequest(int bytes) {
-    return check("request", bytes, "split it");
+    return check("request", bytes, maxForAnyRecipient(), "split it");
+  }
+
+  /**
+   * Returns the reason why a request of this size cannot reach its recipient, or empty if it can.
+   */
+  public Optional<String> checkRequest(int bytes, ActorRef<?> recipient) {
+    return check("request", bytes, recipient, "split it");
   }
 
   /** Returns the reason why a reply of this size cannot reach its recipient, or empty if it can. */
   public Optional<String> checkReply(int bytes, ActorRef<?> recipient) {
-    return bytes > maxPayload && recipient.path().address().hasGlobalScope()
-        ? check("reply", bytes, "request less at a time")
+    return check("reply", bytes, recipient, "request less at a time");
+  }
+
+  private Optional<String> check(String what, int bytes, ActorRef<?> recipient, String remedy) {
+    return bytes > Math.min(maxPayload, maxLargePayload)
+            && recipient.path().address().hasGlobalScope()
+        ? check(what, bytes, maxFor(recipient), remedy)
         : Optional.empty();
   }
 
-  private Optional<String> check(String what, int bytes, String remedy) {
-    return bytes <= maxPayload
+  private static Optional<String> check(String what, int bytes, long max, String remedy) {
+    return bytes <= max
         ? Optional.empty()
         : Optional.of(
             "the %s has %d bytes, but a message between nodes carries at most %d (%s): %s"
-                .formatted(what, bytes, maxPayload, FRAME_SIZE, remedy));
+                .formatted(what, bytes, max, FRAME_SIZE, remedy));
   }
 }

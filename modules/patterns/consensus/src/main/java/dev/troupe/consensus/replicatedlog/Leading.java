@@ -61,7 +61,7 @@ final class Leading implements Role {
     this.change = new MembersChange(server, replication);
     this.readmission = new Readmission(server, replication, change);
     this.handover = new Handover(server, replication);
-    this.lease = new Lease(timing, replication, handover, now);
+    this.lease = new Lease(timing, replication, handover, this::mayChangeMembers, now);
     server.handedOverTo(server.self);
     this.beatAt = now;
     server.startTime(now);
@@ -141,7 +141,7 @@ final class Leading implements Role {
       server.time.at(now); // read the clock often, or a quiet period would look like a pause
       double early = timing.jitter() * (2 * server.random.nextDouble() - 1);
       beatAt = now + (long) (timing.heartbeat().toNanos() * (1 + early));
-      if (server.commit() >= first && handover.target().isEmpty()) {
+      if (mayChangeMembers()) {
         readmission.advance(now);
         change.raiseFeatureLevel(now);
       }
@@ -150,6 +150,10 @@ final class Leading implements Role {
       renewLease(now); // a single voter gets no response that would renew it
     }
     return this;
+  }
+
+  private boolean mayChangeMembers() {
+    return server.commit() >= first && handover.target().isEmpty() && !change.isInProgress();
   }
 
   private void renewLease(long now) {

@@ -1,6 +1,7 @@
 package dev.troupe.consensus.replicatedlog;
 
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Computes the leader's lease and its check-quorum deadline. Both count from the <em>sending</em>
@@ -13,6 +14,7 @@ final class Lease {
   private final ReplicatedLogSettings.Timing timing;
   private final Replication replication;
   private final Handover handover;
+  private final BooleanSupplier canReadmit;
   private final long electedAt;
   private long told;
 
@@ -20,17 +22,28 @@ final class Lease {
       ReplicatedLogSettings.Timing timing,
       Replication replication,
       Handover handover,
+      BooleanSupplier canReadmit,
       long electedAt) {
     this.timing = timing;
     this.replication = replication;
     this.handover = handover;
+    this.canReadmit = canReadmit;
     this.electedAt = electedAt;
   }
 
-  /** Returns when this leader must step down unless a quorum responds. */
+  /**
+   * Returns when this leader must step down unless a quorum responds. While all voters respond, it
+   * stays even if too many of them have new journals, because only a leader can re-admit them. It
+   * has no lease in the meantime.
+   */
   long quorumLostAt() {
     long shortest = timing.shortest().toNanos();
-    return Math.max(replication.confirmed(Long.MAX_VALUE - shortest), electedAt) + shortest;
+    long own = Long.MAX_VALUE - shortest;
+    long confirmed = replication.confirmed(own);
+    if (canReadmit.getAsBoolean()) {
+      confirmed = Math.max(confirmed, Math.min(own, replication.confirmedByAll()));
+    }
+    return Math.max(confirmed, electedAt) + shortest;
   }
 
   /**

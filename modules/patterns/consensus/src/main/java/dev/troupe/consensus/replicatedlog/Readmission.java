@@ -15,6 +15,11 @@ import java.util.TreeSet;
  * lacks the barrier, so once the other voters have it, none of those candidates can still win. Only
  * then does the leader record the new journal in the configuration.
  *
+ * <p>Until then, neither the votes nor the acknowledgements of the new journal count. A deposed
+ * leader that it follows can therefore commit nothing, and cannot re-admit it either: the voters
+ * that must acknowledge the barrier include one that is in the later term. None of this depends on
+ * clocks or message delays.
+ *
  * <p>The set of voters never changes, so this works under every quorum rule, and a new leader can
  * start over at any point. It needs a leader, and journals without a vote cannot elect one.
  */
@@ -30,10 +35,13 @@ final class Readmission {
     this.change = change;
   }
 
-  /** Takes the next step for each such voter. The leader must have committed in its term. */
+  /**
+   * Takes the next step for each such voter. The leader must have committed in its term, and no
+   * configuration change may be in progress.
+   */
   void advance(long now) {
     List<NodeId> replaced = replication.replaced();
-    if (replaced.isEmpty() || change.isInProgress()) {
+    if (replaced.isEmpty()) {
       return;
     }
     var identities = new TreeMap<>(server.members().identities());

@@ -256,11 +256,11 @@ public record ReplicatedLogSettings(
 
   private static void checkFrame(Keys keys, FrameLimit frame) {
     String key = PATH + ".max-command-bytes";
-    if (keys.integer(key, 1, GIBIBYTE) > frame.maxPayload()) {
+    if (keys.integer(key, 1, GIBIBYTE) > frame.maxForAnyRecipient()) {
       throw keys.refuse(
           key,
           "a message between nodes carries at most %d bytes: lower this setting, or raise %s on all nodes"
-              .formatted(frame.maxPayload(), FrameLimit.FRAME_SIZE));
+              .formatted(frame.maxForAnyRecipient(), FrameLimit.FRAME_SIZE));
     }
   }
 

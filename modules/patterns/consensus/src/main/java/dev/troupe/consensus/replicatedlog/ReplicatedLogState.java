@@ -127,7 +127,7 @@ final class ReplicatedLogState {
     checkQuorum(now);
     switch (letter.message()) {
       case AskFounder question -> {
-        if (server.founding().asked(letter.from(), letter.identity(), question)
+        if (server.founding().asked(letter.from(), letter.identity(), letter.level(), question)
             && role instanceof Candidacy) {
           become(
               new Following(server, now + server.timeout()),

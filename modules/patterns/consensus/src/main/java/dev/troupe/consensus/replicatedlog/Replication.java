@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 
 /**
  * Replicates the leader's log to each follower independently. A follower that the quorum does not
@@ -151,7 +152,7 @@ final class Replication {
   private boolean isSpare(Progress follower) {
     var ahead = new TreeSet<>(List.of(server.self));
     for (Progress other : followers.values()) {
-      if (BY_MATCH.compare(other, follower) > 0) {
+      if (counts(other) && BY_MATCH.compare(other, follower) > 0) {
         ahead.add(other.node());
       }
     }
@@ -239,13 +240,9 @@ final class Replication {
     }
   }
 
-  /**
-   * Returns the last index that a quorum has on disk. A voter's acknowledgement counts even from a
-   * new journal: that journal has no vote, so every election quorum includes another holder of the
-   * entry.
-   */
+  /** Returns the last index that a quorum has on disk. */
   long agreed() {
-    return server.committing().reached(this::stored);
+    return reached(server.disk.lastIndex(), Progress::match, 0);
   }
 
   /**
@@ -254,22 +251,46 @@ final class Replication {
    * @param own the time to count for this leader
    */
   long confirmed(long own) {
+    return reached(own, Progress::acknowledged, Long.MIN_VALUE);
+  }
+
+  private long reached(long own, ToLongFunction<Progress> value, long none) {
     return server
         .committing()
         .reached(
-            node ->
-                node.equals(server.self)
-                    ? own
-                    : followers.containsKey(node)
-                        ? followers.get(node).acknowledged()
-                        : Long.MIN_VALUE);
+            node -> {
+              if (node.equals(server.self)) {
+                return own;
+              }
+              Progress follower = followers.get(node);
+              return follower != null && counts(follower) ? value.applyAsLong(follower) : none;
+            });
+  }
+
+  /**
+   * Whether this follower counts towards a quorum. A voter with a new journal does not until it is
+   * re-admitted: it has forgotten its term, so it would also acknowledge a deposed leader.
+   */
+  private boolean counts(Progress follower) {
+    return server.members().isVoter(follower.node(), follower.identity());
+  }
+
+  /** Returns the latest sending time that every other voter has acknowledged, with any journal. */
+  long confirmedByAll() {
+    long earliest = Long.MAX_VALUE;
+    for (Progress follower : followers.values()) {
+      if (server.members().isVoter(follower.node())) {
+        earliest = Math.min(earliest, follower.acknowledged());
+      }
+    }
+    return earliest;
   }
 
   /** The voters whose journals differ from those in the configuration. */
   List<NodeId> replaced() {
     return followers.values().stream()
         .filter(follower -> server.members().isVoter(follower.node()))
-        .filter(follower -> !server.members().isVoter(follower.node(), follower.identity()))
+        .filter(follower -> !counts(follower))
         .map(Progress::node)
         .toList();
   }
@@ -336,6 +357,7 @@ final class Replication {
     for (Follower follower : figures(now)) {
       follower.roundTrip().ifPresent(time -> roundTrips.put(follower.node(), time));
     }
+    replaced().forEach(roundTrips::remove);
     roundTrips.put(server.self, Duration.ZERO);
     return QuorumHealth.of(server.committing(), roundTrips);
   }

@@ -128,6 +128,7 @@ public final class Replicator {
     var key = ReplicatedLog.key(group);
     return Behaviors.setup(
         context -> {
+          requireFrameFor(settings.waiting().commandBytes(), context);
           var store =
               context.spawn(
                   LogStore.create(group, node.id().name(), plugins, context.getSelf()), "store");
@@ -160,6 +161,22 @@ public final class Replicator {
                             }
                           }));
         });
+  }
+
+  /** The settings cannot check this: whether large frames apply depends on this actor's path. */
+  private static void requireFrameFor(int commandBytes, ActorContext<Command> context) {
+    var frame = FrameLimit.of(context.getSystem().settings().config());
+    long max = frame.maxFor(context.getSelf());
+    if (commandBytes > max && max < frame.maxForAnyRecipient()) {
+      throw new IllegalArgumentException(
+          "troupe.replicated-log.max-command-bytes is %d, but a message to this member carries at most %d bytes: lower it, raise %s, or add %s to %s"
+              .formatted(
+                  commandBytes,
+                  max,
+                  FrameLimit.FRAME_SIZE,
+                  context.getSelf().path().toStringWithoutAddress(),
+                  FrameLimit.LARGE_DESTINATIONS));
+    }
   }
 
   private static Behavior<Command> begin(

@@ -405,11 +405,17 @@ final class Server {
     electing = members().electing(settings.quorum());
   }
 
-  void truncate(long from) {
-    if (from <= commit) {
+  /** Stops this member if the leader has another entry at an index that is committed here. */
+  void requireUncommitted(long index) {
+    if (index <= commit) {
       throw new IllegalStateException(
-          "entry %d is committed and cannot be replaced".formatted(from));
+          "entry %d of group %s is committed and cannot be replaced, but the leader of term %d has another. The group has lost committed entries, through a restored backup or a forced new cluster. Save this node's data, then restart it with an empty disk to follow the leader."
+              .formatted(index, group, term));
     }
+  }
+
+  void truncate(long from) {
+    requireUncommitted(from);
     log.truncate(from);
     followMembers();
     if (from <= disk.handedOver()) {

@@ -35,10 +35,8 @@
  *
  * <p><b>Clocks.</b> Leader leases and bounded-staleness reads assume that no member's monotonic
  * clock is slower than another's by more than the fraction {@code max-clock-drift}, and that none
- * stops. So does counting the acknowledgements of a voter that has just lost its disk, which relies
- * on a deposed leader having stepped down. Nothing else depends on clocks. The group time, by which
- * a state machine expires things, is recorded in the log. Between two entries it advances no more
- * than the leader's clock did.
+ * stops. Nothing else depends on clocks. The group time, by which a state machine expires things,
+ * is recorded in the log. Between two entries it advances no more than the leader's clock did.
  *
  * <p><b>Bootstrap.</b> Each member's journal has a random identity, which accompanies its votes and
  * which the log records for each voter. A member with a blank log cannot tell a new group from an
@@ -46,11 +44,11 @@
  * in {@code voters} has confirmed that it is blank too. The first entry records the members, their
  * journals and the {@link dev.troupe.consensus.replicatedlog.Rules}.
  *
- * <p><b>Lost disks.</b> A voter that returns with an empty disk has a new journal, and so no vote.
- * It logs a warning and lists itself in {@code Status.missing}. Once it has caught up, the leader
- * re-admits it automatically. If so many disks are lost that no leader can be elected, {@code
- * FoundAnew} forces a new cluster from the survivors. A lost disk that turns up afterwards must not
- * be started.
+ * <p><b>Lost disks.</b> A voter that returns with an empty disk has a new journal, whose votes and
+ * acknowledgements do not count. It logs a warning and lists itself in {@code Status.missing}. Once
+ * it has caught up, the leader re-admits it automatically. If so many disks are lost that no leader
+ * can be elected, {@code FoundAnew} forces a new cluster from the survivors. A lost disk that turns
+ * up afterwards must not be started.
  *
  * <p><b>Never restore a member from a backup.</b> An older copy of a disk has a valid identity but
  * has lost votes and acknowledged entries. A leader to which the member acknowledged those entries

@@ -27,6 +27,7 @@ import dev.troupe.consensus.state.StateKeeper.NotYet;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeContext;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -188,7 +189,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       case Heard(StateKeeper.Refused(long id, String why)) -> end(id, new Refused<>(why));
       case Again(long id) -> again(id);
       case Late(long id) -> late(id);
-      case KeeperGone gone -> questions.keySet().forEach(this::again);
+      case KeeperGone gone -> List.copyOf(questions.keySet()).forEach(this::again);
     }
     return this;
   }
@@ -259,6 +260,11 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
   }
 
   private void await(long id, Pending question, ActorRef<StateKeeper.Message> keeper) {
+    Optional<String> tooLarge = frame.checkRequest(question.bytes.length(), keeper);
+    if (tooLarge.isPresent()) {
+      end(id, new Refused<>(tooLarge.get()));
+      return;
+    }
     boolean isChild = keeper.path().parent().equals(getContext().getSelf().path());
     if (!isChild) { // a child is watched already, and this actor stops with it
       getContext().watchWith(keeper, new KeeperGone(keeper));

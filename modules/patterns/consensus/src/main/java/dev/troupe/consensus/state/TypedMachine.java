@@ -106,20 +106,19 @@ public class TypedMachine<S extends ReplicatedState<S>> implements StateMachine 
   public byte[] apply(long index, byte[] command) {
     applied = index;
     var step = state.apply((Change<?>) form.message(command), moment);
-    String problem;
+    Optional<byte[]> reply;
     try {
-      Optional<byte[]> reply = form.bytesWithin(step.reply(), sizes.replyBytes());
-      if (reply.isPresent()) {
-        take(step);
-        return reply.get();
-      }
-      problem = tooLarge(SizeLimits.MAX_REPLY_BYTES, sizes.replyBytes());
+      reply = form.bytesWithin(step.reply(), sizes.replyBytes());
     } catch (IllegalArgumentException e) {
       return refusal("the reply cannot be encoded: " + e.getMessage()).orElseThrow(() -> e);
     }
+    if (reply.isPresent()) {
+      take(step);
+      return reply.get();
+    }
     // Builds at the initial level apply a change whatever its reply, so this one must too.
     boolean mayReject = featureLevel >= FeatureLevel.LEVEL_1 || step.state() == state;
-    return refusal(problem)
+    return refusal(tooLarge(SizeLimits.MAX_REPLY_BYTES, sizes.replyBytes()))
         .filter(bytes -> mayReject)
         .orElseGet(
             () -> {

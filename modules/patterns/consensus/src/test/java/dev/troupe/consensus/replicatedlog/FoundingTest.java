@@ -11,7 +11,9 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Missing;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Role;
 import dev.troupe.core.node.NodeId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** A blank member belongs to nobody until all founders have answered. */
@@ -70,6 +72,25 @@ class FoundingTest {
         .satisfiesExactly(
             n2 -> assertThat(n2.why()).contains("has a log, of voters [n2]", "waits to be added"),
             n3 -> assertThat(n3.why()).contains("another group, of voters [n3]"));
+  }
+
+  /** An older build compares the rules for equality, and does not know the newer limits. */
+  @Test
+  void olderBuildThatLacksALimitCanBootstrapWithThisOne() {
+    var limits = new TreeMap<>(Map.of("max-entries", 5L, "max-bytes", 9L));
+    var newer = new Trial("n1", member.settings.withLimits(limits), member.disk.image());
+    limits.remove("max-bytes");
+    var older = founders.ruledBy(Rules.of(member.settings.withLimits(limits)));
+    newer.hear("n2", 22, 0, new AskFounder(older));
+    assertThat(newer.sentTo("n2")).containsExactly(new Founder(22, true, older));
+
+    newer.hear("n2", 22, 0, new Founder(OWN, true, older));
+    limits.put("max-entries", 6L);
+    var other = founders.ruledBy(Rules.of(member.settings.withLimits(limits)));
+    newer.hear("n3", 33, 0, new Founder(OWN, true, other));
+    assertThat(newer.protocol.status(0, newer.now).missing())
+        .extracting(Missing::node)
+        .containsExactly(new NodeId("n3"));
   }
 
   @Test

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Applied;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Missing;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Read;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.TransferLeadership;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.simulation.SimulatedNode;
@@ -102,6 +105,69 @@ class LostDiskSimulationTest {
             .extracting(Missing::node)
             .contains(node.id());
       }
+    }
+  }
+
+  private static long count(Simulation sim, String event) {
+    return sim.events().stream().filter(it -> it.what().equals(event)).count();
+  }
+
+  /** Pauses the candidate with the voter's vote in its mailbox, and cuts it off from the leader. */
+  private static void pauseWithAVote(Simulation sim, SimulatedNode candidate, SimulatedNode voter) {
+    var leader = leader(sim);
+    long campaigns = count(sim, "candidate");
+    new Desk(sim).ask(leader.id().name(), to -> new TransferLeadership(1, candidate.id(), to));
+    sim.eventually(Duration.ofSeconds(1), "a campaign", () -> count(sim, "candidate") > campaigns);
+    sim.network().partition(List.of(candidate.id()), List.of(leader.id()));
+    sim.network().hold(voter.id(), candidate.id());
+    sim.runFor(Duration.ofMillis(100));
+    candidate.pause();
+    sim.network().release(voter.id(), candidate.id());
+    sim.runFor(Duration.ofMillis(20));
+    sim.network().cut(voter.id(), candidate.id());
+  }
+
+  @Test
+  void candidateThatResumesWithTheVoteOfALostDiskNeitherCommitsNorReads() {
+    // With its long timeout, n3 handles the vote before any timer when it resumes.
+    var slow = Settings.small("min-election-timeout = 5s, max-election-timeout = 6s");
+    var usual = Settings.small("");
+    try (var sim =
+        Simulation.seeded(1)
+            .nodes(
+                3,
+                node ->
+                    Replicator.create(
+                        node, "test", Words::new, node.id().name().equals("n3") ? slow : usual))
+            .start()) {
+      write(sim);
+      sim.runFor(Duration.ofMillis(200));
+      var third = leader(sim);
+      var candidate = sim.node("n3");
+      var voter = followers(sim).getFirst();
+      pauseWithAVote(sim, candidate, voter);
+      write(sim); // in a later term, by the other two
+      sim.network().partition(List.of(voter.id()), List.of(third.id()));
+      restartEmpty(voter);
+      sim.network().heal(voter.id(), candidate.id());
+      sim.runFor(Duration.ofMillis(100));
+
+      long elections = count(sim, "leader-elected");
+      candidate.resume();
+      sim.eventually(
+          Duration.ofSeconds(1),
+          "it leads its old term",
+          () -> count(sim, "leader-elected") > elections);
+      String stale = candidate.id().name();
+      var read = new Desk(sim).ask(stale, to -> new Read(1, ReadPolicy.LEASE, Bytes.NONE, to));
+      var wrote =
+          new Desk(sim).ask(stale, to -> new Propose(Propose.NO_SESSION, 2, Bytes.of("stale"), to));
+      sim.runFor(Duration.ofSeconds(2));
+      assertThat(wrote).singleElement().isNotInstanceOf(Applied.class);
+      assertThat(read).singleElement().isNotInstanceOf(Value.class);
+
+      sim.network().healAll();
+      write(sim);
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.troupe.consensus.replicatedlog;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.troupe.consensus.replicatedlog.Letter.Append;
 import dev.troupe.consensus.replicatedlog.Letter.AppendAnswer;
@@ -48,6 +49,38 @@ class ReadmissionTest {
     assertThat(isReadmittedAfterHeartbeat()).isFalse();
     newJournalHas(2);
     assertThat(isReadmittedAfterHeartbeat()).isTrue();
+  }
+
+  /** The lost journal may have been in a later term, so this leader may be a deposed one. */
+  @Test
+  void newJournalNeitherCommitsNorRenewsTheLeaseBeforeItIsReadmitted() {
+    leader.now += 160 * Trial.MS;
+    leader.request(Trial.command(1)).flush().store();
+    newJournalHas(2);
+    assertThat(leader.commit()).isEqualTo(1);
+    assertThat(leader.protocol.status(1, leader.now).lease()).isZero();
+    leader.now += 60 * Trial.MS;
+    assertThat(leader.wakeup().role()).isEqualTo(ReplicatedLog.Role.FOLLOWER);
+  }
+
+  @Test
+  void leaderStaysWithoutALeaseWhileAllVotersRespondWithNewJournals() {
+    for (int beat = 0; beat < 6; beat++) {
+      newJournalHas(0);
+      leader.hear("n2", 22, 1, new AppendAnswer(true, 0, 0, 0, leader.now, Append.NEVER));
+      assertThat(isReadmittedAfterHeartbeat()).isFalse();
+    }
+    assertThat(leader.role()).isEqualTo(ReplicatedLog.Role.LEADER);
+    assertThat(leader.protocol.status(1, leader.now).lease()).isZero();
+  }
+
+  @Test
+  void followerStopsIfTheLeaderLacksACommittedEntry() {
+    var follower = new Trial("");
+    follower.hear("n2", 1, Trial.append(0, 0, 1, Trial.entry(1, 1)));
+    assertThatIllegalStateException()
+        .isThrownBy(() -> follower.hear("n3", 2, Trial.append(1, 2, 1)))
+        .withMessageContainingAll("entry 1", "committed", "empty");
   }
 
   private void n2Rejects(long sentAt, long hint, int level) {

@@ -47,8 +47,12 @@ final class Trial {
   }
 
   Trial(String self, String overrides, StoredLog.Image stored) {
+    this(self, Settings.small(overrides), stored);
+  }
+
+  Trial(String self, ReplicatedLogSettings settings, StoredLog.Image stored) {
     this.self = new NodeId(self);
-    this.settings = Settings.small(overrides);
+    this.settings = settings;
     start(stored.isBlank() && stored.identity() == 0 ? founded(stored) : stored);
   }
 

@@ -1,4 +1,5 @@
 package dev.troupe.consensus.state;
+import dev.troupe.simulation.Check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,6 +14,7 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.core.trace.Trace;
 import dev.troupe.simulation.Simulation;
+import dev.troupe.simulation.SimulationBuilder;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -124,6 +126,36 @@ class LargeMessageTest {
     }
   }
 
+  private static SimulationBuilder withLargeFramesFor(String path, int commandBytes) {
+    return Simulation.seeded(1)
+        .config(
+            """
+            troupe.replicated-log { voters = [n1], max-command-bytes = %d }
+            pekko.remote.artery.large-message-destinations = ["%s"]
+            pekko.remote.artery.advanced.maximum-large-frame-size = 2MiB
+            """
+                .formatted(commandBytes, path));
+  }
+
+  @Test
+  void largeFramesOfAnotherActorDoNotLiftTheLimit() {
+    try (var sim = withLargeFramesFor("/user/other/*", 1_000).nodes(2, this::guardian).start()) {
+      sim.runFor(Duration.ofSeconds(3));
+      assertRejected(sim, "n2", new Add(1, 0, KILOBYTE.repeat(300)), "maximum-frame-size");
+      assertRejected(sim, "n2", new Get(300), "maximum-frame-size");
+    }
+  }
+
+  @Test
+  void largeFramesApplyToTheActorsThatTheyName() {
+    try (var sim =
+        withLargeFramesFor("/user/client/**", 400_000).withoutCheck(Check.FRAME_SIZE).nodes(2, this::guardian).start()) {
+      sim.runFor(Duration.ofSeconds(3));
+      assertThat(ask(sim, "n2", new Add(1, 0, KILOBYTE.repeat(300)))).isInstanceOf(Answered.class);
+      assertThat(ask(sim, "n2", new Get(300))).isInstanceOf(Answered.class);
+    }
+  }
+
   @Test
   void atTheInitialLevelOnlyAChangeWithoutEffectIsRejectedForItsReply() {
     var machine = new TypedMachine<>(GROUP, Trace.none());
@@ -150,6 +182,19 @@ class LargeMessageTest {
             .withFallback(cluster);
     assertThat(ReplicatedLogSettings.from(larger, "counter"))
         .isEqualTo(ReplicatedLogSettings.from(local, "counter"));
+  }
+
+  @Test
+  void exceptionOfTheObserverIsNotReportedAsARejection() {
+    var machine =
+        new TypedMachine<>(
+            GROUP,
+            Trace.none(),
+            changed -> {
+              throw new IllegalArgumentException("observer");
+            });
+    assertThatThrownBy(() -> machine.apply(1, GROUP.form().bytes(new Add(1, 0, ""))))
+        .hasMessage("observer");
   }
 
   @Test
