@@ -34,8 +34,9 @@ public final class Cbor {
   }
 
   /**
-   * Turns off the table of field names in Pekko's CBOR mappers, for which Pekko has no setting.
-   * {@code reference.conf} registers this module and lifts the length limits.
+   * Turns off the table of field names in Pekko's CBOR mappers, for which Pekko has no setting, and
+   * lets them read {@link MapEntries}. {@code reference.conf} registers this module and lifts the
+   * length limits.
    */
   public static final class PekkoModule extends SimpleModule {
 
@@ -47,6 +48,7 @@ public final class Cbor {
       ObjectMapper mapper = context.getOwner();
       if (mapper.getFactory() instanceof CBORFactory factory) {
         factory.disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES);
+        context.addBeanDeserializerModifier(new MapEntries.Reading());
       }
     }
   }

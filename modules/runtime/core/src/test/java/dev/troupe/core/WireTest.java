@@ -2,10 +2,14 @@ package dev.troupe.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.typesafe.config.ConfigFactory;
+import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.serialization.SerializationExtension;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +29,18 @@ class WireTest {
     var written = new Values(values);
     Values read = KIT.serializationTestKit().verifySerialization(written, false);
     assertThat(read.equals(written)).as("the map reads back equal").isTrue();
+  }
+
+  record Entries(@JsonSerialize(using = MapEntries.Writer.class) Map<String, String> byKey)
+      implements Wire {}
+
+  @Test
+  void annotatedMapHasNoKeyAsAFieldName() throws IOException {
+    var written = new Entries(Map.of("key", "value"));
+    byte[] bytes = SerializationExtension.get(KIT.system()).serialize(written).get();
+    assertThat(new ObjectMapper(Cbor.factory()).readTree(bytes))
+        .hasToString("{\"byKey\":[\"key\",\"value\"]}");
+    KIT.serializationTestKit().verifySerialization(written, true);
   }
 
   @Test

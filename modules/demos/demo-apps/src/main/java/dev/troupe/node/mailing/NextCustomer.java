@@ -2,6 +2,7 @@ package dev.troupe.node.mailing;
 
 import dev.troupe.consensus.replicatedlog.StateMachine;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /** Hands out each customer number once: 1, 2, 3, ... */
 public final class NextCustomer implements StateMachine {
@@ -29,6 +30,11 @@ public final class NextCustomer implements StateMachine {
   @Override
   public byte[] snapshot() {
     return ByteBuffer.allocate(1 + Long.BYTES).put(VERSION).putLong(taken).array();
+  }
+
+  @Override
+  public Optional<StateMachine> emptyCopy() {
+    return Optional.of(new NextCustomer());
   }
 
   @Override

@@ -199,10 +199,17 @@ final class Machine {
       throw new UncheckedIOException(e); // an in-memory stream does not fail
     }
     var state = user.beginSnapshot();
+    Optional<StateMachine> copy = user.emptyCopy();
+    int level = featureLevel;
     return () -> {
       try {
         byte[] all = concatenate(head, state);
-        state.verify(new ByteArrayInputStream(all, head.size(), all.length - head.size()));
+        int length = all.length - head.size();
+        state.verify(new ByteArrayInputStream(all, head.size(), length));
+        if (copy.isPresent()) {
+          copy.get().featureLevelIs(level);
+          copy.get().restore(new ByteArrayInputStream(all, head.size(), length));
+        }
         return new Bytes(all);
       } catch (IOException e) {
         throw new UncheckedIOException(e);

@@ -135,6 +135,18 @@ public interface StateMachine {
   }
 
   /**
+   * Returns a new, empty instance into which each snapshot is restored as a test, on another
+   * thread. If that fails, the snapshot is discarded and the log is not truncated. Implement this
+   * for a state that is only in memory, and {@link SnapshotWriter#verify} for any other.
+   *
+   * <p>The default is empty, because restoring a second instance would damage a state that is kept
+   * in files or a database.
+   */
+  default Optional<StateMachine> emptyCopy() {
+    return Optional.empty();
+  }
+
+  /**
    * Returns whether this member should take a snapshot now, although none is due by the size of the
    * log. It is asked after entries were applied, and may differ between members.
    */

@@ -1,5 +1,9 @@
 package dev.troupe.consensus.state;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import dev.troupe.consensus.replicatedlog.FeatureLevel;
+import dev.troupe.core.MapEntries;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +14,12 @@ import java.util.Optional;
 
 /** Serializes a state's messages with {@link CborRecords}, and its snapshot as CBOR. */
 public final class CborForm<S extends ReplicatedState<S>> implements StateForm<S> {
+
+  private static final ObjectMapper WITH_ENTRIES =
+      CborRecords.mapper()
+          .addModule(
+              new SimpleModule("write-entries").setSerializerModifier(new MapEntries.Writing()))
+          .build();
 
   private final Class<?> image;
   private final CborRecords records;
@@ -42,8 +52,13 @@ public final class CborForm<S extends ReplicatedState<S>> implements StateForm<S
 
   @Override
   public void write(Object image, OutputStream to) throws IOException {
+    write(image, to, FeatureLevel.INITIAL);
+  }
+
+  @Override
+  public void write(Object image, OutputStream to, int featureLevel) throws IOException {
     to.write(CborRecords.VERSION);
-    CborRecords.CBOR.writeValue(to, image);
+    (featureLevel >= FeatureLevel.LEVEL_2 ? WITH_ENTRIES : CborRecords.CBOR).writeValue(to, image);
   }
 
   @Override

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.troupe.core.Cbor;
+import dev.troupe.core.MapEntries;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -29,14 +31,19 @@ public final class CborRecords {
 
   static final int VERSION = 1;
 
-  static final ObjectMapper CBOR =
-      CBORMapper.builder(Cbor.factory())
-          .addModule(new Jdk8Module())
-          .addModule(new JavaTimeModule())
-          .addModule(new PersistentMaps())
-          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-          .build();
+  static final ObjectMapper CBOR = mapper().build();
+
+  /** Returns the configuration of {@link #CBOR}. */
+  static CBORMapper.Builder mapper() {
+    return CBORMapper.builder(Cbor.factory())
+        .addModule(new Jdk8Module())
+        .addModule(new JavaTimeModule())
+        .addModule(new PersistentMaps())
+        .addModule(
+            new SimpleModule("read-entries").setDeserializerModifier(new MapEntries.Reading()))
+        .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+        .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+  }
 
   /** Cached, because computing a name takes longer than writing its record. */
   private static final ClassValue<String> NAMES =

@@ -45,6 +45,14 @@ public interface StateForm<S extends ReplicatedState<S>> {
   }
 
   /**
+   * Writes a snapshot that every member of a group at this feature level can read. The default
+   * calls {@link #write(Object, OutputStream)}.
+   */
+  default void write(Object image, OutputStream to, int featureLevel) throws IOException {
+    write(image, to);
+  }
+
+  /**
    * Reads a snapshot. It is also called on another thread, to verify each new snapshot.
    *
    * @param empty the initial state, whose {@link ReplicatedState#withImage} creates the result

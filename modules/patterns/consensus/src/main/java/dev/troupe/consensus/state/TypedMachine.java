@@ -205,7 +205,7 @@ public class TypedMachine<S extends ReplicatedState<S>> implements StateMachine 
     return new SnapshotWriter() {
       @Override
       public void writeTo(OutputStream to) throws IOException {
-        form.write(image, to);
+        form.write(image, to, level);
       }
 
       @Override

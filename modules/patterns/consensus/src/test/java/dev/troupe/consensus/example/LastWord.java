@@ -1,6 +1,7 @@
 package dev.troupe.consensus.example;
 
 import dev.troupe.consensus.replicatedlog.StateMachine;
+import java.util.Optional;
 
 /** Keeps the word that was said last: the same on every member. */
 final class LastWord implements StateMachine {
@@ -22,6 +23,11 @@ final class LastWord implements StateMachine {
   @Override
   public byte[] snapshot() {
     return word;
+  }
+
+  @Override
+  public Optional<StateMachine> emptyCopy() {
+    return Optional.of(new LastWord());
   }
 
   @Override

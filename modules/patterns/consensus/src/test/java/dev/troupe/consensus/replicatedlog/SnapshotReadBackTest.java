@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.core.JsonToken;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Applied;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
 import dev.troupe.consensus.state.Ask;
@@ -13,10 +16,18 @@ import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.consensus.state.Step;
 import dev.troupe.consensus.state.TypedMachine;
 import dev.troupe.core.Bytes;
+import dev.troupe.core.Cbor;
 import dev.troupe.core.trace.Trace;
 import dev.troupe.simulation.Simulation;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -80,10 +91,82 @@ class SnapshotReadBackTest {
     for (int length : new int[] {0, 23, 24, 256, 3_996, 8_001, 50_001}) {
       values = values.plus("k".repeat(length), 1).plus("a" + "😀".repeat(length), 2);
     }
-    byte[] written = machine(new Keys(values)).snapshot();
-    var restored = machine(new Keys(TreePMap.empty()));
-    restored.restore(written);
-    assertThat(new Bytes(restored.snapshot())).isEqualTo(new Bytes(written));
+    for (int level = FeatureLevel.INITIAL; level <= FeatureLevel.NEWEST; level++) {
+      var restored = machine(new Keys(TreePMap.empty()));
+      restored.restore(snapshot(new Keys(values), level));
+      assertThat(restored.snapshot()).isEqualTo(machine(new Keys(values)).snapshot());
+    }
+  }
+
+  private static <S extends ReplicatedState<S>> byte[] snapshot(S state, int level) {
+    var machine = machine(state);
+    machine.featureLevelIs(level);
+    return machine.snapshot();
+  }
+
+  private static List<String> fieldNames(byte[] snapshot) throws IOException {
+    var names = new ArrayList<String>();
+    try (var parser = Cbor.factory().createParser(snapshot, 1, snapshot.length - 1)) {
+      while (parser.nextToken() != null) {
+        if (parser.hasToken(JsonToken.FIELD_NAME)) {
+          names.add(parser.currentName());
+        }
+      }
+    }
+    return names;
+  }
+
+  @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "is")
+  @JsonSubTypes(@JsonSubTypes.Type(value = Leaf.class, name = "leaf"))
+  sealed interface Shape {}
+
+  record Leaf(SortedMap<String, Optional<Long>> sizes) implements Shape {}
+
+  record Nested(PSortedMap<Long, PSortedMap<String, Shape>> shapes) implements Fixed<Nested> {}
+
+  @Test
+  void keysAreFieldNamesOnlyWhileOlderMembersMustReadThem() throws IOException {
+    var leaf =
+        new Leaf(new TreeMap<>(Map.of("inner", Optional.of(1L), "none", Optional.<Long>empty())));
+    var state =
+        new Nested(TreePMap.singleton(7L, TreePMap.<String, Shape>singleton("outer", leaf)));
+    assertThat(fieldNames(snapshot(state, FeatureLevel.LEVEL_1))).contains("outer", "inner");
+    byte[] written = snapshot(state, FeatureLevel.LEVEL_2);
+    assertThat(fieldNames(written)).containsExactly("shapes", "7", "is", "sizes");
+    assertThat(form(state).read(new ByteArrayInputStream(written), state)).isEqualTo(state);
+  }
+
+  /** Its snapshots have a byte that it cannot read. */
+  private static final class Raw implements StateMachine {
+    @Override
+    public byte[] apply(long index, byte[] command) {
+      return command;
+    }
+
+    @Override
+    public byte[] query(byte[] query) {
+      return query;
+    }
+
+    @Override
+    public byte[] snapshot() {
+      return new byte[] {9};
+    }
+
+    @Override
+    public void restore(byte[] snapshot) {
+      throw new IllegalArgumentException("unknown format " + snapshot[0]);
+    }
+
+    @Override
+    public Optional<StateMachine> emptyCopy() {
+      return Optional.of(new Raw());
+    }
+  }
+
+  @Test
+  void snapshotOfARawStateMachineIsRestoredIntoItsCopy() {
+    assertThatThrownBy(() -> snapshot(new Raw())).hasMessage("unknown format 9");
   }
 
   @Test

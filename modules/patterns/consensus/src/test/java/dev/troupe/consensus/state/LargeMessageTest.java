@@ -1,5 +1,4 @@
 package dev.troupe.consensus.state;
-import dev.troupe.simulation.Check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,6 +12,7 @@ import dev.troupe.consensus.state.Outcome.Refused;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.core.trace.Trace;
+import dev.troupe.simulation.Check;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.SimulationBuilder;
 import java.time.Duration;
@@ -149,7 +149,10 @@ class LargeMessageTest {
   @Test
   void largeFramesApplyToTheActorsThatTheyName() {
     try (var sim =
-        withLargeFramesFor("/user/client/**", 400_000).withoutCheck(Check.FRAME_SIZE).nodes(2, this::guardian).start()) {
+        withLargeFramesFor("/user/client/**", 400_000)
+            .withoutCheck(Check.FRAME_SIZE)
+            .nodes(2, this::guardian)
+            .start()) {
       sim.runFor(Duration.ofSeconds(3));
       assertThat(ask(sim, "n2", new Add(1, 0, KILOBYTE.repeat(300)))).isInstanceOf(Answered.class);
       assertThat(ask(sim, "n2", new Get(300))).isInstanceOf(Answered.class);

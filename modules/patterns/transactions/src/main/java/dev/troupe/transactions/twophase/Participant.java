@@ -1,5 +1,7 @@
 package dev.troupe.transactions.twophase;
 
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import dev.troupe.core.MapEntries;
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.ProtocolKey;
@@ -60,7 +62,10 @@ public final class Participant {
    *
    * @param values of those keys after a commit
    */
-  record Prepared(String transaction, String attempt, SortedMap<String, String> values)
+  record Prepared(
+      String transaction,
+      String attempt,
+      @JsonSerialize(using = MapEntries.Writer.class) SortedMap<String, String> values)
       implements Event {}
 
   /** The prepared attempt was committed or aborted, and its keys are unlocked. */
@@ -74,7 +79,7 @@ public final class Participant {
    * @param unacknowledged absent in version 1
    */
   record Snapshot(
-      SortedMap<String, String> values,
+      @JsonSerialize(using = MapEntries.Writer.class) SortedMap<String, String> values,
       List<Prepared> prepared,
       List<String> owed,
       List<Applied> unacknowledged)
