@@ -96,7 +96,7 @@ final class Following implements Role {
         return Candidacy.campaign(server, now, true);
       }
       case Letter.EntriesLost(long identity) when identity == server.identity() ->
-          server.renewIdentity();
+          server.journal.renew();
       case ReadIndex index -> {
         commit(Math.min(index.index(), verified)); // without waiting for the next heartbeat
         reads.indexIs(index);
@@ -115,7 +115,7 @@ final class Following implements Role {
       leader = Optional.of(from);
       server.report("following", "generation", server.term(), "leader", from.name());
       server.tell(new ReplicatedLog.Following(server.term(), leader));
-      server.handedOverTo(from);
+      server.carried.leaderIs(from).ifPresent(server::answer);
     } else if (!leader.get().equals(from)) {
       // Impossible while votes are durable and each counts once, but it must be visible if it
       // happens.

@@ -94,7 +94,7 @@ final class Founding {
       return; // meant for an earlier journal of this node, or no longer needed
     }
     if (!answer.blank()) {
-      server.checkVote(answer.known());
+      server.journal.checkVote(answer.known());
       obstacles.put(
           from,
           "has a log, of %s: this node waits to be added to that group".formatted(answer.known()));
@@ -123,6 +123,26 @@ final class Founding {
   int firstLevel() {
     boolean isNew = server.isBlank() && blank.keySet().containsAll(server.members().all());
     return isNew ? commonLevel : FeatureLevel.INITIAL;
+  }
+
+  /** Returns a warning for each setting that is ignored because the log has another value. */
+  List<String> ignoredSettings() {
+    var ignored = new ArrayList<String>();
+    Members members = server.members();
+    var settings = server.settings;
+    String group = server.group;
+    if (!server.isBlank() && !members.voters().equals(settings.founders().voters())) {
+      ignored.add(
+          "The log of group %s records %s, so troupe.replicated-log.voters = %s is ignored. To add a node, make it a learner and then a voter (ChangeMembers, or PUT /groups/%s/members/NODE)"
+              .formatted(group, members, settings.founders().voters(), group));
+    }
+    Rules own = Rules.of(settings).raisedTo(members.featureLevel(), settings);
+    if (members.rules().isPresent() && !members.rules().get().equals(own)) {
+      ignored.add(
+          "The log of group %s records %s, so %s in this node's settings is ignored. Change the rules for all members at once (ChangeRules, or PUT /groups/%s/rules)"
+              .formatted(group, members.rules().get(), own, group));
+    }
+    return ignored;
   }
 
   // Forcing a new cluster

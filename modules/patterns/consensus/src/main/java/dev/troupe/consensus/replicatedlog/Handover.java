@@ -109,6 +109,6 @@ final class Handover {
   }
 
   void leave() {
-    server.handingOver(asked);
+    server.carried.keepTransfer(asked);
   }
 }

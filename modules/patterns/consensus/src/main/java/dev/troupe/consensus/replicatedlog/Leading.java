@@ -62,7 +62,7 @@ final class Leading implements Role {
     this.readmission = new Readmission(server, replication, change);
     this.handover = new Handover(server, replication);
     this.lease = new Lease(timing, replication, handover, this::mayChangeMembers, now);
-    server.handedOverTo(server.self);
+    server.carried.leaderIs(server.self).ifPresent(server::answer);
     this.beatAt = now;
     server.startTime(now);
     this.first = server.append(firstPayload(), now).index();

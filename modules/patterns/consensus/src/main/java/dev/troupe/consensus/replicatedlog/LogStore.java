@@ -4,7 +4,6 @@ import dev.troupe.consensus.replicatedlog.Internal.Recovered;
 import dev.troupe.consensus.replicatedlog.Internal.SnapshotFailed;
 import dev.troupe.consensus.replicatedlog.Internal.SnapshotSaved;
 import dev.troupe.consensus.replicatedlog.Internal.Stored;
-import dev.troupe.consensus.replicatedlog.Replicator.Plugins;
 import dev.troupe.core.retention.PersistentActor;
 import java.util.List;
 import java.util.Optional;
@@ -48,14 +47,20 @@ final class LogStore extends PersistentActor<LogStore.Message, Event, StoredLog>
    */
   record Saved(long sequenceNr, Snapshot snapshot) implements Message {}
 
-  private final Plugins plugins;
+  private final String journalPlugin;
+  private final String snapshotPlugin;
   private final ActorContext<Message> context;
   private final ActorRef<ReplicatedLog.Command> replicator;
 
   static Behavior<Store> create(
-      String group, String node, Plugins plugins, ActorRef<ReplicatedLog.Command> replicator) {
+      String group,
+      String node,
+      String journalPlugin,
+      String snapshotPlugin,
+      ActorRef<ReplicatedLog.Command> replicator) {
     return Behaviors.<Message>setup(
-            context -> new LogStore(context, group, node, plugins, replicator))
+            context ->
+                new LogStore(context, group, node, journalPlugin, snapshotPlugin, replicator))
         .narrow();
   }
 
@@ -63,22 +68,24 @@ final class LogStore extends PersistentActor<LogStore.Message, Event, StoredLog>
       ActorContext<Message> context,
       String group,
       String node,
-      Plugins plugins,
+      String journalPlugin,
+      String snapshotPlugin,
       ActorRef<ReplicatedLog.Command> replicator) {
     super(PersistenceId.of("replicated-log-" + group, node), context, NO_SNAPSHOTS);
-    this.plugins = plugins;
+    this.journalPlugin = journalPlugin;
+    this.snapshotPlugin = snapshotPlugin;
     this.context = context;
     this.replicator = replicator;
   }
 
   @Override
   public String journalPluginId() {
-    return plugins.journal();
+    return journalPlugin;
   }
 
   @Override
   public String snapshotPluginId() {
-    return plugins.snapshots();
+    return snapshotPlugin;
   }
 
   @Override
@@ -131,7 +138,7 @@ final class LogStore extends PersistentActor<LogStore.Message, Event, StoredLog>
     var saving =
         SnapshotSaving.create(
             persistenceId(),
-            plugins.snapshots(),
+            snapshotPlugin,
             lastSequenceNumber(context),
             log.image(),
             snapshot,

@@ -28,8 +28,7 @@ final class MembersChange {
   MembersChange(Server server, Replication replication) {
     this.server = server;
     this.replication = replication;
-    this.asked = server.changing(); // a request to force a new cluster, made before the election
-    server.changing(Optional.empty());
+    this.asked = server.carried.takeForcedChange();
   }
 
   /**

@@ -114,7 +114,7 @@ final class ReplicatedLogState {
     server.append(
         new Entry(server.log.lastIndex() + 1, server.term(), new Entry.NewMembers(survivors)));
     server.handOver();
-    server.changing(Optional.of(request));
+    server.carried.keepForcedChange(request);
     server.report("founded-anew", "members", survivors.toString(), "generation", server.term());
     become(Candidacy.campaign(server, now, false), now);
   }

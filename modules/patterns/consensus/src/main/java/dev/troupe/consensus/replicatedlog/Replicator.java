@@ -131,7 +131,13 @@ public final class Replicator {
           requireFrameFor(settings.waiting().commandBytes(), context);
           var store =
               context.spawn(
-                  LogStore.create(group, node.id().name(), plugins, context.getSelf()), "store");
+                  LogStore.create(
+                      group,
+                      node.id().name(),
+                      plugins.journal(),
+                      plugins.snapshots(),
+                      context.getSelf()),
+                  "store");
           context.watchWith(store, new StoreEnded());
           return Behaviors.withStash(
               MAX_BEFORE_RECOVERY,
@@ -193,7 +199,7 @@ public final class Replicator {
           // Start discovery now, so that the first message can be delivered.
           protocol.server().members().all().forEach(peers::find);
           var replicator = new Replicator(node, context, timers, store, peers, observer, protocol);
-          protocol.server().unread().forEach(context.getLog()::warn);
+          protocol.server().founding().ignoredSettings().forEach(context.getLog()::warn);
           replicator.enact();
           return early.unstashAll(
               Behaviors.receive(Command.class)

@@ -10,9 +10,6 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Missing;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Read;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Refused;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
-import dev.troupe.consensus.replicatedlog.ReplicatedLog.Request;
-import dev.troupe.consensus.replicatedlog.ReplicatedLog.TransferLeadership;
-import dev.troupe.consensus.replicatedlog.ReplicatedLog.Transferred;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
 import dev.troupe.core.node.NodeId;
 import java.util.ArrayList;
@@ -40,14 +37,14 @@ final class Server {
   final Disk disk;
   final Machine machine;
   final GroupTime time;
+  final JournalIdentity journal;
+  final CarriedRequests carried = new CarriedRequests();
   private final Snapshots snapshots;
   private final Founding founding;
 
-  private long identity;
   private long term;
   private Optional<NodeId> votedFor;
   private long commit;
-  private boolean hasLostVote;
 
   /** Until this time a leader's lease may rely on this member, so it grants no vote. */
   private long boundUntil;
@@ -60,8 +57,6 @@ final class Server {
 
   private Quorum committing;
   private Quorum electing;
-  private Optional<TransferLeadership> handingOver = Optional.empty();
-  private Optional<Request> changing = Optional.empty();
   private List<Effect> effects = new ArrayList<>();
 
   Server(
@@ -90,53 +85,16 @@ final class Server {
     this.disk = new Disk(log.lastIndex());
     this.snapshots =
         new Snapshots(settings.snapshots(), self, log, disk, machine, stored.snapshot());
-    this.identity = identify(stored);
+    this.journal = new JournalIdentity(this, stored);
     followMembers();
     this.founding = new Founding(this);
-  }
-
-  /** A blank journal gets a random identity. A journal that predates identities keeps 0. */
-  private long identify(StoredLog.Image stored) {
-    if (stored.founders().isPresent() || stored.identity() != 0) {
-      return stored.identity();
-    }
-    if (!stored.isBlank()) {
-      if (log.membersIndex() == 0) {
-        effects.add(disk.persist(new Event.Adopted(members())));
-      }
-      return 0;
-    }
-    return newIdentity();
-  }
-
-  private long newIdentity() {
-    long drawn = 1 + random.nextLong(Long.MAX_VALUE - 1);
-    effects.add(disk.persist(new Event.Identified(drawn)));
-    return drawn;
-  }
-
-  /** Gives up the vote of a journal that has lost data, until a leader re-admits this member. */
-  void renewIdentity() {
-    identity = newIdentity();
-    checkVote(members());
-  }
-
-  /** Notes whether this configuration names this member as a voter with another journal. */
-  void checkVote(Members known) {
-    boolean lost = known.isVoter(self) && !known.isVoter(self, identity);
-    if (lost && !hasLostVote) {
-      warn(
-          "This member of group %s has no vote, because its disk is empty or has lost data. The leader re-admits it once it has caught up. If there is no leader because too many disks were lost, force a new cluster on a member that has the data (FoundAnew)."
-              .formatted(group));
-    }
-    hasLostVote = lost;
   }
 
   // Queries
 
   /** The identity of this member's journal. */
   long identity() {
-    return identity;
+    return journal.value();
   }
 
   /** The level that this member reports. A setting cannot take back what the group already has. */
@@ -186,7 +144,7 @@ final class Server {
 
   /** Whether this member's vote counts in the newest configuration of its log. */
   boolean isVoter() {
-    return members().isVoter(self, identity);
+    return members().isVoter(self, identity());
   }
 
   /**
@@ -195,7 +153,7 @@ final class Server {
    * not count then.
    */
   boolean mayStand() {
-    return isVoter() || log.membersAt(commit).isVoter(self, identity);
+    return isVoter() || log.membersAt(commit).isVoter(self, identity());
   }
 
   boolean isBoundAt(long now) {
@@ -215,27 +173,10 @@ final class Server {
   /** The initial voters that this member is waiting for, and itself while it has lost its vote. */
   List<Missing> missing() {
     var missing = new ArrayList<>(founding.missing());
-    if (hasLostVote) {
+    if (journal.hasLostVote()) {
       missing.add(Missing.otherJournal(self));
     }
     return missing;
-  }
-
-  /** Returns a warning for each setting that is ignored because the log has another value. */
-  List<String> unread() {
-    var unread = new ArrayList<String>();
-    if (!isBlank() && !members().voters().equals(settings.founders().voters())) {
-      unread.add(
-          "The log of group %s records %s, so troupe.replicated-log.voters = %s is ignored. To add a node, make it a learner and then a voter (ChangeMembers, or PUT /groups/%s/members/NODE)"
-              .formatted(group, members(), settings.founders().voters(), group));
-    }
-    Rules own = Rules.of(settings).raisedTo(members().featureLevel(), settings);
-    if (members().rules().isPresent() && !members().rules().get().equals(own)) {
-      unread.add(
-          "The log of group %s records %s, so %s in this node's settings is ignored. Change the rules for all members at once (ChangeRules, or PUT /groups/%s/rules)"
-              .formatted(group, members().rules().get(), own, group));
-    }
-    return unread;
   }
 
   // Effects
@@ -247,7 +188,7 @@ final class Server {
   }
 
   Letter letter(Letter.Message message) {
-    return new Letter(group, self, term, message, identity, supportedLevel());
+    return new Letter(group, self, term, message, identity(), supportedLevel());
   }
 
   /** Sends a message that does not depend on durable state. */
@@ -260,12 +201,21 @@ final class Server {
     effects.addAll(disk.whenStored(new Send(to, letter(message))));
   }
 
+  /** Submits an event that does not change the log. */
+  void persist(Event event) {
+    effects.add(disk.persist(event));
+  }
+
   void stored(long upTo) {
     effects.addAll(disk.stored(upTo));
   }
 
   void answer(ActorRef<Reply> to, Reply reply) {
-    effects.add(new Answer(to, reply));
+    answer(new Answer(to, reply));
+  }
+
+  void answer(Answer answer) {
+    effects.add(answer);
   }
 
   /** Serves a read from the applied state. A query that throws fails only for its own client. */
@@ -330,33 +280,6 @@ final class Server {
     announcedTime = 0;
   }
 
-  // Leadership transfer
-
-  /** Keeps a transfer request after stepping down, to reply to it when the next leader is known. */
-  void handingOver(Optional<TransferLeadership> request) {
-    handingOver = request;
-  }
-
-  void handedOverTo(NodeId leader) {
-    handingOver.ifPresent(
-        request ->
-            answer(
-                request.replyTo(),
-                leader.equals(request.to())
-                    ? new Transferred(request.id(), leader)
-                    : new Refused(request.id(), leader + " leads now")));
-    handingOver = Optional.empty();
-  }
-
-  /** Keeps a request to force a new cluster, to reply to it once this member has committed it. */
-  void changing(Optional<Request> request) {
-    changing = request;
-  }
-
-  Optional<Request> changing() {
-    return changing;
-  }
-
   // The log
 
   /** Sets the initial configuration. The first leader writes it to the log. */
@@ -395,7 +318,7 @@ final class Server {
   /** The newest configuration takes effect at once, whether committed or not (thesis §4.1). */
   private void followMembers() {
     if (!isBlank()) {
-      checkVote(members());
+      journal.checkVote(members());
     }
     if (members().equals(counted)) {
       return;

@@ -64,7 +64,7 @@ class LogStoreTest {
   }
 
   private Behavior<Store> store() {
-    return LogStore.create("test", "n1", Replicator.Plugins.OF_THE_SYSTEM, replicator.getRef());
+    return LogStore.create("test", "n1", "", "", replicator.getRef());
   }
 
   @Test

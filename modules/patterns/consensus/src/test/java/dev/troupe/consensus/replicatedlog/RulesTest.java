@@ -145,10 +145,10 @@ class RulesTest {
     var member = new Trial("n1", "", stored);
     assertThat(member.protocol.server().committing())
         .isEqualTo(QuorumRule.flexible(2).of(member.protocol.server().committing().voters()));
-    assertThat(member.protocol.server().unread())
+    assertThat(member.protocol.server().founding().ignoredSettings())
         .hasSize(2)
         .anySatisfy(it -> assertThat(it).contains("PUT /groups/test/members/NODE"))
         .anySatisfy(it -> assertThat(it).contains("PUT /groups/test/rules", "77"));
-    assertThat(new Trial("").protocol.server().unread()).isEmpty();
+    assertThat(new Trial("").protocol.server().founding().ignoredSettings()).isEmpty();
   }
 }

@@ -1,0 +1,54 @@
+package dev.troupe.consensus.replicatedlog;
+
+/**
+ * The random identity of this member's journal, which accompanies each of its messages. The member
+ * counts as a voter only while the configuration records this identity; see {@link Readmission}.
+ */
+final class JournalIdentity {
+
+  private final Server server;
+  private long value;
+  private boolean hasLostVote;
+
+  /** A blank journal gets a new identity. A journal that predates identities keeps 0. */
+  JournalIdentity(Server server, StoredLog.Image stored) {
+    this.server = server;
+    if (stored.founders().isPresent() || stored.identity() != 0) {
+      value = stored.identity();
+    } else if (stored.isBlank()) {
+      generate();
+    } else if (server.log.membersIndex() == 0) {
+      server.persist(new Event.Adopted(server.members()));
+    }
+  }
+
+  private void generate() {
+    value = 1 + server.random.nextLong(Long.MAX_VALUE - 1);
+    server.persist(new Event.Identified(value));
+  }
+
+  long value() {
+    return value;
+  }
+
+  boolean hasLostVote() {
+    return hasLostVote;
+  }
+
+  /** Gives up the vote of a journal that has lost data, until a leader re-admits this member. */
+  void renew() {
+    generate();
+    checkVote(server.members());
+  }
+
+  /** Notes whether this configuration names this member as a voter with another journal. */
+  void checkVote(Members known) {
+    boolean lost = known.isVoter(server.self) && !known.isVoter(server.self, value);
+    if (lost && !hasLostVote) {
+      server.warn(
+          "This member of group %s has no vote, because its disk is empty or has lost data. The leader re-admits it once it has caught up. If there is no leader because too many disks were lost, force a new cluster on a member that has the data (FoundAnew)."
+              .formatted(server.group));
+    }
+    hasLostVote = lost;
+  }
+}
