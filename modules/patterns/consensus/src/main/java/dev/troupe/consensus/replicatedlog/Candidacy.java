@@ -21,19 +21,19 @@ import java.util.function.Consumer;
 final class Candidacy implements Role {
 
   private final Server server;
-  private final boolean asksFirst;
+  private final boolean isPreVote;
   private final SortedSet<NodeId> votes = new TreeSet<>();
 
   /** The number of the event that records this member's vote for itself. */
   private final long ownVote;
 
-  private final long standAgainAt;
+  private final long retryAt;
 
-  private Candidacy(Server server, boolean asksFirst, long ownVote, long now) {
+  private Candidacy(Server server, boolean isPreVote, long ownVote, long now) {
     this.server = server;
-    this.asksFirst = asksFirst;
+    this.isPreVote = isPreVote;
     this.ownVote = ownVote;
-    this.standAgainAt = now + server.timeout();
+    this.retryAt = now + server.timeout();
   }
 
   /** Starts a pre-vote, so that a member that cannot win does not raise the term (thesis §9.6). */
@@ -76,7 +76,7 @@ final class Candidacy implements Role {
 
   @Override
   public ReplicatedLog.Role name() {
-    return asksFirst ? ReplicatedLog.Role.PRE_CANDIDATE : ReplicatedLog.Role.CANDIDATE;
+    return isPreVote ? ReplicatedLog.Role.PRE_CANDIDATE : ReplicatedLog.Role.CANDIDATE;
   }
 
   @Override
@@ -86,17 +86,17 @@ final class Candidacy implements Role {
 
   @Override
   public long wakeAt() {
-    return standAgainAt;
+    return retryAt;
   }
 
   @Override
   public Role wakeup(long now) {
-    return now >= standAgainAt ? stand(server, now) : this;
+    return now >= retryAt ? stand(server, now) : this;
   }
 
   @Override
   public Role stored(long now) {
-    boolean voted = !asksFirst && server.disk.isStored(ownVote) && !votes.contains(server.self);
+    boolean voted = !isPreVote && server.disk.isStored(ownVote) && !votes.contains(server.self);
     return voted ? count(server.self, server.identity(), now) : this;
   }
 
@@ -104,9 +104,9 @@ final class Candidacy implements Role {
   public Role receive(Letter letter, long now) {
     return switch (letter.message()) {
       case PreVoteAnswer answer
-          when asksFirst && answer.granted() && answer.next() == server.term() + 1 ->
+          when isPreVote && answer.granted() && answer.next() == server.term() + 1 ->
           count(letter.from(), letter.identity(), now);
-      case Vote vote when !asksFirst && vote.granted() ->
+      case Vote vote when !isPreVote && vote.granted() ->
           count(letter.from(), letter.identity(), now);
       // This term already has a leader.
       case Append append -> follow().receive(letter, now);
@@ -120,7 +120,7 @@ final class Candidacy implements Role {
   }
 
   private Role follow() {
-    return new Following(server, standAgainAt);
+    return new Following(server, retryAt);
   }
 
   /**
@@ -133,7 +133,7 @@ final class Candidacy implements Role {
     if (!server.electing().isMetBy(votes)) {
       return this;
     }
-    return asksFirst ? campaign(server, now, false) : new Leading(server, now);
+    return isPreVote ? campaign(server, now, false) : new Leading(server, now);
   }
 
   @Override

@@ -20,7 +20,7 @@ final class Disk {
   private long asked;
   private long stored;
   private long lastIndex;
-  private long handedOver;
+  private long submitted;
   private final Deque<Mark> appends = new ArrayDeque<>();
   private final Deque<Held> held = new ArrayDeque<>();
 
@@ -29,7 +29,7 @@ final class Disk {
    */
   Disk(long recovered) {
     lastIndex = recovered;
-    handedOver = recovered;
+    submitted = recovered;
   }
 
   /** The last log index that is on disk. */
@@ -52,13 +52,13 @@ final class Disk {
   }
 
   /** The last log index that was submitted to the disk. */
-  long handedOver() {
-    return handedOver;
+  long submitted() {
+    return submitted;
   }
 
   /** Submits an event that does not change the log. */
   Persist persist(Event event) {
-    return persist(event, handedOver);
+    return persist(event, submitted);
   }
 
   /**
@@ -68,7 +68,7 @@ final class Disk {
    */
   Persist persist(Event event, long endOfLog) {
     asked++;
-    handedOver = endOfLog;
+    submitted = endOfLog;
     differsAfter(endOfLog);
     appends.addLast(new Mark(asked, endOfLog));
     return new Persist(asked, event);

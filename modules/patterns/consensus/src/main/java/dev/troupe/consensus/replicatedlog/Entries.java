@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
-/** Marks a list of entries that is serialized in the compact format of {@link EntriesForm}. */
+/** Marks a list of entries that is serialized in the compact format of {@link EntriesCodec}. */
 @Retention(RetentionPolicy.RUNTIME)
 @JacksonAnnotationsInside
-@JsonSerialize(using = EntriesForm.Writer.class)
-@JsonDeserialize(using = EntriesForm.Reader.class)
+@JsonSerialize(using = EntriesCodec.Writer.class)
+@JsonDeserialize(using = EntriesCodec.Reader.class)
 @interface Entries {}

@@ -19,19 +19,19 @@ final class Following implements Role {
   private final Server server;
   private final FollowerReads reads;
   private Optional<NodeId> leader = Optional.empty();
-  private Optional<Incoming> incoming = Optional.empty();
+  private Optional<IncomingSnapshot> incoming = Optional.empty();
 
   /** A complete snapshot that the state machine was not ready for, because it lacked files. */
   private Optional<Snapshot> awaited = Optional.empty();
 
-  private long standAt;
+  private long electionAt;
 
   /** The last index known to match the leader's log. It may be less than this log's last index. */
   private long verified;
 
-  Following(Server server, long standAt) {
+  Following(Server server, long electionAt) {
     this.server = server;
-    this.standAt = standAt;
+    this.electionAt = electionAt;
     this.reads = new FollowerReads(server);
     this.verified = server.commit(); // every leader has all committed entries (Raft §5.4)
   }
@@ -48,31 +48,31 @@ final class Following implements Role {
 
   @Override
   public long wakeAt() {
-    return Math.min(standAt, reads.deadline());
+    return Math.min(electionAt, reads.deadline());
   }
 
-  long standAt() {
-    return standAt;
+  long electionAt() {
+    return electionAt;
   }
 
   @Override
   public Role wakeup(long now) {
     reads.giveUp(now);
-    if (now < standAt) {
+    if (now < electionAt) {
       return this;
     }
     lose();
-    if (server.mayStand()) {
+    if (server.mayCampaign()) {
       return Candidacy.stand(server, now);
     }
-    if (server.founding().isPending()) {
+    if (server.bootstrap().isPending()) {
       if (!server.machine.allowsBootstrap()) {
-        standAt = now + server.settings.timing().heartbeat().toNanos();
+        electionAt = now + server.settings.timing().heartbeat().toNanos();
         return this;
       }
-      server.founding().ask();
+      server.bootstrap().ask();
     }
-    standAt = now + server.timeout();
+    electionAt = now + server.timeout();
     return this;
   }
 
@@ -130,7 +130,7 @@ final class Following implements Role {
       return false;
     }
     server.bindUntil(now + server.settings.timing().shortest().toNanos());
-    standAt = now + server.timeout();
+    electionAt = now + server.timeout();
     return true;
   }
 
@@ -147,7 +147,7 @@ final class Following implements Role {
     for (Entry entry : append.entries()) {
       take(entry);
     }
-    server.handOver();
+    server.submitEntries();
     verified = Math.max(verified, previous + append.entries().size());
     commit(Math.min(append.commit(), verified));
     if (server.commit() >= append.commit()) {
@@ -202,7 +202,7 @@ final class Following implements Role {
       return;
     }
     if (incoming.isEmpty() || !incoming.get().isOf(chunk)) {
-      incoming = Optional.of(new Incoming(chunk.index()));
+      incoming = Optional.of(new IncomingSnapshot(chunk.index()));
     }
     Optional<Snapshot> whole = incoming.get().take(chunk);
     if (whole.isEmpty()) {

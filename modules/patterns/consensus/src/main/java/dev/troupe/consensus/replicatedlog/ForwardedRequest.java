@@ -70,13 +70,13 @@ final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.Step> {
       FrameLimit frame,
       Supplier<Optional<ActorRef<Command>>> firstContact,
       Peers<Command> members,
-      Duration patience,
+      Duration timeout,
       Optional<Duration> hedge) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers -> {
-                  timers.startSingleTimer(new TooLate(), patience);
+                  timers.startSingleTimer(new TooLate(), timeout);
                   return new ForwardedRequest(
                       request, frame, firstContact, members, hedge, context, timers);
                 }));

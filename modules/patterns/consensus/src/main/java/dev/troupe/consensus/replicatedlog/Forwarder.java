@@ -51,11 +51,11 @@ public final class Forwarder {
    * #key}.
    *
    * @param member the group's member on this node
-   * @param patience the timeout of each request
+   * @param timeout the timeout of each request
    */
   public static Behavior<Request> create(
-      NodeContext node, String group, ActorRef<Command> member, Duration patience) {
-    return create(node, group, members -> routing(() -> Optional.of(member), members, patience));
+      NodeContext node, String group, ActorRef<Command> member, Duration timeout) {
+    return create(node, group, members -> routing(() -> Optional.of(member), members, timeout));
   }
 
   /**
@@ -64,8 +64,8 @@ public final class Forwarder {
    * @param known the members to contact, in round-robin order
    */
   public static Behavior<Request> create(
-      NodeContext node, String group, List<NodeId> known, Duration patience) {
-    return create(node, group, members -> routing(members.inTurn(known), members, patience));
+      NodeContext node, String group, List<NodeId> known, Duration timeout) {
+    return create(node, group, members -> routing(members.inTurn(known), members, timeout));
   }
 
   /**
@@ -85,9 +85,9 @@ public final class Forwarder {
   private static Routing routing(
       Supplier<Optional<ActorRef<Command>>> firstContact,
       Peers<Command> members,
-      Duration patience) {
+      Duration timeout) {
     return (request, frame) ->
-        ForwardedRequest.create(request, frame, firstContact, members, patience, Optional.empty());
+        ForwardedRequest.create(request, frame, firstContact, members, timeout, Optional.empty());
   }
 
   private static Routing nearFirst(
@@ -95,9 +95,9 @@ public final class Forwarder {
       List<NodeId> known,
       Peers<Command> members,
       ReplicatedLogSettings settings) {
-    Duration patience = settings.waiting().patience();
+    Duration timeout = settings.waiting().patience();
     var hedge = Optional.of(settings.pipeline().resendAfter());
-    var others = routing(members.inTurn(known), members, patience);
+    var others = routing(members.inTurn(known), members, timeout);
     var first = new ArrayList<>(near);
     var then = new ArrayList<>(known);
     then.removeAll(near);
@@ -109,7 +109,7 @@ public final class Forwarder {
       Collections.rotate(then, 1);
       var order = Stream.concat(first.stream(), then.stream()).toList();
       return ForwardedRequest.create(
-          request, frame, members.inTurn(order), members, patience, hedge);
+          request, frame, members.inTurn(order), members, timeout, hedge);
     };
   }
 

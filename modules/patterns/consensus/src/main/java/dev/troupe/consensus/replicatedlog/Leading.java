@@ -36,9 +36,9 @@ final class Leading implements Role {
   private final Replication replication;
   private final Proposals proposals;
   private final LeaderReads reads;
-  private final MembersChange change;
+  private final MembershipChange change;
   private final Readmission readmission;
-  private final Handover handover;
+  private final LeadershipTransfer handover;
   private final Lease lease;
 
   /** The index of this term's first entry. Its commit also commits all before it (§5.4.2, §8). */
@@ -58,9 +58,9 @@ final class Leading implements Role {
     this.replication = new Replication(server, now);
     this.proposals = new Proposals(server);
     this.reads = new LeaderReads(server);
-    this.change = new MembersChange(server, replication);
+    this.change = new MembershipChange(server, replication);
     this.readmission = new Readmission(server, replication, change);
-    this.handover = new Handover(server, replication);
+    this.handover = new LeadershipTransfer(server, replication);
     this.lease = new Lease(timing, replication, handover, this::mayChangeMembers, now);
     server.carried.leaderIs(server.self).ifPresent(server::answer);
     this.beatAt = now;
@@ -77,7 +77,7 @@ final class Leading implements Role {
         : new NewMembers(
             members
                 .ruledBy(Rules.of(server.settings))
-                .raisedTo(server.founding().firstLevel(), server.settings));
+                .raisedTo(server.bootstrap().firstLevel(), server.settings));
   }
 
   @Override
@@ -128,7 +128,7 @@ final class Leading implements Role {
     proposals.giveUp(now);
     reads.giveUp(now);
     if (handover.giveUp(now)) {
-      leaveOffice("a leadership transfer failed, so a new term starts");
+      announceStepDown("a leadership transfer failed, so a new term starts");
       return Candidacy.campaign(server, now, true);
     }
     if (now >= dueAt() && server.time.at(now) >= nextTimeEntryAt()) {
@@ -164,23 +164,23 @@ final class Leading implements Role {
 
   private void beginRound(long now) {
     roundBegan = replication.lastSentAt();
-    server.handOver();
+    server.submitEntries();
     replication.broadcast(now, sureUntil(now));
   }
 
   private Role stepDown(String why, long now) {
-    leaveOffice(why);
+    announceStepDown(why);
     return new Following(server, now + server.timeout());
   }
 
-  private void leaveOffice(String why) {
+  private void announceStepDown(String why) {
     server.report("stepped-down", "generation", server.term(), "reason", why);
     server.tell(new ReplicatedLog.Following(server.term(), Optional.empty()));
   }
 
   @Override
   public Role flush(long now) {
-    server.handOver();
+    server.submitEntries();
     boolean quiet = server.log.lastIndex() == server.commit();
     if (reads.cameSince(roundBegan) || news && quiet) {
       beginRound(now);
@@ -194,7 +194,7 @@ final class Leading implements Role {
   @Override
   public boolean wantsFlush() {
     // The leader's disk sets the pace: entries that arrive during a write form the next batch.
-    boolean entries = server.log.lastIndex() > server.disk.handedOver() && server.disk.isIdle();
+    boolean entries = server.log.lastIndex() > server.disk.submitted() && server.disk.isIdle();
     return entries || news || reads.cameSince(roundBegan);
   }
 
@@ -305,7 +305,7 @@ final class Leading implements Role {
       case ChangeRules changing -> change.begin(changing, server.commit() >= first, now);
       case TransferLeadership transfer -> handover.begin(transfer, now);
       case GetStatus status -> throw new IllegalArgumentException("answered for all roles alike");
-      case FoundAnew founding -> throw new IllegalArgumentException("answered for all roles alike");
+      case FoundAnew force -> throw new IllegalArgumentException("answered for all roles alike");
     }
     return this;
   }

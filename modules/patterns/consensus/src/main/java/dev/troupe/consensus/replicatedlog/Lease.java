@@ -13,7 +13,7 @@ final class Lease {
 
   private final ReplicatedLogSettings.Timing timing;
   private final Replication replication;
-  private final Handover handover;
+  private final LeadershipTransfer handover;
   private final BooleanSupplier canReadmit;
   private final long electedAt;
   private long told;
@@ -21,7 +21,7 @@ final class Lease {
   Lease(
       ReplicatedLogSettings.Timing timing,
       Replication replication,
-      Handover handover,
+      LeadershipTransfer handover,
       BooleanSupplier canReadmit,
       long electedAt) {
     this.timing = timing;
@@ -52,7 +52,9 @@ final class Lease {
    */
   long until(long now) {
     long confirmed = replication.confirmed(now);
-    return handover.wasTold() || confirmed == NEVER ? NEVER : confirmed + timing.lease().toNanos();
+    return handover.sentTimeoutNow() || confirmed == NEVER
+        ? NEVER
+        : confirmed + timing.lease().toNanos();
   }
 
   boolean isValidAt(long now) {
@@ -75,6 +77,6 @@ final class Lease {
 
   /** Returns until when a subscriber may still act on the lease. */
   long promised() {
-    return handover.wasTold() ? NEVER : told;
+    return handover.sentTimeoutNow() ? NEVER : told;
   }
 }

@@ -136,7 +136,7 @@ final class LogStore extends PersistentActor<LogStore.Message, Event, StoredLog>
 
   private void save(StoredLog log, Taken snapshot) {
     var saving =
-        SnapshotSaving.create(
+        SnapshotSaver.create(
             persistenceId(),
             snapshotPlugin,
             lastSequenceNumber(context),

@@ -215,11 +215,11 @@ final class Progress {
   }
 
   /** Whether a response has been outstanding for so long that a message was probably lost. */
-  boolean isOverdue(long now, long patience) {
-    return outstandingSince != Long.MAX_VALUE && now - outstandingSince >= patience;
+  boolean isOverdue(long now, long timeout) {
+    return outstandingSince != Long.MAX_VALUE && now - outstandingSince >= timeout;
   }
 
-  void beginAgain(long now) {
+  void resendAll(long now) {
     if (by == By.SNAPSHOT) {
       outstandingSince = now;
     } else {

@@ -27,9 +27,9 @@ final class Readmission {
 
   private final Server server;
   private final Replication replication;
-  private final MembersChange change;
+  private final MembershipChange change;
 
-  Readmission(Server server, Replication replication, MembersChange change) {
+  Readmission(Server server, Replication replication, MembershipChange change) {
     this.server = server;
     this.replication = replication;
     this.change = change;

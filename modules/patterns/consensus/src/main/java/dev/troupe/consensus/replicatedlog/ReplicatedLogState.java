@@ -42,7 +42,7 @@ final class ReplicatedLogState {
     // It may have acknowledged a leader just before it crashed, and that lease may still run.
     server.bindUntil(now + settings.timing().shortest().toNanos());
     // An initial voter queries the others at once.
-    role = new Following(server, server.founding().isPending() ? now : now + server.timeout());
+    role = new Following(server, server.bootstrap().isPending() ? now : now + server.timeout());
   }
 
   /** Returns the effects since the last call, in order. */
@@ -91,8 +91,8 @@ final class ReplicatedLogState {
     checkQuorum(now);
     if (request instanceof GetStatus) {
       server.answer(request.replyTo(), status(request.id(), now));
-    } else if (request instanceof FoundAnew founding) {
-      foundAnew(founding, now);
+    } else if (request instanceof FoundAnew force) {
+      foundAnew(force, now);
     } else {
       become(role.request(request, now), now);
     }
@@ -104,7 +104,7 @@ final class ReplicatedLogState {
   private void foundAnew(FoundAnew request, long now) {
     Members survivors;
     try {
-      survivors = server.founding().survivors(request.gone(), role.leader());
+      survivors = server.bootstrap().survivors(request.gone(), role.leader());
       survivors.committing(server.settings.quorum());
     } catch (IllegalArgumentException e) {
       server.answer(request.replyTo(), new Refused(request.id(), e.getMessage(), true));
@@ -113,7 +113,7 @@ final class ReplicatedLogState {
     server.startTerm(server.term() + 1);
     server.append(
         new Entry(server.log.lastIndex() + 1, server.term(), new Entry.NewMembers(survivors)));
-    server.handOver();
+    server.submitEntries();
     server.carried.keepForcedChange(request);
     server.report("founded-anew", "members", survivors.toString(), "generation", server.term());
     become(Candidacy.campaign(server, now, false), now);
@@ -127,7 +127,7 @@ final class ReplicatedLogState {
     checkQuorum(now);
     switch (letter.message()) {
       case AskFounder question -> {
-        if (server.founding().asked(letter.from(), letter.identity(), letter.level(), question)
+        if (server.bootstrap().asked(letter.from(), letter.identity(), letter.level(), question)
             && role instanceof Candidacy) {
           become(
               new Following(server, now + server.timeout()),
@@ -135,7 +135,7 @@ final class ReplicatedLogState {
         }
       }
       case Founder answer ->
-          server.founding().answered(letter.from(), letter.identity(), letter.level(), answer);
+          server.bootstrap().answered(letter.from(), letter.identity(), letter.level(), answer);
       // Vote requests have their own rules for adopting a term.
       case PreVote asked -> answerPreVote(letter.from(), asked, now);
       case RequestVote asked -> answerVote(letter.from(), letter.term(), asked, now);
@@ -153,7 +153,7 @@ final class ReplicatedLogState {
   /** Adopts a newer term, and rejects a request of an older term (Raft §5.1). */
   private void receiveInTerm(Letter letter, long now) {
     if (letter.term() > server.term()) {
-      leaveOfficeFor(letter.term(), now);
+      stepDownFor(letter.term(), now);
       server.startTerm(letter.term());
     }
     // A member that grants a pre-vote may be in an older term. It adopts the new one when it votes.
@@ -175,7 +175,7 @@ final class ReplicatedLogState {
     server.sendWhenStored(from, new AppendAnswer(false, 0, previous, 0, sentAt, Append.NEVER));
   }
 
-  private void leaveOfficeFor(long newer, long now) {
+  private void stepDownFor(long newer, long now) {
     if (role instanceof Leading) {
       server.report(
           "stepped-down", "generation", server.term(), "reason", "saw generation " + newer);
@@ -183,9 +183,9 @@ final class ReplicatedLogState {
     if (role.leader().isPresent()) {
       server.tell(new ReplicatedLog.Following(newer, Optional.empty()));
     }
-    long standAt =
-        role instanceof Following following ? following.standAt() : now + server.timeout();
-    become(new Following(server, standAt), now);
+    long electionAt =
+        role instanceof Following following ? following.electionAt() : now + server.timeout();
+    become(new Following(server, electionAt), now);
   }
 
   private void become(Role next, long now) {
@@ -223,7 +223,7 @@ final class ReplicatedLogState {
     }
     boolean upToDate = mayElect(asked.lastIndex(), asked.lastTerm());
     if (term > server.term()) {
-      leaveOfficeFor(term, now);
+      stepDownFor(term, now);
       if (upToDate) {
         vote(term, from, now);
       } else {

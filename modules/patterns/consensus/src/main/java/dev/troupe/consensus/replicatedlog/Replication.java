@@ -166,7 +166,7 @@ final class Replication {
       if (spareLag > 0
           && follower.by() == By.REPLICATE
           && follower.hasRoom(limits)
-          && follower.next() <= server.disk.handedOver()) {
+          && follower.next() <= server.disk.submitted()) {
         due = Math.min(due, follower.entriesSentAt() + spareLag);
       }
     }
@@ -227,7 +227,7 @@ final class Replication {
   void resend(long now, long sure) {
     for (Progress follower : followers.values()) {
       if (follower.isOverdue(now, limits.resendAfter().toNanos())) {
-        follower.beginAgain(now);
+        follower.resendAll(now);
         if (follower.by() == By.SNAPSHOT) {
           if (follower.offset() == 0) { // it has nothing of the older snapshot, so send the newest
             follower.sendSnapshot(server.snapshot().orElseThrow(), now);

@@ -199,7 +199,7 @@ public final class Replicator {
           // Start discovery now, so that the first message can be delivered.
           protocol.server().members().all().forEach(peers::find);
           var replicator = new Replicator(node, context, timers, store, peers, observer, protocol);
-          protocol.server().founding().ignoredSettings().forEach(context.getLog()::warn);
+          protocol.server().bootstrap().ignoredSettings().forEach(context.getLog()::warn);
           replicator.enact();
           return early.unstashAll(
               Behaviors.receive(Command.class)

@@ -40,7 +40,7 @@ final class Server {
   final JournalIdentity journal;
   final CarriedRequests carried = new CarriedRequests();
   private final Snapshots snapshots;
-  private final Founding founding;
+  private final Bootstrap bootstrap;
 
   private long term;
   private Optional<NodeId> votedFor;
@@ -87,7 +87,7 @@ final class Server {
         new Snapshots(settings.snapshots(), self, log, disk, machine, stored.snapshot());
     this.journal = new JournalIdentity(this, stored);
     followMembers();
-    this.founding = new Founding(this);
+    this.bootstrap = new Bootstrap(this);
   }
 
   // Queries
@@ -102,8 +102,8 @@ final class Server {
     return Math.clamp(members().featureLevel(), settings.maxFeatureLevel(), FeatureLevel.NEWEST);
   }
 
-  Founding founding() {
-    return founding;
+  Bootstrap bootstrap() {
+    return bootstrap;
   }
 
   /** Whether this member has no entry and no snapshot. */
@@ -152,7 +152,7 @@ final class Server {
    * because it can be the only member whose log is up to date (thesis §4.2.2). Its own vote does
    * not count then.
    */
-  boolean mayStand() {
+  boolean mayCampaign() {
     return isVoter() || log.membersAt(commit).isVoter(self, identity());
   }
 
@@ -172,7 +172,7 @@ final class Server {
 
   /** The initial voters that this member is waiting for, and itself while it has lost its vote. */
   List<Missing> missing() {
-    var missing = new ArrayList<>(founding.missing());
+    var missing = new ArrayList<>(bootstrap.missing());
     if (journal.hasLostVote()) {
       missing.add(Missing.otherJournal(self));
     }
@@ -289,7 +289,8 @@ final class Server {
   }
 
   /**
-   * Appends in memory. {@link #handOver} later submits all new entries to the disk as one batch.
+   * Appends in memory. {@link #submitEntries} later submits all new entries to the disk as one
+   * batch.
    */
   void append(Entry entry) {
     log.append(entry);
@@ -307,8 +308,8 @@ final class Server {
   }
 
   /** Submits the entries appended since the last call to the disk. */
-  void handOver() {
-    long from = Math.max(disk.handedOver(), log.base()) + 1;
+  void submitEntries() {
+    long from = Math.max(disk.submitted(), log.base()) + 1;
     if (from <= log.lastIndex()) {
       var entries = log.from(from, Integer.MAX_VALUE, Long.MAX_VALUE);
       effects.add(disk.persist(new Event.Appended(entries), log.lastIndex()));
@@ -341,7 +342,7 @@ final class Server {
     requireUncommitted(from);
     log.truncate(from);
     followMembers();
-    if (from <= disk.handedOver()) {
+    if (from <= disk.submitted()) {
       effects.add(disk.persist(new Event.Truncated(from), from - 1));
     }
     report("truncated", "from", from, "generation", term);
@@ -360,7 +361,7 @@ final class Server {
       then.applied(entry, machine.apply(entry));
     }
     if (snapshots.isDue()) {
-      handOver(); // the entries that the snapshot covers must reach the disk first
+      submitEntries(); // the entries that the snapshot covers must reach the disk first
       effects.addAll(snapshots.take());
     }
   }
@@ -380,7 +381,7 @@ final class Server {
 
   /** Replaces this member's state by the leader's snapshot. */
   void install(Snapshot other) {
-    handOver(); // entries that stay after the snapshot must be on disk too
+    submitEntries(); // entries that stay after the snapshot must be on disk too
     if (!log.has(other.index(), other.term())) {
       disk.differsAfter(commit);
     }

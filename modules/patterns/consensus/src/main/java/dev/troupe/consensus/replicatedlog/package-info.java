@@ -46,9 +46,9 @@
  *
  * <p><b>Lost disks.</b> A voter that returns with an empty disk has a new journal, whose votes and
  * acknowledgements do not count. It logs a warning and lists itself in {@code Status.missing}. Once
- * it has caught up, the leader re-admits it automatically. If so many disks are lost that no leader
- * can be elected, {@code FoundAnew} forces a new cluster from the survivors. A lost disk that turns
- * up afterwards must not be started.
+ * it has caught up, the leader re-admits it automatically. If too many disks are lost to elect a
+ * leader, {@code FoundAnew} forces a new cluster from the survivors. A lost disk that turns up
+ * afterwards must not be started.
  *
  * <p><b>Never restore a member from a backup.</b> An older copy of a disk has a valid identity but
  * has lost votes and acknowledged entries. A leader to which the member acknowledged those entries
@@ -64,12 +64,12 @@
  *
  * <p><b>Structure.</b> {@code ReplicatedLogState} is the protocol state, in plain Java. {@code
  * Server} holds the state common to the roles {@code Following}, {@code Candidacy} and {@code
- * Leading}. A follower has {@code FollowerReads} and an {@code Incoming} snapshot. A leader has
- * {@code Replication} with a {@code Progress} for each follower, {@code Proposals}, {@code
- * LeaderReads}, {@code MembersChange}, {@code Readmission} and {@code Handover}. {@code Log} is the
- * log in memory, {@code Disk} tracks how much of it is durable, and {@code Machine} applies it
- * through the {@code Sessions}. The actors are {@code Replicator}, which never blocks on the disk,
- * its child {@code LogStore}, and a {@code SnapshotSaving} for each snapshot.
+ * Leading}. A follower has {@code FollowerReads} and an {@code IncomingSnapshot} snapshot. A leader
+ * has {@code Replication} with a {@code Progress} for each follower, {@code Proposals}, {@code
+ * LeaderReads}, {@code MembershipChange}, {@code Readmission} and {@code LeadershipTransfer}.
+ * {@code Log} is the log in memory, {@code Disk} tracks how much of it is durable, and {@code
+ * Machine} applies it through the {@code Sessions}. The actors are {@code Replicator}, which never
+ * blocks on the disk, its child {@code LogStore}, and a {@code SnapshotSaver} for each snapshot.
  *
  * <p><b>Batching.</b> The entries that arrive during one write to the leader's disk form the next
  * batch, for all disks, which write concurrently. If the leader's disk stalls, batches go out with
@@ -97,8 +97,8 @@
  * linearizability and exactly-once application. {@code DiskSimulationTest} crashes a disk at every
  * write and corrupts its snapshots. {@code DriftSimulationTest} shows that reads are never stale
  * within the allowed drift, and can be beyond it. {@code GroupTimeSimulationTest} checks the group
- * time, {@code LostDiskSimulationTest} the re-admission, and {@code PaceSimulationTest} the time to
- * fail over.
+ * time, {@code LostDiskSimulationTest} the re-admission, and {@code ThroughputSimulationTest} the
+ * time to fail over.
  *
  * <p><b>Scenarios.</b> {@code torn-cluster}, {@code split-brain}, {@code split-while-rolling},
  * {@code leader-crash}, {@code uncommitted-read}, {@code log-under-fire}, {@code flickering-cache},

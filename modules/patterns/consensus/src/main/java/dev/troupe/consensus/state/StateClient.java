@@ -68,13 +68,13 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
 
   private record Replied(ReplicatedLog.Reply reply) implements Message {}
 
-  private record Heard(StateKeeper.Reply reply) implements Message {}
+  private record WaiterReplied(StateKeeper.Reply reply) implements Message {}
 
-  private record Late(long id) implements Message {}
+  private record TimedOut(long id) implements Message {}
 
-  private record Again(long id) implements Message {}
+  private record Retry(long id) implements Message {}
 
-  private record KeeperGone(ActorRef<StateKeeper.Message> keeper) implements Message {}
+  private record WaiterStopped(ActorRef<StateKeeper.Message> waiter) implements Message {}
 
   /** A request that has no outcome yet. */
   private static final class Pending {
@@ -104,7 +104,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
   private final FrameLimit frame;
   private final TimerScheduler<Message> timers;
   private final ActorRef<Request> group;
-  private final Supplier<Optional<ActorRef<StateKeeper.Message>>> keepers;
+  private final Supplier<Optional<ActorRef<StateKeeper.Message>>> waiters;
 
   /**
    * How far the changes in flight may be apart, so that the session still has all their replies.
@@ -131,18 +131,18 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
 
   /**
    * @param group the forwarder, which replies to each request once
-   * @param keepers finds an actor that holds waiting queries; round-robin if this node has none
+   * @param waiters finds an actor that holds waiting queries; round-robin if this node has none
    */
   static Behavior<Message> create(
       NodeContext node,
       StateForm<?> form,
       ActorRef<Request> group,
-      Supplier<Optional<ActorRef<StateKeeper.Message>>> keepers,
+      Supplier<Optional<ActorRef<StateKeeper.Message>>> waiters,
       ReplicatedLogSettings settings) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
-                timers -> new StateClient(context, timers, node, form, group, keepers, settings)));
+                timers -> new StateClient(context, timers, node, form, group, waiters, settings)));
   }
 
   private StateClient(
@@ -151,7 +151,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       NodeContext node,
       StateForm<?> form,
       ActorRef<Request> group,
-      Supplier<Optional<ActorRef<StateKeeper.Message>>> keepers,
+      Supplier<Optional<ActorRef<StateKeeper.Message>>> waiters,
       ReplicatedLogSettings settings) {
     super(context);
     this.node = node;
@@ -159,11 +159,11 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
     this.frame = FrameLimit.of(context.getSystem().settings().config());
     this.timers = timers;
     this.group = group;
-    this.keepers = keepers;
+    this.waiters = waiters;
     this.window = Math.max(1, settings.clients().answersEach() / 2);
     this.attemptTimeout = settings.waiting().patience();
     this.replies = context.messageAdapter(ReplicatedLog.Reply.class, Replied::new);
-    this.answers = context.messageAdapter(StateKeeper.Reply.class, Heard::new);
+    this.answers = context.messageAdapter(StateKeeper.Reply.class, WaiterReplied::new);
   }
 
   @Override
@@ -184,12 +184,12 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
     switch (message) {
       case Asked<?> asked -> ask(asked);
       case Replied(var reply) -> replied(reply);
-      case Heard(Arrived(long id, Bytes answer)) -> answered(id, answer);
-      case Heard(NotYet(long id)) -> again(id);
-      case Heard(StateKeeper.Refused(long id, String why)) -> end(id, new Refused<>(why));
-      case Again(long id) -> again(id);
-      case Late(long id) -> late(id);
-      case KeeperGone gone -> List.copyOf(questions.keySet()).forEach(this::again);
+      case WaiterReplied(Arrived(long id, Bytes answer)) -> answered(id, answer);
+      case WaiterReplied(NotYet(long id)) -> again(id);
+      case WaiterReplied(StateKeeper.Refused(long id, String why)) -> end(id, new Refused<>(why));
+      case Retry(long id) -> again(id);
+      case TimedOut(long id) -> late(id);
+      case WaiterStopped gone -> List.copyOf(questions.keySet()).forEach(this::again);
     }
     return this;
   }
@@ -211,7 +211,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
     if (!(asked.ask() instanceof Change<?>)) {
       lastOther += 2;
       questions.put(lastOther, pending);
-      timers.startSingleTimer(new Late(lastOther), new Late(lastOther), asked.patience());
+      timers.startSingleTimer(new TimedOut(lastOther), new TimedOut(lastOther), asked.patience());
       again(lastOther);
     } else if (changes.size() >= MAX_CHANGES) {
       tell(
@@ -221,7 +221,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       lastChange += 2;
       changes.put(lastChange, pending);
       unsent.add(lastChange);
-      timers.startSingleTimer(new Late(lastChange), new Late(lastChange), asked.patience());
+      timers.startSingleTimer(new TimedOut(lastChange), new TimedOut(lastChange), asked.patience());
       send();
     }
   }
@@ -253,30 +253,30 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
     } else if (pending.asked.ask() instanceof Change<?>) {
       group.tell(new Propose(pending.session, id, pending.bytes, replies));
     } else if (pending.asked.ask() instanceof Awaited<?>) {
-      keepers.get().ifPresentOrElse(keeper -> await(id, pending, keeper), () -> later(id, PAUSE));
+      waiters.get().ifPresentOrElse(waiter -> await(id, pending, waiter), () -> later(id, PAUSE));
     } else {
       group.tell(new Read(id, ReadPolicy.LINEARIZABLE, pending.bytes, replies));
     }
   }
 
-  private void await(long id, Pending question, ActorRef<StateKeeper.Message> keeper) {
-    Optional<String> tooLarge = frame.checkRequest(question.bytes.length(), keeper);
+  private void await(long id, Pending question, ActorRef<StateKeeper.Message> waiter) {
+    Optional<String> tooLarge = frame.checkRequest(question.bytes.length(), waiter);
     if (tooLarge.isPresent()) {
       end(id, new Refused<>(tooLarge.get()));
       return;
     }
-    boolean isChild = keeper.path().parent().equals(getContext().getSelf().path());
+    boolean isChild = waiter.path().parent().equals(getContext().getSelf().path());
     if (!isChild) { // a child is watched already, and this actor stops with it
-      getContext().watchWith(keeper, new KeeperGone(keeper));
+      getContext().watchWith(waiter, new WaiterStopped(waiter));
     }
     question.lastFailure = "there is no answer yet";
     long left = question.until - node.monotonic().nanos() - 2 * StateKeeper.SWEEP.toNanos();
-    keeper.tell(new Await(id, question.bytes, TimeUnit.NANOSECONDS.toMillis(left), answers));
-    later(id, StateKeeper.HOLD.multipliedBy(2)); // a reachable keeper replies before that
+    waiter.tell(new Await(id, question.bytes, TimeUnit.NANOSECONDS.toMillis(left), answers));
+    later(id, StateKeeper.HOLD.multipliedBy(2)); // a reachable waiter replies before that
   }
 
   private void later(long id, Duration pause) {
-    timers.startSingleTimer(new Again(id), new Again(id), pause);
+    timers.startSingleTimer(new Retry(id), new Retry(id), pause);
   }
 
   private void replied(ReplicatedLog.Reply reply) {
@@ -352,8 +352,8 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
     Pending ended = change == null ? questions.remove(id) : change;
     if (ended != null) {
       unsent.remove(id);
-      timers.cancel(new Late(id));
-      timers.cancel(new Again(id));
+      timers.cancel(new TimedOut(id));
+      timers.cancel(new Retry(id));
       tell(ended.asked, outcome);
       send();
     }

@@ -111,17 +111,17 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
    * Sends a request from outside an actor.
    *
    * @param client this node's client of the group
-   * @param patience the timeout of the request
+   * @param timeout the timeout of the request
    * @return the outcome. The stage never fails: a timeout is also an outcome
    */
   public static <R> CompletionStage<Outcome<R>> ask(
-      ActorSystem<?> system, ActorRef<StateClient.Message> client, Ask<R> ask, Duration patience) {
+      ActorSystem<?> system, ActorRef<StateClient.Message> client, Ask<R> ask, Duration timeout) {
     CompletionStage<Outcome<R>> outcome =
         Asks.get(system)
             .ask(
                 client,
-                replyTo -> new StateClient.Asked<>(ask, patience, replyTo),
-                patience.plusSeconds(5));
+                replyTo -> new StateClient.Asked<>(ask, timeout, replyTo),
+                timeout.plusSeconds(5));
     return outcome.exceptionally(silence -> new Unknown<>("this node did not answer in time"));
   }
 }

@@ -86,7 +86,7 @@ public final class StateKeeper<S extends ReplicatedState<S>>
   private final PriorityQueue<Waiting> held =
       new PriorityQueue<>(Comparator.comparingLong(Waiting::until));
 
-  /** Returns the key under which the keepers of a group are discovered. */
+  /** Returns the key under which the actors of a group are discovered. */
   static ProtocolKey<Message> key(String group) {
     return new ProtocolKey<>("waiting-" + ReplicatedLog.key(group).name(), Message.class);
   }

@@ -35,7 +35,7 @@ class ExamplesTest {
   }
 
   @Test
-  void anotherLeadsWhenTheLeaderIsGone() {
+  void newLeaderIsElectedAfterACrash() {
     var heard = new ArrayList<String>();
     try (var sim =
         Simulation.seeded(1)

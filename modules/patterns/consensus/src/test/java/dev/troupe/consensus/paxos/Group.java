@@ -16,14 +16,14 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 
 /**
- * Many minds about one decree on a virtual time line. In chaos messages are lost, doubled and
- * overtake each other, nodes crash and come back with what is on their disks, also between disk and
- * answer, and the network splits.
+ * Several protocol states that decide one decree in virtual time. Under faults, messages are lost,
+ * duplicated and reordered, the network is partitioned, and nodes crash and recover from their
+ * disks, also between a write and its response.
  */
 final class Group {
   static final long MS = Duration.ofMillis(1).toNanos();
 
-  /** What happens at a time; {@code order} makes ties the same in every run. */
+  /** A scheduled event; {@code order} breaks ties deterministically. */
   private record Due(long at, long order, Runnable task) {}
 
   private static final class Member {

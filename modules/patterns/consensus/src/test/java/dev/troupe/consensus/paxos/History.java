@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What really happened to one decree, as nobody in the group can see it: judged after each event.
- * The invariants are those of Lamport's specification (Paxos.tla: OneValuePerBallot, Agreement).
+ * The global history of one decree, which is checked after each event. The invariants are those of
+ * Lamport's specification (Paxos.tla: OneValuePerBallot, Agreement).
  */
 final class History {
   private final PaxosSettings settings;
@@ -58,7 +58,7 @@ final class History {
     }
   }
 
-  /** A node, or a client, was told that this is chosen. */
+  /** Records that a node or a client has learned this value. */
   void told(NodeId node, String value) {
     assertThat(chosen).as("what %s learned is chosen, once and for ever", node).contains(value);
   }

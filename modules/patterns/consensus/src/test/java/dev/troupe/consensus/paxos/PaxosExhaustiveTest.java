@@ -48,7 +48,7 @@ class PaxosExhaustiveTest {
 
   private record Acceptance(NodeId by, Paxos.Proposal proposal) {}
 
-  /** What a node may do besides receiving a message, which is done by its number. */
+  /** The actions of a node other than receiving a message, which is identified by its number. */
   private static final int PROPOSE = -1;
 
   private static final int RETRY = -2;
@@ -152,16 +152,16 @@ class PaxosExhaustiveTest {
   private Result compute(int node, int number, int what) {
     PaxosState state = states.things.get(number);
     long retry = state.proposer().attempt().retryAt();
-    boolean mayStand = node < mostRounds.length && state.acceptor().round() < mostRounds[node];
+    boolean mayCampaign = node < mostRounds.length && state.acceptor().round() < mostRounds[node];
     return switch (what) {
       case RESTART ->
           result(Decision.of(PaxosState.started(state.self(), SETTINGS, "d", state.acceptor())));
       case PROPOSE ->
-          mayStand && state.proposer() instanceof Proposer.Idle
+          mayCampaign && state.proposer() instanceof Proposer.Idle
               ? result(state.propose("v" + (node + 1), 0, () -> 0))
               : new Result(number, 0, 0, 0);
       case RETRY ->
-          mayStand && retry < Long.MAX_VALUE
+          mayCampaign && retry < Long.MAX_VALUE
               ? result(state.wakeup(retry, () -> 0))
               : new Result(number, 0, 0, 0);
       default -> result(state.receive(messages.things.get(what).message(), 0, () -> 0));
@@ -187,8 +187,8 @@ class PaxosExhaustiveTest {
   }
 
   /**
-   * A refusal only makes a proposer try again, which it may do here at any time anyhow; that a node
-   * was told the outcome only keeps it from taking part.
+   * Rejections and notifications are left out. A rejection only makes a proposer retry, which it
+   * may do here at any time, and a node that learns the outcome only stops taking part.
    */
   private static boolean isVital(VoterMessage message) {
     return !(message instanceof Refused || message instanceof Decided);

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 
 /** The body: persists before it speaks, survives a crash, serializes all it sends and keeps. */
 class PaxosKeeperTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final NodeId N2 = new NodeId("n2");
   private static final Ballot BALLOT = new Ballot(3, N2);
   private static final Proposal PROPOSAL = new Proposal(BALLOT, "b");
@@ -124,7 +124,7 @@ class PaxosKeeperTest {
             PaxosKeeper.create(new TestNode("n1", directory, 1), PaxosSettingsTest.settings()));
     PersistenceTestKit.create(kit.system()).failNextPersisted("paxos|n1");
     acceptor.tell(new Prepare(N2, "d", BALLOT));
-    kit.createTestProbe().expectTerminated(acceptor, PATIENCE);
+    kit.createTestProbe().expectTerminated(acceptor, TIMEOUT);
     peer.expectNoMessage();
   }
 
@@ -150,8 +150,8 @@ class PaxosKeeperTest {
     }
     acceptor.tell(new Prepare(N2, "last", BALLOT));
     disk.countDown();
-    assertThat(peer.receiveMessage(PATIENCE).decree()).isEqualTo("d");
-    assertThat(peer.receiveMessage(PATIENCE).decree()).isEqualTo("last");
+    assertThat(peer.receiveMessage(TIMEOUT).decree()).isEqualTo("d");
+    assertThat(peer.receiveMessage(TIMEOUT).decree()).isEqualTo("last");
   }
 
   private static void awaitUninterrupted(CountDownLatch latch) {
@@ -173,13 +173,13 @@ class PaxosKeeperTest {
     var client = kit.createTestProbe(Answer.class);
     node.tell(new Propose("d", "a", client.getRef()));
     node.tell(new Ask("e", client.getRef()));
-    assertThat(client.receiveSeveralMessages(2, PATIENCE))
+    assertThat(client.receiveSeveralMessages(2, TIMEOUT))
         .containsExactlyInAnyOrder(new Unknown("d"), new Unknown("e"));
     assertThat(status(node, "d").phase()).isEqualTo(Paxos.Phase.IDLE);
   }
 
   @Test
-  void moreDecreesThanANodeMayKeepAreRefused() {
+  void decreesBeyondTheLimitAreRejected() {
     var peer = peer("n2");
     var acceptor = acceptor("max-decrees = 1");
     acceptor.runCommand(new Accept(N2, "d", PROPOSAL));
@@ -191,14 +191,14 @@ class PaxosKeeperTest {
   }
 
   @Test
-  void moreClientsThanMayWaitAreRefused() {
+  void waitingClientsBeyondTheLimitAreRejected() {
     var acceptor = acceptor("max-waiting = 1");
     var first = kit.createTestProbe(Answer.class);
     acceptor.runCommand(new Propose("d", "a", first.getRef()));
     assertThat(acceptor.<Answer>runCommand(to -> new Ask("e", to)).reply())
         .isEqualTo(new Overloaded("e"));
     acceptor.runCommand(new Decided(N2, "d", "b"));
-    assertThat(first.receiveMessage(PATIENCE)).isEqualTo(new Chosen("d", "b"));
+    assertThat(first.receiveMessage(TIMEOUT)).isEqualTo(new Chosen("d", "b"));
     assertThat(acceptor.<Answer>runCommand(to -> new Ask("d", to)).reply())
         .as("who was answered waits no more")
         .isEqualTo(new Chosen("d", "b"));
@@ -213,7 +213,7 @@ class PaxosKeeperTest {
       status(paxos, "d"); // it has started
       paxos.tell(new Propose("d", "of n" + i, client.getRef()));
     }
-    var answers = client.receiveSeveralMessages(3, PATIENCE);
+    var answers = client.receiveSeveralMessages(3, TIMEOUT);
     assertThat(answers).allMatch(Chosen.class::isInstance);
     assertThat(answers.stream().distinct()).hasSize(1);
   }
@@ -246,6 +246,6 @@ class PaxosKeeperTest {
   private Status status(ActorRef<Command> node, String decree) {
     var probe = kit.createTestProbe(Status.class);
     node.tell(new GetStatus(decree, probe.getRef()));
-    return probe.receiveMessage(PATIENCE);
+    return probe.receiveMessage(TIMEOUT);
   }
 }

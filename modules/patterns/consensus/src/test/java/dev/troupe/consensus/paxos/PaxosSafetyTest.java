@@ -28,7 +28,7 @@ class PaxosSafetyTest {
   }
 
   @Test
-  void onlyOneValueIsEverChosenWhateverHappens() {
+  void atMostOneValueIsChosenUnderAllFaults() {
     int chosen = 0;
     int crashes = 0;
     int backedOff = 0;
@@ -63,7 +63,7 @@ class PaxosSafetyTest {
     assertThat(backedOff).isGreaterThan(1_000);
   }
 
-  /** Everybody is up and connected: each who proposes learns the same. */
+  /** With all nodes up and connected, every proposer learns the same value. */
   private static void endsWellWhenItIsCalm(Group group) {
     group.run(group.now + 10_000 * MS);
     for (NodeId node : group.nodes()) {

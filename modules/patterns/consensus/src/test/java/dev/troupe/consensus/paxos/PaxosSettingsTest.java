@@ -24,7 +24,7 @@ class PaxosSettingsTest {
   }
 
   @Test
-  void theDefaultsHoldWithVoters() {
+  void defaultsAreValidOnceVotersAreSet() {
     var settings = settings();
     assertThat(settings.patience()).isEqualTo(Duration.ofSeconds(5));
     assertThat(settings.voters())

@@ -31,7 +31,7 @@ class PaxosSimulationTest {
       PaxosSettingsTest.settings(
           "quorum { kind = flexible, voters = [n1, n2, n3, n4, n5], first = 4, second = 2 }");
 
-  /** What clients were told, by decree. */
+  /** The values that clients received, by decree. */
   private static final class Told {
     final TreeMap<String, TreeSet<String>> values = new TreeMap<>();
     final TreeSet<String> invented = new TreeSet<>();
@@ -126,14 +126,14 @@ class PaxosSimulationTest {
   @SimulationTest(
       seeds = 40,
       mustReach = {"crash", "pause", "ballot-started", "proposer-backed-off", "unknown"})
-  void aMajorityChoosesOnceWhateverHappens(long seed) {
+  void majorityChoosesOneValueUnderAllFaults(long seed) {
     survives(seed, FIVE, LinkSettings.LOCAL_NETWORK);
   }
 
   @SimulationTest(
       seeds = 20,
       mustReach = {"crash", "proposer-backed-off", "unknown"})
-  void onLinksThatLoseDoubleAndReorderTwoOfFiveChooseOnce(long seed) {
+  void flexibleQuorumChoosesOneValueOnLossyLinks(long seed) {
     survives(
         seed,
         FLEXIBLE,

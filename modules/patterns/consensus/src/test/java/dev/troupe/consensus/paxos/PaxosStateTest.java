@@ -110,7 +110,7 @@ class PaxosStateTest {
   }
 
   @Test
-  void aPromiseIsOnDiskBeforeItIsGivenAndTellsWhatWasAccepted() {
+  void promiseIsDurableAndReportsTheAcceptedValue() {
     var state = after(fresh(), new Accept(N2, "d", proposal(3, N2, "b")));
     var decision = hear(state, new Prepare(N3, "d", ballot(4, N3)));
     assertThat(decision.events()).containsExactly(new BallotPromised("d", ballot(4, N3)));
@@ -118,7 +118,7 @@ class PaxosStateTest {
   }
 
   @Test
-  void anAcceptanceIsOnDiskBeforeItIsToldAndImpliesThePromise() {
+  void acceptanceIsDurableAndImpliesThePromise() {
     var decision = hear(fresh(), new Accept(N2, "d", proposal(3, N2, "b")));
     assertThat(decision.events()).containsExactly(new ProposalAccepted("d", proposal(3, N2, "b")));
     assertThat(sent(decision)).containsExactly(new Accepted(N1, "d", proposal(3, N2, "b")));
@@ -126,7 +126,7 @@ class PaxosStateTest {
   }
 
   @Test
-  void aMessageThatComesTwiceIsAnsweredTwiceAndKeptOnce() {
+  void duplicateIsAnsweredAgainButPersistedOnce() {
     var prepare = new Prepare(N2, "d", ballot(3, N2));
     var prepared = hear(fresh(), prepare);
     var again = hear(prepared.next(), prepare);
@@ -159,7 +159,7 @@ class PaxosStateTest {
   }
 
   @Test
-  void aNewBallotIsNewerThanAllThatWereHeardOf() {
+  void newBallotExceedsAllKnownBallots() {
     var state = after(fresh(), new Prepare(N3, "d", ballot(7, N3)));
     assertThat(state.propose("a", 0, LOW).events())
         .containsExactly(new BallotPromised("d", ballot(8, N1)));
@@ -185,7 +185,7 @@ class PaxosStateTest {
   }
 
   @Test
-  void theValueOfTheNewestBallotIsTakenUp() {
+  void proposerAdoptsTheValueOfTheNewestBallot() {
     var state = after(freshOfFive(), new Accept(N2, "d", proposal(2, N2, "old")));
     var standing = state.propose("a", 0, LOW).next();
     var next = after(standing, promise(N2, ballot(3, N1), proposal(2, N3, "new")));
@@ -366,7 +366,7 @@ class PaxosStateTest {
   }
 
   @Test
-  void aNodeThatIsNoVoterDoesNotTellVotersWhatTheyWouldNotBelieve() {
+  void nonVoterDoesNotAnnounceDecisionsToVoters() {
     var outside = PaxosState.started(STRANGER, SETTINGS, "d", Acceptor.BLANK).ask(0, LOW).next();
     var proposal = proposal(1, N2, "b");
     var decision =
@@ -378,7 +378,7 @@ class PaxosStateTest {
   // Memory
 
   @Test
-  void aHistoryThatContradictsItselfIsRefused() {
+  void inconsistentEventsAreRejected() {
     var promised = Acceptor.BLANK.apply(new BallotPromised("d", ballot(5, N2)));
     var accepted = promised.apply(new ProposalAccepted("d", proposal(5, N2, "b")));
     var learned = accepted.apply(new ValueLearned("d", "b"));

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What earlier versions have persisted is still read, with the same meaning. */
+/** Data of earlier versions is read with the same meaning. */
 class StoredFormTest {
   private static final Ballot BALLOT = new Ballot(7, new NodeId("node-2"));
   private static final Proposal PROPOSAL = new Proposal(BALLOT, "blue");

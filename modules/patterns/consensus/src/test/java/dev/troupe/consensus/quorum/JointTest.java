@@ -28,7 +28,7 @@ class JointTest {
   }
 
   @Test
-  void aMajorityOfAllTogetherIsBlockedWhenOneSideLacksIts() {
+  void overallMajorityIsInsufficientWithoutBothQuorums() {
     var grown = new Joint(new Majority(Sets.set("n1")), new Majority(Sets.set("n1", "n2", "n3")));
     assertThat(grown.isMetBy(Sets.set("n2", "n3"))).isFalse();
   }
@@ -44,7 +44,7 @@ class JointTest {
   }
 
   @Test
-  void everyJointSetMeetsEverySetOfEitherSideSoAChangeMayStopAnywhere() {
+  void jointQuorumIntersectsOldAndNewQuorums() {
     int disjointSides = 0;
     for (int seed = 0; seed < 60; seed++) {
       var random = new SplittableRandom(seed);

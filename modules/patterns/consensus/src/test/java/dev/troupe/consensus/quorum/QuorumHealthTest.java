@@ -30,7 +30,7 @@ class QuorumHealthTest {
   }
 
   @Test
-  void theThirdSlowOfFiveSlowsAll() {
+  void threeSlowVotersOfFiveDelayTheQuorum() {
     var health = QuorumHealth.of(FIVE, millis(0, 900, 700, 800, 3));
     assertThat(health.latency()).contains(Duration.ofMillis(700));
   }

@@ -40,7 +40,7 @@ class ZonedTest {
   }
 
   @Test
-  void whereOneZoneHoldsHalfOfTheVotersItIsRefused() {
+  void zoneWithHalfOfTheVotersIsRejected() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Zoned.majority(zones("a1", "a2", "b1")))
         .withMessageContaining("the loss of zone a alone");
@@ -51,7 +51,7 @@ class ZonedTest {
   }
 
   @Test
-  void everyPlacementThatAZonesLossStopsIsRefusedAndNoOther() {
+  void onlyPlacementsThatCannotLoseAZoneAreRejected() {
     var refused = 0;
     for (int seed = 0; seed < 300; seed++) {
       var random = new SplittableRandom(seed);

@@ -1,7 +1,7 @@
 package dev.troupe.consensus.replicatedlog;
 
-import static dev.troupe.consensus.replicatedlog.Trial.append;
-import static dev.troupe.consensus.replicatedlog.Trial.entry;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.append;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -16,15 +16,15 @@ import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** When the log is cut, in memory and on disk, and what a snapshot must hold. */
+/** When the log is compacted, in memory and on disk, and what a snapshot must contain. */
 class CompactionTest {
 
   private static final Members MEMBERS =
       Members.of(List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3")));
 
-  /** A follower of n2 with so many commands, all committed, and a snapshot after every twelve. */
-  private static Trial follower(int commands) {
-    var follower = new Trial("");
+  /** A follower of n2 with this number of committed commands, and a snapshot after every twelve. */
+  private static MemberFixture follower(int commands) {
+    var follower = new MemberFixture("");
     for (int i = 1; i <= commands; i++) {
       follower.hear("n2", 1, append(i - 1, i == 1 ? 0 : 1, i, entry(i, 1)));
     }
@@ -60,7 +60,8 @@ class CompactionTest {
   @Test
   void aSnapshotThatFailsIsTriedAgainAfterAsManyBytes() {
     long each = entry(1, 1).bytes();
-    var follower = new Trial("snapshot-every-entries = 1000, snapshot-every-bytes = " + 4 * each);
+    var follower =
+        new MemberFixture("snapshot-every-entries = 1000, snapshot-every-bytes = " + 4 * each);
     assertThat(snapshotsTaken(follower, 1, 3)).isZero();
     assertThat(snapshotsTaken(follower, 4, 4)).isEqualTo(1);
     assertThat(snapshotsTaken(follower, 5, 9)).as("while one is being saved").isZero();
@@ -72,7 +73,7 @@ class CompactionTest {
     assertThat(snapshotsTaken(follower, 12, 12)).isEqualTo(1);
   }
 
-  /** Whatever says when, and also who has just got the state from another. */
+  /** For each snapshot trigger, and also after a snapshot was installed from the leader. */
   @Test
   void membersTakeTurns() {
     long each = entry(1, 1).bytes();
@@ -81,7 +82,8 @@ class CompactionTest {
       var places = new TreeMap<Long, String>();
       for (String name : List.of("n1", "n2", "n3")) {
         String leader = name.equals("n1") ? "n2" : "n1";
-        var member = new Trial(name, "snapshot-every-entries = 1000, " + when, StoredLog.BLANK);
+        var member =
+            new MemberFixture(name, "snapshot-every-entries = 1000, " + when, StoredLog.BLANK);
         for (long i = 1; i <= 36; i++) {
           int before = member.taken.size();
           member.hear(leader, 1, append(i - 1, i == 1 ? 0 : 1, i, entry(i, 1))).store();
@@ -96,7 +98,7 @@ class CompactionTest {
   }
 
   /** While it commits these entries. */
-  private static int snapshotsTaken(Trial follower, long first, long last) {
+  private static int snapshotsTaken(MemberFixture follower, long first, long last) {
     int before = follower.taken.size();
     for (long i = first; i <= last; i++) {
       follower.hear("n2", 1, append(i - 1, i == 1 ? 0 : 1, i, entry(i, 1))).store();
@@ -137,7 +139,7 @@ class CompactionTest {
   }
 
   @Test
-  void aHistoryThatContradictsItselfIsRefused() {
+  void inconsistentEventsAreRejected() {
     var log = new StoredLog();
     log.apply(new Event.VoteCast(2, new NodeId("n1")));
     for (Event event :
@@ -154,7 +156,7 @@ class CompactionTest {
   /** RedisRaft's snapshots lost them, see the card. */
   @Test
   void aSnapshotHoldsTheMembersAsTheyStoodAtItsEnd() {
-    var member = new Trial("snapshot-every-entries = 2");
+    var member = new MemberFixture("snapshot-every-entries = 2");
     var with = Members.of(MEMBERS.voters(), List.of(new NodeId("n4")));
     var later = Members.of(MEMBERS.voters(), List.of(new NodeId("n5")));
     member
@@ -177,7 +179,7 @@ class CompactionTest {
 
   @Test
   void aSnapshotHoldsTheSessionsSoThatNoCommandIsAppliedTwice() {
-    var member = new Trial("snapshot-every-entries = 2");
+    var member = new MemberFixture("snapshot-every-entries = 2");
     var command = new Command(1, 1, Bytes.of("once"));
     member
         .hear("n2", 1, append(0, 0, 2, new Entry(1, 1, new NewSession()), new Entry(2, 1, command)))
@@ -193,7 +195,7 @@ class CompactionTest {
   }
 
   @Test
-  void aMemberRestartedOnASnapshotGoesOnWhereItWas() {
+  void memberResumesFromItsSnapshot() {
     var member = follower(30).store().restart();
     assertThat(member.commit()).isEqualTo(12);
     assertThat(member.words.words()).hasSize(12);
@@ -248,7 +250,7 @@ class CompactionTest {
   }
 
   @Test
-  void anImageThatIsCutShortIsRefused() {
+  void truncatedSnapshotIsRejected() {
     var machine = new Machine(new Words(), new ReplicatedLogSettings.Clients(2, 2));
     machine.apply(new Entry(1, 1, new NewSession()));
     byte[] image = machine.image().get().array();

@@ -43,18 +43,18 @@ class DiskSimulationTest {
   }
 
   private static Optional<Reply> propose(Simulation sim, long id) {
-    return new Desk(sim)
+    return new GroupProbe(sim)
         .answer(
             "n1",
             Duration.ofMillis(300),
             to -> new Propose(Propose.NO_SESSION, id, Bytes.of("w" + id), to));
   }
 
-  /** How many words there are, and that what was acknowledged is among them. */
+  /** Checks the number of words, which must include every acknowledged one. */
   private static long words(Simulation sim) {
     var read =
-        new Desk(sim)
-            .insist(
+        new GroupProbe(sim)
+            .retryUntil(
                 Value.class,
                 Duration.ofSeconds(5),
                 to -> new Read(1, ReadPolicy.LINEARIZABLE, Bytes.NONE, to));
@@ -86,7 +86,7 @@ class DiskSimulationTest {
     assertThat(snapshots).as("runs with a snapshot").isGreaterThan(20);
   }
 
-  /** What a member does while a snapshot of its own is on its way to the disk. */
+  /** A member keeps serving while its snapshot is being saved. */
   private static final class Meanwhile implements Observer {
     private boolean saving;
     private int snapshots;
@@ -127,7 +127,7 @@ class DiskSimulationTest {
   }
 
   @Test
-  void aSnapshotThatHasRottedFallsBackToTheOneBeforeAndTheEventsSince() throws IOException {
+  void corruptSnapshotFallsBackToThePreviousOne() throws IOException {
     for (int commands : List.of(20, 40, 60)) {
       try (var sim = one(3).start()) {
         sim.runFor(Duration.ofMillis(450));
@@ -165,7 +165,7 @@ class DiskSimulationTest {
     assertThat(rotten).as("runs with one to fall back to").isGreaterThan(20);
   }
 
-  /** From the second snapshot on there is in each life one to fall back to, of an earlier life. */
+  /** From the second snapshot on, each incarnation has a fallback snapshot of an earlier one. */
   @Test
   void rightAfterAStartThereIsASnapshotToFallBackToAsWell() throws IOException {
     try (var sim = one(5).start()) {
@@ -203,7 +203,7 @@ class DiskSimulationTest {
     return snapshots;
   }
 
-  /** However many entries are one event, whatever says when, and however short the lives are. */
+  /** This holds for any batch size and snapshot trigger, and with frequent restarts. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -234,12 +234,13 @@ class DiskSimulationTest {
     }
   }
 
-  /** So many commands at once, which are one event. */
+  /** Sends this number of commands at once, so that they are one event. */
   private static void batch(Simulation sim, int commands) {
     var answers = new ArrayList<List<Reply>>();
     for (int i = 0; i < commands; i++) {
       var command = Bytes.of("w".repeat(40));
-      answers.add(new Desk(sim).ask("n1", to -> new Propose(Propose.NO_SESSION, 1, command, to)));
+      answers.add(
+          new GroupProbe(sim).ask("n1", to -> new Propose(Propose.NO_SESSION, 1, command, to)));
     }
     sim.eventually(
         Duration.ofSeconds(5), "all are answered", () -> answers.stream().noneMatch(List::isEmpty));

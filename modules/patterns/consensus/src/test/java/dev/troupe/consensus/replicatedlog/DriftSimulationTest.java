@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Clocks of different rates: as different as the settings allow for, and no read is stale; more
- * different, and some are. So the bound is what such reads rest on, and it is not too short.
+ * No read is stale while clock rates differ by at most the configured drift, and some are beyond
+ * it. So these reads depend on that bound, and the bound is sufficient.
  */
 @Timeout(300)
 class DriftSimulationTest {
@@ -45,7 +45,7 @@ class DriftSimulationTest {
                     .collect(Collectors.joining(", "))));
   }
 
-  /** Who reads, while cut off from a majority. */
+  /** The member that serves reads while it is partitioned from the majority. */
   private enum Reader {
     LEADER(3, ReadPolicy.LEASE, Duration.ZERO),
     FOLLOWER(3, ReadPolicy.bounded(BOUND), BOUND),
@@ -64,7 +64,7 @@ class DriftSimulationTest {
     }
   }
 
-  /** What was seen while one member was cut off and the others wrote. */
+  /** The reads and writes while one member was partitioned. */
   private static final class Seen {
     int answered;
     int stale;
@@ -80,7 +80,7 @@ class DriftSimulationTest {
 
   private record Asked(long mustSee, List<Reply> answers) {}
 
-  /** A group with writers at each member, and a reader at one that is cut off from the rest. */
+  /** A group with a writer at each member, and a reader at one partitioned member. */
   private static final class Cut {
     private final Simulation sim;
     private final List<List<Reply>> written = new ArrayList<>();
@@ -92,12 +92,15 @@ class DriftSimulationTest {
       this.sim = sim;
     }
 
-    /** A write at every member, and a read at one: it must see what was answered so long ago. */
+    /**
+     * Writes at every member and reads at one. The read must see the writes that were acknowledged
+     * before its staleness bound.
+     */
     void tick(String reader, Reader who) {
       note();
       var before = answeredAt.floorEntry(sim.time().minus(who.ago));
       long mustSee = before == null ? 0 : before.getValue();
-      var desk = new Desk(sim);
+      var desk = new GroupProbe(sim);
       reads.add(
           new Asked(mustSee, desk.ask(reader, to -> new Read(++id, who.policy, Bytes.NONE, to))));
       for (SimulatedNode node : sim.nodes()) {
@@ -135,8 +138,8 @@ class DriftSimulationTest {
   }
 
   /**
-   * @param slower share by which a clock is slower than all others: the leader's if that one is cut
-   *     off, else the reader's
+   * @param slower the fraction by which one clock is slower than the others: the leader's if the
+   *     leader is partitioned, and otherwise the reader's
    */
   private static Seen run(long seed, Reader who, double slower) {
     try (var sim =
@@ -146,7 +149,7 @@ class DriftSimulationTest {
                 node -> Replicator.create(node, "test", Words::new, settings(who.voters)))
             .start()) {
       sim.runFor(Duration.ofSeconds(2));
-      String leader = new Desk(sim).leader().orElseThrow();
+      String leader = new GroupProbe(sim).leader().orElseThrow();
       String follower = leader.equals("n1") ? "n2" : "n1";
       String reader = who == Reader.LEADER ? leader : follower;
       sim.node(who == Reader.FOLLOWER ? follower : leader).clocks().drift(-slower);
@@ -183,34 +186,34 @@ class DriftSimulationTest {
   }
 
   @Test
-  void aLeaderWhoseClockIsAsSlowAsIsAllowedServesNoStaleRead() {
+  void leaderWithinTheDriftBoundServesNoStaleRead() {
     var seen = sweep(Reader.LEADER, ALLOWED);
     assertThat(seen.answered).isGreaterThan(SEEDS * 150);
     assertThat(seen.stale).isZero();
   }
 
   @Test
-  void aLeaderWhoseClockIsSlowerThanThatServesSome() {
+  void leaderBeyondTheDriftBoundServesStaleReads() {
     assertThat(sweep(Reader.LEADER, 0.3).stale).isPositive();
   }
 
   /** However slow the clock of the leader that a follower asks. */
   @Test
-  void aLinearizableReadRestsOnNoClock() {
+  void linearizableReadDependsOnNoClock() {
     var seen = sweep(Reader.FOLLOWER_BESIDE_THE_LEADER, 0.3);
     assertThat(seen.answered).isGreaterThan(SEEDS * 50);
     assertThat(seen.stale).isZero();
   }
 
   @Test
-  void aFollowerWhoseClockIsAsSlowAsIsAllowedKeepsTheBound() {
+  void followerWithinTheDriftBoundKeepsTheStalenessBound() {
     var seen = sweep(Reader.FOLLOWER, ALLOWED);
     assertThat(seen.answered).isGreaterThan(SEEDS * 100);
     assertThat(seen.stale).isZero();
   }
 
   @Test
-  void aFollowerWhoseClockIsSlowerThanThatDoesNot() {
+  void followerBeyondTheDriftBoundExceedsTheStalenessBound() {
     assertThat(sweep(Reader.FOLLOWER, 0.3).stale).isPositive();
   }
 }

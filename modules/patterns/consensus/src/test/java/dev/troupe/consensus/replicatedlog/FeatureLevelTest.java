@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class FeatureLevelTest {
 
   /** The node acknowledges the whole log and reports this level. */
-  private static void report(Trial leader, String node, int level) {
+  private static void report(MemberFixture leader, String node, int level) {
     long last = leader.protocol.server().log.lastIndex();
     var answer = new AppendAnswer(true, last, last, 0, leader.now, Append.NEVER);
     leader.protocol.receive(
@@ -29,13 +29,13 @@ class FeatureLevelTest {
     leader.flush().store();
   }
 
-  private static int levelAfterHeartbeat(Trial leader) {
-    leader.now += 60 * Trial.MS;
+  private static int levelAfterHeartbeat(MemberFixture leader) {
+    leader.now += 60 * MemberFixture.MS;
     return leader.wakeup().store().protocol.server().members().featureLevel();
   }
 
-  private static Trial raised() {
-    var leader = Trial.established("");
+  private static MemberFixture raised() {
+    var leader = MemberFixture.established("");
     report(leader, "n2", LEVEL_1);
     report(leader, "n3", LEVEL_1);
     assertThat(levelAfterHeartbeat(leader)).isEqualTo(LEVEL_1);
@@ -45,7 +45,7 @@ class FeatureLevelTest {
 
   @Test
   void levelStaysWhileOneMemberReportsNone() {
-    var leader = Trial.established("");
+    var leader = MemberFixture.established("");
     report(leader, "n2", LEVEL_1);
     report(leader, "n3", INITIAL);
     assertThat(levelAfterHeartbeat(leader)).isEqualTo(INITIAL);
@@ -55,7 +55,7 @@ class FeatureLevelTest {
 
   @Test
   void staleReportDoesNotCount() {
-    var leader = Trial.established("");
+    var leader = MemberFixture.established("");
     report(leader, "n3", LEVEL_1);
     for (int beat = 0; beat < 4; beat++) {
       report(leader, "n2", INITIAL);
@@ -77,12 +77,12 @@ class FeatureLevelTest {
   @Test
   void outdatedLearnerIsReportedAndNotPromoted() {
     var leader = raised();
-    Trial.change(leader, List.of("n1", "n2", "n3"), List.of("n4"));
+    MemberFixture.change(leader, List.of("n1", "n2", "n3"), List.of("n4"));
     report(leader, "n2", LEVEL_1);
     report(leader, "n4", INITIAL);
     assertThat(leader.protocol.status(1, leader.now).missing())
         .containsExactly(ReplicatedLog.Missing.outdated(new NodeId("n4"), LEVEL_1));
-    Trial.change(leader, List.of("n1", "n2", "n3", "n4"), List.of());
+    MemberFixture.change(leader, List.of("n1", "n2", "n3", "n4"), List.of());
     assertThat(((Refused) leader.answers.getLast()).why()).contains("n4", "feature level 1");
   }
 
@@ -117,7 +117,7 @@ class FeatureLevelTest {
   void newGroupHasTheNewestLevelFromItsFirstEntry() {
     try (var sim = group(Map.of())) {
       sim.runFor(Duration.ofSeconds(2));
-      var status = new Desk(sim).status("n1").orElseThrow();
+      var status = new GroupProbe(sim).status("n1").orElseThrow();
       assertThat(status.last()).isEqualTo(1);
       assertThat(status.members().featureLevel()).isEqualTo(NEWEST);
     }
@@ -128,13 +128,13 @@ class FeatureLevelTest {
     var maxLevels = new TreeMap<>(Map.of("n3", INITIAL));
     try (var sim = group(maxLevels)) {
       sim.runFor(Duration.ofSeconds(2));
-      assertThat(new Desk(sim).status("n1").orElseThrow().members().featureLevel()).isZero();
+      assertThat(new GroupProbe(sim).status("n1").orElseThrow().members().featureLevel()).isZero();
       for (int level : List.of(NEWEST, INITIAL)) {
         maxLevels.put("n3", level);
         sim.node("n3").crash();
         sim.node("n3").restart();
         sim.runFor(Duration.ofSeconds(2));
-        var status = new Desk(sim).status("n3").orElseThrow();
+        var status = new GroupProbe(sim).status("n3").orElseThrow();
         assertThat(status.members().featureLevel()).isEqualTo(NEWEST);
       }
     }

@@ -97,7 +97,7 @@ final class Figure3 {
     }
   }
 
-  /** What is committed in a term is in the logs of the leaders of all later terms. §5.4 */
+  /** An entry committed in a term is in the logs of the leaders of all later terms (§5.4). */
   private void leaderCompleteness(Server server) {
     committed.forEach(
         (index, commitment) -> {

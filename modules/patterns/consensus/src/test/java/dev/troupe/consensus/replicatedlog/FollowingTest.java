@@ -1,8 +1,8 @@
 package dev.troupe.consensus.replicatedlog;
 
-import static dev.troupe.consensus.replicatedlog.Trial.MS;
-import static dev.troupe.consensus.replicatedlog.Trial.append;
-import static dev.troupe.consensus.replicatedlog.Trial.entry;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.MS;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.append;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -24,34 +24,34 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a follower takes, acknowledges, cuts and answers. */
+/** How a follower appends, acknowledges and truncates entries, and serves reads. */
 class FollowingTest {
 
-  private static Trial withLog(Entry... entries) {
+  private static MemberFixture withLog(Entry... entries) {
     long term = entries[entries.length - 1].term();
     var stored = new StoredLog.Image(term, Optional.empty(), Optional.empty(), List.of(entries));
-    return new Trial("n1", "", stored);
+    return new MemberFixture("n1", "", stored);
   }
 
-  private static AppendAnswer answer(Trial follower) {
+  private static AppendAnswer answer(MemberFixture follower) {
     return follower.sentTo("n2", AppendAnswer.class).getLast();
   }
 
   @Test
   void anAcknowledgementWaitsForTheDisk() {
-    var follower = new Trial("").hear("n2", 1, append(0, 0, 0, entry(1, 1)));
+    var follower = new MemberFixture("").hear("n2", 1, append(0, 0, 0, entry(1, 1)));
     assertThat(follower.sentTo("n2")).isEmpty();
     assertThat(answer(follower.store()).match()).isEqualTo(1);
   }
 
   @Test
   void aHeartbeatDoesNotAcknowledgeWhatIsOnlyInMemory() {
-    var follower = new Trial("").hear("n2", 1, append(0, 0, 0, entry(1, 1)));
+    var follower = new MemberFixture("").hear("n2", 1, append(0, 0, 0, entry(1, 1)));
     follower.hear("n2", 1, append(1, 1, 0));
     assertThat(answer(follower).match()).isZero();
   }
 
-  /** What comes after may be another leader's. */
+  /** Later entries may be from another leader. */
   @Test
   void followerAcknowledgesOnlyTheVerifiedPrefix() {
     var follower = withLog(entry(1, 1), entry(2, 1), entry(3, 1));
@@ -70,7 +70,7 @@ class FollowingTest {
 
   @Test
   void lateMessageDoesNotTruncateAcknowledgedEntries() {
-    var follower = new Trial("");
+    var follower = new MemberFixture("");
     follower.hear("n2", 1, append(0, 0, 0, entry(1, 1), entry(2, 1), entry(3, 1))).store();
     follower.hear("n2", 1, append(0, 0, 0, entry(1, 1))).store();
     assertThat(follower.protocol.server().log.lastIndex()).isEqualTo(3);
@@ -88,7 +88,7 @@ class FollowingTest {
 
   @Test
   void replacedWriteInFlightIsNotAcknowledged() {
-    var follower = new Trial("");
+    var follower = new MemberFixture("");
     follower.hear("n2", 1, append(0, 0, 0, entry(1, 1), entry(2, 1)));
     follower.hear("n3", 2, append(0, 0, 0, entry(1, 2)));
     assertThat(follower.protocol.server().disk.lastIndex()).isZero();
@@ -109,15 +109,15 @@ class FollowingTest {
 
   @Test
   void committedEntryIsNeverReplaced() {
-    var follower = new Trial("").hear("n2", 1, append(0, 0, 1, entry(1, 1))).store();
+    var follower = new MemberFixture("").hear("n2", 1, append(0, 0, 1, entry(1, 1))).store();
     assertThatIllegalStateException()
         .isThrownBy(() -> follower.hear("n3", 2, append(0, 0, 0, entry(1, 2))))
         .withMessageContaining("committed");
   }
 
   @Test
-  void anOlderLeaderIsRefusedAndToldOfTheNewerTerm() {
-    var follower = new Trial("").hear("n2", 5, append(0, 0, 0)).store();
+  void staleLeaderIsRejectedWithTheNewerTerm() {
+    var follower = new MemberFixture("").hear("n2", 5, append(0, 0, 0)).store();
     follower.hear("n3", 4, append(0, 0, 0, entry(1, 4))).store();
     assertThat(follower.sentTo("n3", AppendAnswer.class).getLast().accepted()).isFalse();
     assertThat(follower.protocol.server().log.lastIndex()).isZero();
@@ -125,7 +125,7 @@ class FollowingTest {
 
   @Test
   void twoLeadersInOneTermAreReportedNeverBothFollowed() {
-    var follower = new Trial("").hear("n2", 1, append(0, 0, 0, entry(1, 1))).store();
+    var follower = new MemberFixture("").hear("n2", 1, append(0, 0, 0, entry(1, 1))).store();
     follower.hear("n3", 1, append(0, 0, 0, new Entry(1, 1, new Entry.Blank())));
     assertThat(follower.reports).contains("two-leaders-in-one-term");
     assertThat(follower.protocol.server().log.get(1)).isEqualTo(entry(1, 1));
@@ -135,7 +135,7 @@ class FollowingTest {
 
   @Test
   void aFollowerNamesTheLeaderAndTakesNoCommand() {
-    var follower = new Trial("").hear("n2", 1, append(0, 0, 0));
+    var follower = new MemberFixture("").hear("n2", 1, append(0, 0, 0));
     follower.request(new Propose(0, 3, Bytes.of("x"), null));
     assertThat(follower.answers).containsExactly(new NotLeader(3, Optional.of(new NodeId("n2"))));
   }
@@ -148,7 +148,7 @@ class FollowingTest {
 
   @Test
   void followerReadWaitsForItsReadIndex() {
-    var follower = new Trial("").hear("n2", 1, append(0, 0, 0));
+    var follower = new MemberFixture("").hear("n2", 1, append(0, 0, 0));
     follower.request(read(ReadPolicy.LINEARIZABLE));
     var ask = follower.sentTo("n2", AskReadIndex.class).getFirst();
     follower.hear("n2", 1, new ReadIndex(ask.id(), 1));
@@ -170,7 +170,7 @@ class FollowingTest {
 
   @Test
   void readIndexForAnEarlierIncarnationIsIgnored() {
-    var follower = new Trial("").hear("n2", 1, append(0, 0, 0)).store();
+    var follower = new MemberFixture("").hear("n2", 1, append(0, 0, 0)).store();
     follower.request(read(ReadPolicy.LINEARIZABLE));
     long former = follower.sentTo("n2", AskReadIndex.class).getFirst().id();
     follower.hear("n2", 1, new ReadIndex(former + 1, 0));
@@ -178,8 +178,8 @@ class FollowingTest {
   }
 
   @Test
-  void aBoundedReadIsAsOldAsTheLeadersEchoSaysAndNoOlder() {
-    var follower = new Trial("max-clock-drift = 0").hear("n2", 1, append(0, 0, 0));
+  void boundedReadMeasuresStalenessFromTheLeadersEcho() {
+    var follower = new MemberFixture("max-clock-drift = 0").hear("n2", 1, append(0, 0, 0));
     var bounded = ReadPolicy.bounded(Duration.ofMillis(100));
     follower.request(read(bounded));
     assertThat(follower.answers.removeFirst()).as("no echo yet").isInstanceOf(Refused.class);
@@ -192,10 +192,10 @@ class FollowingTest {
     assertThat(follower.request(read(bounded)).answers.removeFirst()).isInstanceOf(Refused.class);
   }
 
-  /** The writers' clocks may be faster than this member's: what it calls 80 ms may be 100. */
+  /** The writers' clocks may be faster than this member's, so its 80 ms may be their 100 ms. */
   @Test
   void stalenessBoundAllowsForClockDrift() {
-    var follower = new Trial("max-clock-drift = 0.2").hear("n2", 1, append(0, 0, 0));
+    var follower = new MemberFixture("max-clock-drift = 0.2").hear("n2", 1, append(0, 0, 0));
     long stamp = answer(follower).answeredAt();
     follower.hear("n2", 1, new Append(0, 0, List.of(), 0, 2, stamp));
     var bounded = ReadPolicy.bounded(Duration.ofMillis(100));
@@ -207,7 +207,7 @@ class FollowingTest {
 
   @Test
   void echoIsIgnoredUntilItsCommitIndexIsApplied() {
-    var follower = new Trial("").hear("n2", 1, append(0, 0, 0));
+    var follower = new MemberFixture("").hear("n2", 1, append(0, 0, 0));
     long stamp = answer(follower).answeredAt();
     follower.hear("n2", 1, new Append(0, 0, List.of(), 5, 2, stamp));
     follower.request(read(ReadPolicy.bounded(Duration.ofSeconds(9))));
@@ -216,7 +216,7 @@ class FollowingTest {
 
   @Test
   void echoFromAnEarlierIncarnationIsIgnored() {
-    var follower = new Trial("").hear("n2", 1, append(0, 0, 0));
+    var follower = new MemberFixture("").hear("n2", 1, append(0, 0, 0));
     long stamp = answer(follower).answeredAt();
     for (long other : new long[] {stamp + MS, stamp - 2_000 * MS, 0, 1_000 * MS, Long.MAX_VALUE}) {
       follower.hear("n2", 1, new Append(0, 0, List.of(), 0, 2, other));
@@ -239,13 +239,13 @@ class FollowingTest {
         1);
   }
 
-  /** What another member has after ten commands. */
+  /** Another member's snapshot after ten commands. */
   private static Snapshot snapshot() {
     return snapshot(10);
   }
 
   private static Snapshot snapshot(int commands) {
-    var other = new Trial("");
+    var other = new MemberFixture("");
     for (int i = 1; i <= commands; i++) {
       other.hear("n2", 1, append(i - 1, i == 1 ? 0 : 1, i, entry(i, 1)));
     }
@@ -257,7 +257,7 @@ class FollowingTest {
   void aSnapshotIsInstalledWhenItIsWholeAndAcknowledgedWhenItIsOnDisk() {
     var snapshot = snapshot();
     int size = snapshot.image().length();
-    var follower = new Trial("").hear("n2", 1, chunk(snapshot, 0, 20));
+    var follower = new MemberFixture("").hear("n2", 1, chunk(snapshot, 0, 20));
     assertThat(follower.commit()).isZero();
     follower.hear("n2", 1, chunk(snapshot, 30, size));
     assertThat(follower.commit()).as("a piece is missing").isZero();
@@ -269,11 +269,12 @@ class FollowingTest {
     assertThat(follower.restart().words.words()).hasSize(10);
   }
 
-  /** Until then the disk has another log, of which no more is sure than what was committed. */
+  /** Until then the disk has another log, of which only the committed prefix is known to match. */
   @Test
   void entriesReplacedByASnapshotDoNotAcknowledgeIt() {
     var snapshot = snapshot();
-    var follower = new Trial("").hear("n3", 1, append(0, 0, 1, entry(1, 1), entry(2, 1))).store();
+    var follower =
+        new MemberFixture("").hear("n3", 1, append(0, 0, 1, entry(1, 1), entry(2, 1))).store();
     follower.hear("n2", 2, chunk(snapshot, 0, snapshot.image().length()));
     follower.hear("n2", 2, append(2, 2, 10));
     assertThat(answer(follower).match()).isEqualTo(1);
@@ -286,7 +287,7 @@ class FollowingTest {
   void chunksOfTwoSnapshotsAreNotMixed() {
     var newer = snapshot(11);
     int size = newer.image().length();
-    var follower = new Trial("").hear("n2", 1, chunk(snapshot(), 0, 20));
+    var follower = new MemberFixture("").hear("n2", 1, chunk(snapshot(), 0, 20));
     follower.hear("n2", 1, chunk(newer, 20, size));
     assertThat(follower.commit()).isZero();
     follower.hear("n2", 1, chunk(newer, 0, 20)).hear("n2", 1, chunk(newer, 20, size));
@@ -297,7 +298,7 @@ class FollowingTest {
   void chunksFromTwoLeadersAreNotMixed() {
     var snapshot = snapshot();
     int size = snapshot.image().length();
-    var follower = new Trial("").hear("n2", 1, chunk(snapshot, 0, 20));
+    var follower = new MemberFixture("").hear("n2", 1, chunk(snapshot, 0, 20));
     follower.hear("n3", 2, chunk(snapshot, 20, size));
     assertThat(follower.commit()).isZero();
     follower.hear("n3", 2, chunk(snapshot, 0, 20)).hear("n3", 2, chunk(snapshot, 20, size));
@@ -307,7 +308,7 @@ class FollowingTest {
   @Test
   void anOldSnapshotChangesNothing() {
     var snapshot = snapshot();
-    var follower = new Trial("");
+    var follower = new MemberFixture("");
     for (int i = 1; i <= 11; i++) {
       follower.hear("n2", 1, append(i - 1, i == 1 ? 0 : 1, i, entry(i, 1)));
     }

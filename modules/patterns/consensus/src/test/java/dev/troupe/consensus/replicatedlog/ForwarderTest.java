@@ -25,16 +25,16 @@ class ForwarderTest {
 
   private static final ReplicatedLogSettings SETTINGS = Settings.of("voters = [n1, n2, n3]");
 
-  private static final Duration PATIENCE = Duration.ofMillis(2010);
+  private static final Duration TIMEOUT = Duration.ofMillis(2010);
 
-  /** A member, and somebody on its node who asks; what that one is told is kept. */
+  /** A member, and a client on the same node whose replies are recorded. */
   private static Behavior<Object> asker(NodeContext node, List<Reply> told) {
     return Behaviors.setup(
         context -> {
           var member =
               context.spawn(Replicator.create(node, "test", Words::new, SETTINGS), "member");
           var forwarder =
-              context.spawn(Forwarder.create(node, "test", member, PATIENCE), "forwarder");
+              context.spawn(Forwarder.create(node, "test", member, TIMEOUT), "forwarder");
           return Behaviors.receiveMessage(
               message -> {
                 switch (message) {
@@ -91,7 +91,7 @@ class ForwarderTest {
       sim.runFor(Duration.ofSeconds(4));
       var leader = leader(sim);
       if (leader.equals("n3")) {
-        return; // or who asks would be gone too
+        return; // or the client would be gone too
       }
       sim.node("n3").tell(2L);
       sim.node(leader).crash();

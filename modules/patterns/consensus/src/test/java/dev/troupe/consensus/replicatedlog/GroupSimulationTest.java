@@ -48,15 +48,15 @@ class GroupSimulationTest {
         Settings.small(
             "voters = [n1, n2, n3, n4, n5], snapshot-every-entries = 25, max-sessions = 20");
     long[] clock = {0};
-    var deeds = new Deeds(HistoryRecorder.inMemory(() -> clock[0]));
+    var deeds = new ClientHistory(HistoryRecorder.inMemory(() -> clock[0]));
     try (var sim =
         Simulation.seeded(seed)
             .nodes(
                 5,
                 node -> Replicator.create(node, "test", Registers::new, settings, deeds.observer()))
-            .node("c1", node -> Customer.create(node, FIVE, deeds))
-            .node("c2", node -> Customer.create(node, FIVE, deeds))
-            .node("c3", node -> Customer.create(node, FIVE, deeds))
+            .node("c1", node -> RetryingClient.create(node, FIVE, deeds))
+            .node("c2", node -> RetryingClient.create(node, FIVE, deeds))
+            .node("c3", node -> RetryingClient.create(node, FIVE, deeds))
             .config("troupe.journal { segment-size = 16KiB, checkpoint-interval = 8KiB }")
             .start()) {
       sim.always(
@@ -79,7 +79,7 @@ class GroupSimulationTest {
     }
   }
 
-  private static void judge(Simulation sim, Deeds deeds) {
+  private static void judge(Simulation sim, ClientHistory deeds) {
     var linear = new Linearizability(LinearModels.named("cas-register").orElseThrow());
     var verdict = linear.check(deeds.history.history());
     assertThat(verdict.verdict()).as("%s %s", verdict, verdict.evidence()).isEqualTo(Verdict.HOLDS);
@@ -89,7 +89,7 @@ class GroupSimulationTest {
     }
   }
 
-  /** Everything that was applied, as this member tells it. */
+  /** Returns all applied commands, as this member reports them. */
   private static List<String> done(Simulation sim, String member) {
     List<Reply> answers = new ArrayList<>();
     sim.node(member)
@@ -118,7 +118,7 @@ class GroupSimulationTest {
     var history = HistoryRecorder.inMemory(() -> clock[0]++);
     int process = 0;
     for (String word : asked) {
-      history.invoke(process, "request", Deeds.JSON.textNode(word));
+      history.invoke(process, "request", ClientHistory.JSON.textNode(word));
       if (applied.contains(word)) {
         history.ok(process);
       } else {
@@ -126,8 +126,8 @@ class GroupSimulationTest {
       }
       process++;
     }
-    history.invoke(process, "read", Deeds.JSON.nullNode());
-    ArrayNode all = Deeds.JSON.arrayNode();
+    history.invoke(process, "read", ClientHistory.JSON.nullNode());
+    ArrayNode all = ClientHistory.JSON.arrayNode();
     done.forEach(all::add);
     history.ok(process, all);
     var verdict = new ExactlyOnce().check(history.history());

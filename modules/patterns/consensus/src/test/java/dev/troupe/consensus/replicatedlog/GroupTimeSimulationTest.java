@@ -82,7 +82,7 @@ class GroupTimeSimulationTest {
   private static final class Group implements Observer, AutoCloseable {
 
     final Simulation sim;
-    final Desk desk;
+    final GroupProbe desk;
     boolean expired;
     private final Map<Entry, Long> appendedAtMillis = new HashMap<>();
     private final List<String> jumps = new ArrayList<>();
@@ -97,7 +97,7 @@ class GroupTimeSimulationTest {
                       Replicator.create(
                           node, "test", () -> new OneLease(() -> expired = true), settings, this))
               .start();
-      desk = new Desk(sim);
+      desk = new GroupProbe(sim);
     }
 
     @Override
@@ -125,12 +125,13 @@ class GroupTimeSimulationTest {
 
     void grant(Duration ttl) {
       var command = Bytes.of(Long.toString(ttl.toMillis()));
-      desk.insist(Applied.class, TIMEOUT, to -> new Propose(Propose.NO_SESSION, 1, command, to));
+      desk.retryUntil(
+          Applied.class, TIMEOUT, to -> new Propose(Propose.NO_SESSION, 1, command, to));
       expired = false;
     }
 
     void transferTo(String node) {
-      desk.insist(
+      desk.retryUntil(
           Transferred.class, TIMEOUT, to -> new TransferLeadership(1, new NodeId(node), to));
     }
 

@@ -1,6 +1,6 @@
 package dev.troupe.consensus.replicatedlog;
 
-import static dev.troupe.consensus.replicatedlog.Trial.MS;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.consensus.replicatedlog.Letter.Append;
@@ -38,7 +38,7 @@ class GroupTimeTest {
   }
 
   private static long timeAtElectionAfter(long... announced) {
-    var member = new Trial("");
+    var member = new MemberFixture("");
     for (int term = 1; term <= announced.length; term++) {
       member.hear("n2", term, new Append(0, 0, List.of(), 0, 1, Append.NEVER, announced[term - 1]));
     }

@@ -1,7 +1,7 @@
 package dev.troupe.consensus.replicatedlog;
 
-import static dev.troupe.consensus.replicatedlog.Trial.append;
-import static dev.troupe.consensus.replicatedlog.Trial.entry;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.append;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.consensus.replicatedlog.Letter.RequestVote;
@@ -17,7 +17,7 @@ class LargeTermsTest {
 
   @Test
   void aTermBeyond32BitsIsNewerThanASmallOne() {
-    var member = new Trial("").at(1_300).hear("n2", 7, append(0, 0, 0)).store();
+    var member = new MemberFixture("").at(1_300).hear("n2", 7, append(0, 0, 0)).store();
     member.hear("n3", LARGE, append(0, 0, 0)).store();
     assertThat(member.term()).isEqualTo(LARGE);
     member.hear("n2", 7, append(0, 0, 0)).store();
@@ -28,7 +28,7 @@ class LargeTermsTest {
   void aLogThatEndsInATermBeyond32BitsIsNewerThanOneOfASmallTerm() {
     var stored =
         new StoredLog.Image(LARGE, Optional.empty(), Optional.empty(), List.of(entry(1, LARGE)));
-    var voter = new Trial("n1", "", stored).at(1_300);
+    var voter = new MemberFixture("n1", "", stored).at(1_300);
     voter.hear("n2", LARGE + 1, new RequestVote(50, 7, false)).store();
     assertThat(voter.sentTo("n2")).containsExactly(new Vote(false));
   }

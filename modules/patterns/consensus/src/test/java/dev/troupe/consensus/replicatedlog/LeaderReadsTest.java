@@ -1,9 +1,9 @@
 package dev.troupe.consensus.replicatedlog;
 
-import static dev.troupe.consensus.replicatedlog.Trial.MS;
-import static dev.troupe.consensus.replicatedlog.Trial.append;
-import static dev.troupe.consensus.replicatedlog.Trial.entry;
-import static dev.troupe.consensus.replicatedlog.Trial.established;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.MS;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.append;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.entry;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.established;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.consensus.replicatedlog.Letter.Append;
@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a leader answers to readers, for how long it may lead, and when it gives up. */
+/** How a leader serves reads, how long its lease lasts, and when it steps down. */
 class LeaderReadsTest {
 
   private static Read read(ReadPolicy policy) {
@@ -33,7 +33,7 @@ class LeaderReadsTest {
   }
 
   @Test
-  void aLinearizableReadIsAnsweredByNoMajorityThatWasHeardBefore() {
+  void linearizableReadNeedsAFreshQuorum() {
     var leader = established("");
     leader.now += MS;
     leader.request(read(ReadPolicy.LINEARIZABLE)).flush();
@@ -48,7 +48,7 @@ class LeaderReadsTest {
   @Test
   void noReadIsAnsweredBeforeAnEntryOfTheLeadersOwnTermIsCommitted() {
     var stored = new StoredLog.Image(1, Optional.empty(), Optional.empty(), List.of(entry(1, 1)));
-    var leader = new Trial("n1", "", stored).lead();
+    var leader = new MemberFixture("n1", "", stored).lead();
     leader.request(read(ReadPolicy.LINEARIZABLE)).request(read(ReadPolicy.LEASE)).flush();
     leader.now += MS;
     leader.accept("n2", 1).hear("n3", 2, new AskReadIndex(77, true));
@@ -63,7 +63,7 @@ class LeaderReadsTest {
   }
 
   @Test
-  void theLeaseRunsFromTheSendingAndThenAMajorityIsAsked() {
+  void leaseCountsFromTheSendingTime() {
     var leader = established("");
     long sentAt = leader.now;
     leader.now += 60 * MS;
@@ -77,8 +77,8 @@ class LeaderReadsTest {
   }
 
   @Test
-  void aSingleVoterIsToldOfItsLeaseForAsLongAsItLeads() {
-    var alone = new Trial("voters = [n1]");
+  void singleVoterKeepsRenewingItsLease() {
+    var alone = new MemberFixture("voters = [n1]");
     alone.now = alone.protocol.wakeAt();
     alone.wakeup().store().flush().store();
     assertThat(alone.role()).isEqualTo(Role.LEADER);
@@ -92,7 +92,7 @@ class LeaderReadsTest {
     }
   }
 
-  /** That letter may be late; whoever obeys it is voted for in spite of the lease. */
+  /** That message may be delayed, and its recipient then wins votes in spite of the lease. */
   @Test
   void leaderHasNoLeaseAfterSendingTimeoutNow() {
     var leader = established("").accept("n2", 1);
@@ -121,7 +121,7 @@ class LeaderReadsTest {
   }
 
   @Test
-  void aLeaderThatNobodyAnswersStepsDown() {
+  void leaderWithoutAQuorumStepsDown() {
     var leader = established("");
     leader.now += 199 * MS;
     assertThat(leader.wakeup().role()).isEqualTo(Role.LEADER);
@@ -151,7 +151,7 @@ class LeaderReadsTest {
     leader.hear("n3", 1, new AskReadIndex(77, false));
     assertThat(leader.sentTo("n3", ReadIndex.class))
         .containsExactly(new ReadIndex(77, ReadIndex.NONE));
-    var follower = new Trial("max-waiting-entries = 2").hear("n2", 1, append(0, 0, 0));
+    var follower = new MemberFixture("max-waiting-entries = 2").hear("n2", 1, append(0, 0, 0));
     for (int i = 0; i < 3; i++) {
       follower.request(read(ReadPolicy.LEASE));
     }

@@ -1,11 +1,11 @@
 package dev.troupe.consensus.replicatedlog;
 
-import static dev.troupe.consensus.replicatedlog.Trial.MS;
-import static dev.troupe.consensus.replicatedlog.Trial.append;
-import static dev.troupe.consensus.replicatedlog.Trial.change;
-import static dev.troupe.consensus.replicatedlog.Trial.command;
-import static dev.troupe.consensus.replicatedlog.Trial.entry;
-import static dev.troupe.consensus.replicatedlog.Trial.established;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.MS;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.append;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.change;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.command;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.entry;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.established;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.consensus.replicatedlog.Letter.Append;
@@ -34,7 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a leader sends, counts, commits and answers. */
+/** How a leader replicates and commits entries, and replies to clients. */
 class LeadingTest {
 
   // Committing
@@ -62,7 +62,7 @@ class LeadingTest {
     var stored =
         new StoredLog.Image(
             1, Optional.empty(), Optional.empty(), List.of(entry(1, 1), entry(2, 1)));
-    var leader = new Trial("n1", "", stored).lead();
+    var leader = new MemberFixture("n1", "", stored).lead();
     leader.accept("n2", 2).accept("n3", 2);
     assertThat(leader.commit()).isZero();
     assertThat(leader.accept("n2", 3).commit()).isEqualTo(3);
@@ -77,7 +77,7 @@ class LeadingTest {
     assertThat(leader.commit()).isEqualTo(2);
   }
 
-  /** In the log it would end every member, and again at each restart. */
+  /** In the log it would stop every member, and again after each restart. */
   @Test
   void aCommandThatTheStateMachineCannotReadIsRefusedBeforeItIsInTheLog() {
     var leader = established("");
@@ -98,7 +98,7 @@ class LeadingTest {
   // Sending
 
   /**
-   * Small batches cost what large ones do: whoever comes early waits for the disk, not the rest.
+   * A small batch costs as much as a large one. Commands wait for the disk, not for more commands.
    */
   @Test
   void commandsDuringAWriteFormTheNextBatch() {
@@ -124,7 +124,7 @@ class LeadingTest {
   }
 
   @Test
-  void aPipelineIsBoundedAndWhatWaitsGoesInOneBatch() {
+  void fullPipelineSendsTheBacklogAsOneBatch() {
     var leader = established("pipeline-depth = 2, batch-entries = 100");
     leader.accept("n2", 1);
     for (int i = 1; i <= 8; i++) {
@@ -177,7 +177,7 @@ class LeadingTest {
   }
 
   @Test
-  void tooManyBytesThatWaitAreRefused() {
+  void commandBeyondTheUncommittedBytesIsRejected() {
     var leader = established("max-waiting-bytes = 200, max-command-bytes = 100");
     leader.request(new Propose(0, 1, new Bytes(new byte[100]), null));
     leader.request(new Propose(0, 2, new Bytes(new byte[100]), null));
@@ -197,7 +197,7 @@ class LeadingTest {
   }
 
   @Test
-  void aCommandThatNoMajorityTakesInTimeIsUnknown() {
+  void commandThatTimesOutIsUnknown() {
     var leader = established("").request(command(1)).flush();
     for (int i = 0; i < 25; i++) {
       leader.now += 50 * MS;
@@ -269,7 +269,7 @@ class LeadingTest {
     assertThat(leader.answers).singleElement().isInstanceOf(Applied.class);
   }
 
-  private static long lease(Trial leader) {
+  private static long lease(MemberFixture leader) {
     return leader.protocol.status(0, leader.now).lease().toNanos();
   }
 
@@ -285,7 +285,7 @@ class LeadingTest {
     assertThat(leader.sentTo("n3", TimeoutNow.class)).isEmpty();
   }
 
-  /** What has entries is answered when they are on disk; who leads is to be known sooner. */
+  /** Entries are acknowledged only once they are on disk, and the lease must not wait for that. */
   @Test
   void entriesDoNotTakeTheHeartbeatsPlace() {
     var leader = established("").request(command(1));
@@ -299,8 +299,8 @@ class LeadingTest {
 
   // Stragglers
 
-  /** A leader that n2 follows and n3 does not, after so many commands. */
-  private static Trial withStraggler(int commands) {
+  /** A leader with this number of commands, which n2 acknowledges and n3 does not. */
+  private static MemberFixture withStraggler(int commands) {
     var leader = established("snapshot-chunk-bytes = 10");
     for (int i = 1; i <= commands; i++) {
       leader.now += MS;
@@ -310,7 +310,7 @@ class LeadingTest {
     return leader;
   }
 
-  private static void snapshotSaved(Trial leader) {
+  private static void snapshotSaved(MemberFixture leader) {
     leader.store();
     leader.disk.image().snapshot().ifPresent(s -> leader.protocol.snapshotSaved(s.index()));
   }

@@ -34,7 +34,7 @@ import org.apache.pekko.persistence.testkit.javadsl.PersistenceTestKit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The body that remembers: says what is on disk, serializes all of it, fails loudly. */
+/** The log store reports what is durable, serializes all its data, and stops on a failure. */
 class LogStoreTest {
 
   private static final NodeId N2 = new NodeId("n2");
@@ -45,7 +45,7 @@ class LogStoreTest {
           .withVerifyCommands(false)
           .withVerifyState(false);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private final ActorTestKit kit =
       ActorTestKit.create(
@@ -75,7 +75,7 @@ class LogStoreTest {
     var events =
         List.<Event>of(
             new Event.VoteCast(3, N2),
-            new Event.Appended(List.of(Trial.entry(1, 3), Trial.entry(2, 3))));
+            new Event.Appended(List.of(MemberFixture.entry(1, 3), MemberFixture.entry(2, 3))));
     assertThat(store.runCommand(new Store(2, events, Optional.empty())).events()).isEqualTo(events);
     replicator.expectMessage(new Stored(2));
     store.restart();
@@ -96,7 +96,7 @@ class LogStoreTest {
             3,
             List.of(
                 new Event.TermStarted(3),
-                new Event.Appended(List.of(Trial.entry(1, 3), Trial.entry(2, 3))),
+                new Event.Appended(List.of(MemberFixture.entry(1, 3), MemberFixture.entry(2, 3))),
                 new Event.Compacted(1, 3)),
             Optional.of(Taken.of(snapshot))));
     replicator.expectMessage(new Stored(3));
@@ -105,10 +105,10 @@ class LogStoreTest {
     store.restart(); // from the snapshot alone
     var image = replicator.expectMessageClass(Recovered.class).stored();
     assertThat(image.snapshot()).contains(snapshot);
-    assertThat(image.entries()).containsExactly(Trial.entry(2, 3));
+    assertThat(image.entries()).containsExactly(MemberFixture.entry(2, 3));
   }
 
-  /** Both may be under way: one of this member's own, and then a leader's. */
+  /** Two snapshots can be in flight: this member's own, and then the leader's. */
   @Test
   void aSnapshotThatANewerOneOvertookDeletesNoEvents() {
     EventSourcedBehaviorTestKit<Store, Event, StoredLog> store =
@@ -119,7 +119,8 @@ class LogStoreTest {
     store.runCommand(
         new Store(
             2,
-            List.of(new Event.Appended(List.of(Trial.entry(1, 3))), new Event.Compacted(1, 3)),
+            List.of(
+                new Event.Appended(List.of(MemberFixture.entry(1, 3))), new Event.Compacted(1, 3)),
             Optional.of(new Taken(1, 3, members, written::join))));
     replicator.expectMessage(new Stored(2));
     var leaders = new Snapshot(9, 3, members, Bytes.of("leader's"));
@@ -153,7 +154,8 @@ class LogStoreTest {
     store.runCommand(
         new Store(
             2,
-            List.of(new Event.Appended(List.of(Trial.entry(1, 3))), new Event.Compacted(1, 3)),
+            List.of(
+                new Event.Appended(List.of(MemberFixture.entry(1, 3))), new Event.Compacted(1, 3)),
             Optional.of(broken)));
     replicator.expectMessage(new Stored(2));
     assertThat(replicator.expectMessageClass(Internal.SnapshotFailed.class).why())
@@ -163,7 +165,7 @@ class LogStoreTest {
   }
 
   @Test
-  void aDiskThatFailsEndsTheMemberAndNothingIsAcknowledged() {
+  void diskFailureStopsTheMemberWithoutAnAcknowledgement() {
     var directory = new TestNode.Directory();
     var n1 = new TestNode("n1", directory, 1);
     var peer = kit.createTestProbe(ReplicatedLog.Command.class);
@@ -174,9 +176,9 @@ class LogStoreTest {
     var journal = PersistenceTestKit.create(kit.system());
     journal.expectNextPersistedClass("replicated-log-test|n1", Event.Identified.class);
     journal.failNextPersisted("replicated-log-test|n1");
-    var append = new Append(0, 0, List.of(Trial.entry(1, 1)), 0, 1, Append.NEVER);
+    var append = new Append(0, 0, List.of(MemberFixture.entry(1, 1)), 0, 1, Append.NEVER);
     member.tell(new Letter("test", N2, 1, append));
-    kit.createTestProbe().expectTerminated(member, PATIENCE);
+    kit.createTestProbe().expectTerminated(member, TIMEOUT);
     peer.expectNoMessage();
     assertThat(n1.traced()).contains("log-store-ended");
   }
@@ -190,7 +192,7 @@ class LogStoreTest {
     var member = kit.spawn(Replicator.create(n1, "test", Words::new, settings));
     var client = kit.createTestProbe(Reply.class);
     client.awaitAssert(
-        PATIENCE,
+        TIMEOUT,
         () -> {
           member.tell(new GetStatus(1, client.getRef()));
           assertThat(client.expectMessageClass(Status.class).commit()).isEqualTo(1);
@@ -198,7 +200,7 @@ class LogStoreTest {
         });
     PersistenceTestKit.create(kit.system()).failNextPersisted("replicated-log-test|n1");
     member.tell(new Propose(0, 2, Bytes.of("x"), client.getRef()));
-    client.expectMessageClass(ReplicatedLog.Unknown.class, PATIENCE);
+    client.expectMessageClass(ReplicatedLog.Unknown.class, TIMEOUT);
   }
 
   @Test
@@ -223,7 +225,7 @@ class LogStoreTest {
             new Letter.PreVoteAnswer(1, true),
             new Letter.RequestVote(1, 2, true),
             new Letter.Vote(true),
-            new Append(1, 2, List.of(Trial.entry(2, 2)), 1, Long.MAX_VALUE, Append.NEVER),
+            new Append(1, 2, List.of(MemberFixture.entry(2, 2)), 1, Long.MAX_VALUE, Append.NEVER),
             new Letter.AppendAnswer(true, 1, 2, 3, 4, 5),
             new Letter.Chunk(1, 2, members, 3, 0, new Bytes(new byte[] {1, -1, 0}), 4),
             new Letter.ChunkAnswer(1, 2, 3),
@@ -256,7 +258,7 @@ class LogStoreTest {
             new ReplicatedLog.Refused(1, "why"),
             new ReplicatedLog.Refused(1, "why", true),
             new ReplicatedLog.Refused(1, "why", true, true),
-            new Trial("").lead().protocol.status(1, 0))
+            new MemberFixture("").lead().protocol.status(1, 0))
         .forEach(message -> utils.verifySerialization(message, true));
   }
 
@@ -269,7 +271,7 @@ class LogStoreTest {
     var member = kit.spawn(Replicator.create(node, "test", Words::new, settings));
     var client = kit.createTestProbe(Reply.class);
     client.awaitAssert(
-        PATIENCE,
+        TIMEOUT,
         () -> {
           member.tell(new GetStatus(1, client.getRef()));
           assertThat(client.expectMessageClass(Status.class).commit()).isEqualTo(1);

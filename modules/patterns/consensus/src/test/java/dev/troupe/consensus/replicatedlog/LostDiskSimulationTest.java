@@ -31,8 +31,8 @@ class LostDiskSimulationTest {
   /** The reply counts all words, so it shows that none was lost. */
   private void write(Simulation sim) {
     var applied =
-        new Desk(sim)
-            .insist(
+        new GroupProbe(sim)
+            .retryUntil(
                 Applied.class,
                 Duration.ofSeconds(10),
                 to -> new Propose(Propose.NO_SESSION, 1, Bytes.of("word"), to));
@@ -40,7 +40,7 @@ class LostDiskSimulationTest {
   }
 
   private static SimulatedNode leader(Simulation sim) {
-    return sim.node(new Desk(sim).leader().orElseThrow());
+    return sim.node(new GroupProbe(sim).leader().orElseThrow());
   }
 
   private static List<SimulatedNode> followers(Simulation sim) {
@@ -62,7 +62,7 @@ class LostDiskSimulationTest {
         }
         restartEmpty(node);
         sim.runFor(Duration.ofSeconds(2));
-        assertThat(new Desk(sim).status(node.id().name()).orElseThrow().missing()).isEmpty();
+        assertThat(new GroupProbe(sim).status(node.id().name()).orElseThrow().missing()).isEmpty();
       }
       leader(sim).crash();
       write(sim);
@@ -99,9 +99,9 @@ class LostDiskSimulationTest {
       var lost = List.of(leader(sim), followers(sim).getFirst());
       lost.forEach(LostDiskSimulationTest::restartEmpty);
       sim.runFor(Duration.ofSeconds(3));
-      assertThat(new Desk(sim).leader()).isEmpty();
+      assertThat(new GroupProbe(sim).leader()).isEmpty();
       for (SimulatedNode node : lost) {
-        assertThat(new Desk(sim).status(node.id().name()).orElseThrow().missing())
+        assertThat(new GroupProbe(sim).status(node.id().name()).orElseThrow().missing())
             .extracting(Missing::node)
             .contains(node.id());
       }
@@ -116,7 +116,8 @@ class LostDiskSimulationTest {
   private static void pauseWithAVote(Simulation sim, SimulatedNode candidate, SimulatedNode voter) {
     var leader = leader(sim);
     long campaigns = count(sim, "candidate");
-    new Desk(sim).ask(leader.id().name(), to -> new TransferLeadership(1, candidate.id(), to));
+    new GroupProbe(sim)
+        .ask(leader.id().name(), to -> new TransferLeadership(1, candidate.id(), to));
     sim.eventually(Duration.ofSeconds(1), "a campaign", () -> count(sim, "candidate") > campaigns);
     sim.network().partition(List.of(candidate.id()), List.of(leader.id()));
     sim.network().hold(voter.id(), candidate.id());
@@ -159,9 +160,11 @@ class LostDiskSimulationTest {
           "it leads its old term",
           () -> count(sim, "leader-elected") > elections);
       String stale = candidate.id().name();
-      var read = new Desk(sim).ask(stale, to -> new Read(1, ReadPolicy.LEASE, Bytes.NONE, to));
+      var read =
+          new GroupProbe(sim).ask(stale, to -> new Read(1, ReadPolicy.LEASE, Bytes.NONE, to));
       var wrote =
-          new Desk(sim).ask(stale, to -> new Propose(Propose.NO_SESSION, 2, Bytes.of("stale"), to));
+          new GroupProbe(sim)
+              .ask(stale, to -> new Propose(Propose.NO_SESSION, 2, Bytes.of("stale"), to));
       sim.runFor(Duration.ofSeconds(2));
       assertThat(wrote).singleElement().isNotInstanceOf(Applied.class);
       assertThat(read).singleElement().isNotInstanceOf(Value.class);
@@ -191,7 +194,7 @@ class LostDiskSimulationTest {
   }
 
   private static long identity(Simulation sim, NodeId node) {
-    return new Desk(sim)
+    return new GroupProbe(sim)
         .status(leader(sim).id().name())
         .orElseThrow()
         .members()

@@ -35,8 +35,8 @@ class MembersSimulationTest {
   }
 
   private static void change(Simulation sim, List<NodeId> voters, List<NodeId> learners) {
-    new Desk(sim)
-        .insist(
+    new GroupProbe(sim)
+        .retryUntil(
             MembersChanged.class,
             Duration.ofSeconds(20),
             to -> new ChangeMembers(1, voters, learners, to));
@@ -46,18 +46,18 @@ class MembersSimulationTest {
   @SimulationTest(
       seeds = 4,
       mustReach = {"members-changed", "crash", "stepped-down"})
-  void voterForVoterTheGroupMovesUnderLoadAndFaults(long seed) {
+  void allVotersAreReplacedUnderLoadAndFaults(long seed) {
     var settings = Settings.small("snapshot-every-entries = 20");
     long[] clock = {0};
-    var deeds = new Deeds(HistoryRecorder.inMemory(() -> clock[0]));
+    var deeds = new ClientHistory(HistoryRecorder.inMemory(() -> clock[0]));
     var all = ids("n1", "n2", "n3", "n4", "n5", "n6");
     try (var sim =
         Simulation.seeded(seed)
             .nodes(
                 6,
                 node -> Replicator.create(node, "test", Registers::new, settings, deeds.observer()))
-            .node("c1", node -> Customer.create(node, all, deeds))
-            .node("c2", node -> Customer.create(node, all, deeds))
+            .node("c1", node -> RetryingClient.create(node, all, deeds))
+            .node("c2", node -> RetryingClient.create(node, all, deeds))
             .start()) {
       sim.always(
           "figure 3",
@@ -84,7 +84,7 @@ class MembersSimulationTest {
       int before = deeds.applied.size();
       sim.runFor(Duration.ofSeconds(3));
       assertThat(deeds.applied.size()).as("commands applied by the new").isGreaterThan(before);
-      assertThat(new Desk(sim).leader().orElseThrow()).isIn("n4", "n5", "n6");
+      assertThat(new GroupProbe(sim).leader().orElseThrow()).isIn("n4", "n5", "n6");
       var linear = new Linearizability(LinearModels.named("cas-register").orElseThrow());
       var verdict = linear.check(deeds.history.history());
       assertThat(verdict.verdict())
@@ -101,7 +101,7 @@ class MembersSimulationTest {
             .nodes(3, node -> Replicator.create(node, "test", Words::new, settings))
             .start()) {
       sim.runFor(Duration.ofSeconds(5));
-      var desk = new Desk(sim);
+      var desk = new GroupProbe(sim);
       String leader = desk.leader().orElseThrow();
       NodeId target = new NodeId(leader.equals("n1") ? "n2" : "n1");
       var told =
@@ -140,7 +140,7 @@ class MembersSimulationTest {
       for (String node : List.of("n1", "n2", "n3")) {
         for (String word : List.of("1", "2")) {
           var answer =
-              new Desk(sim)
+              new GroupProbe(sim)
                   .answer(
                       node,
                       Duration.ofSeconds(1),

@@ -28,13 +28,13 @@ class MembersTest {
     return Stream.of(names).map(NodeId::new).toList();
   }
 
-  private static Trial established() {
-    return new Trial("").lead().accept("n2", 1);
+  private static MemberFixture established() {
+    return new MemberFixture("").lead().accept("n2", 1);
   }
 
-  private static Trial withLearners(String... learners) {
+  private static MemberFixture withLearners(String... learners) {
     var leader = established();
-    Trial.change(leader, List.of("n1", "n2", "n3"), List.of(learners));
+    MemberFixture.change(leader, List.of("n1", "n2", "n3"), List.of(learners));
     leader.flush().store().accept("n2", 2);
     leader.answers.clear();
     for (String learner : learners) {
@@ -76,11 +76,12 @@ class MembersTest {
     assertThatIllegalArgumentException().isThrownBy(() -> Members.of(ids("n1"), ids("n1")));
   }
 
-  /** Ongaro on raft-dev, 10 July 2015: a predecessor's change may be under way unseen. */
+  /** Ongaro on raft-dev, 10 July 2015: an earlier leader's change may be in progress unnoticed. */
   @Test
   void noChangeBeginsBeforeAnEntryOfTheLeadersTermIsCommitted() {
-    var leader = new Trial("").lead().accept("n2", 0).accept("n3", 0); // they answer, and lag
-    Trial.change(leader, List.of("n1", "n2", "n3"), List.of("n4"));
+    var leader =
+        new MemberFixture("").lead().accept("n2", 0).accept("n3", 0); // they answer, and lag
+    MemberFixture.change(leader, List.of("n1", "n2", "n3"), List.of("n4"));
     assertThat(refusal(leader).lasting()).isFalse();
     assertThat(leader.protocol.server().members().learners()).isEmpty();
   }
@@ -88,22 +89,22 @@ class MembersTest {
   @Test
   void oneChangeAtATime() {
     var leader = established();
-    Trial.change(leader, List.of("n1", "n2", "n3"), List.of("n4"));
-    Trial.change(leader, List.of("n1", "n2", "n3"), List.of("n5"));
+    MemberFixture.change(leader, List.of("n1", "n2", "n3"), List.of("n4"));
+    MemberFixture.change(leader, List.of("n1", "n2", "n3"), List.of("n5"));
     assertThat(refusal(leader).lasting()).isFalse();
   }
 
-  private static Refused refusal(Trial leader) {
+  private static Refused refusal(MemberFixture leader) {
     assertThat(leader.answers).hasSize(1);
     return (Refused) leader.answers.removeFirst();
   }
 
-  private static void change(Trial leader, Members basedOn, List<NodeId> learners) {
+  private static void change(MemberFixture leader, Members basedOn, List<NodeId> learners) {
     var voters = ids("n1", "n2", "n3");
     leader.request(new ChangeMembers(9, voters, learners, Optional.of(basedOn), null));
   }
 
-  /** Two add a learner each to what both have seen: the second would silently undo the first. */
+  /** Two clients each add a learner to the same configuration. The second would undo the first. */
   @Test
   void aChangeOfMembersThatWereChangedMeanwhileIsRefused() {
     var seen = Members.of(ids("n1", "n2", "n3"));
@@ -125,38 +126,39 @@ class MembersTest {
   @Test
   void onlyACaughtUpLearnerBecomesAVoter() {
     var leader = withLearners("n4");
-    Trial.change(leader, List.of("n1", "n2", "n5"), List.of());
+    MemberFixture.change(leader, List.of("n1", "n2", "n5"), List.of());
     assertThat(refusal(leader).lasting()).isTrue();
     for (int i = 1; i <= 5; i++) {
       leader.request(new Propose(0, i, Bytes.of("c"), null)).flush().store();
     }
     leader.accept("n2", 7);
     leader.answers.clear();
-    Trial.change(leader, List.of("n1", "n2", "n4"), List.of());
+    MemberFixture.change(leader, List.of("n1", "n2", "n4"), List.of());
     assertThat(leader.answers).containsExactly(new Refused(9, LACKS, false));
   }
 
-  /** A group of two of whom one is dead could not even undo it. */
+  /** A group of two voters with one of them down could not even undo the change. */
   @Test
-  void aLearnerThatWasThereAndAnswersNoMoreDoesNotVote() {
+  void unresponsiveLearnerIsNotPromoted() {
     var leader = withLearners("n4", "n5");
-    leader.now += 150 * Trial.MS;
+    leader.now += 150 * MemberFixture.MS;
     leader.accept("n2", 2);
-    leader.now += 100 * Trial.MS; // the others are silent for longer than the shortest time-out
+    leader.now +=
+        100 * MemberFixture.MS; // the others are silent for longer than the shortest time-out
     leader.answers.clear();
-    Trial.change(leader, List.of("n1", "n4", "n5"), List.of());
+    MemberFixture.change(leader, List.of("n1", "n4", "n5"), List.of());
     assertThat(leader.answers)
         .singleElement()
         .satisfies(a -> assertThat(((Refused) a).why()).contains("too few of these voters"));
     leader.accept("n4", 2);
-    Trial.change(leader, List.of("n1", "n4", "n5"), List.of());
+    MemberFixture.change(leader, List.of("n1", "n4", "n5"), List.of());
     assertThat(leader.protocol.server().members().isJoint()).isTrue();
   }
 
   @Test
   void aVoterDoesNotBecomeALearnerInOneStep() {
     var leader = established();
-    Trial.change(leader, List.of("n1", "n2"), List.of("n3"));
+    MemberFixture.change(leader, List.of("n1", "n2"), List.of("n3"));
     assertThat(refusal(leader).lasting()).isTrue();
   }
 
@@ -164,7 +166,7 @@ class MembersTest {
   @Test
   void votersChangeByWayOfAJointConfiguration() {
     var leader = withLearners("n4", "n5");
-    Trial.change(leader, List.of("n1", "n4", "n5"), List.of());
+    MemberFixture.change(leader, List.of("n1", "n4", "n5"), List.of());
     assertThat(leader.members())
         .isEqualTo(new Members(ids("n1", "n4", "n5"), ids("n1", "n2", "n3"), List.of()));
     leader.flush().store().accept("n4", 3);
@@ -181,9 +183,9 @@ class MembersTest {
   }
 
   @Test
-  void aLeaderThatIsLeftOutLeadsUntilThatIsCommittedAndThenNoLonger() {
+  void removedLeaderStepsDownOnceItsRemovalIsCommitted() {
     var leader = withLearners("n4");
-    Trial.change(leader, List.of("n2", "n3", "n4"), List.of());
+    MemberFixture.change(leader, List.of("n2", "n3", "n4"), List.of());
     leader.flush().store().accept("n2", 3).accept("n4", 3);
     leader.flush().store();
     assertThat(leader.role()).isEqualTo(Role.LEADER);
@@ -201,26 +203,28 @@ class MembersTest {
     var joint = new Members(ids("n1", "n2"), ids("n1", "n2", "n3"), List.of());
     var entry = new Entry(1, 1, new NewMembers(joint));
     var stored = new StoredLog.Image(1, Optional.empty(), Optional.empty(), List.of(entry));
-    var leader = new Trial("n1", "", stored).lead().accept("n2", 2);
+    var leader = new MemberFixture("n1", "", stored).lead().accept("n2", 2);
     assertThat(leader.members()).isEqualTo(Members.of(ids("n1", "n2")));
   }
 
   @Test
   void aSuccessorThatHadTheJointConfigurationCommittedBeforeFinishesItToo() {
     var joint = new Members(ids("n1", "n2"), ids("n1", "n2", "n3"), List.of());
-    var member = new Trial("");
-    member.hear("n2", 1, Trial.append(0, 0, 1, new Entry(1, 1, new NewMembers(joint)))).store();
+    var member = new MemberFixture("");
+    member
+        .hear("n2", 1, MemberFixture.append(0, 0, 1, new Entry(1, 1, new NewMembers(joint))))
+        .store();
     member.at(5_000).lead().accept("n2", 2);
     assertThat(member.members()).isEqualTo(Members.of(ids("n1", "n2")));
   }
 
   @Test
   void truncatedConfigurationNoLongerApplies() {
-    var member = new Trial("");
+    var member = new MemberFixture("");
     var without = Members.of(ids("n2", "n3"));
-    member.hear("n2", 1, Trial.append(0, 0, 0, new Entry(1, 1, new NewMembers(without))));
+    member.hear("n2", 1, MemberFixture.append(0, 0, 0, new Entry(1, 1, new NewMembers(without))));
     assertThat(member.members()).isEqualTo(without);
-    member.hear("n3", 2, Trial.append(0, 0, 0, Trial.entry(1, 2)));
+    member.hear("n3", 2, MemberFixture.append(0, 0, 0, MemberFixture.entry(1, 2)));
     assertThat(member.members()).isEqualTo(Members.of(ids("n1", "n2", "n3")));
     assertThat(member.protocol.server().isVoter()).isTrue();
   }

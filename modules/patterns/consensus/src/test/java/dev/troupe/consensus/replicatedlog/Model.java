@@ -72,7 +72,7 @@ final class Model {
   // Steps
 
   /** One step of whatever can happen. */
-  void step(Chances chances) {
+  void step(FaultProfile chances) {
     double dice = random.nextDouble();
     if (dice < 0.6) {
       deliver(chances);
@@ -111,7 +111,7 @@ final class Model {
     }
   }
 
-  private void deliver(Chances chances) {
+  private void deliver(FaultProfile chances) {
     if (flying.isEmpty()) {
       return;
     }
@@ -128,7 +128,7 @@ final class Model {
     }
   }
 
-  /** Carries out what a member wants, and checks. */
+  /** Runs a member's effects, and checks the invariants. */
   private void settle(ModelMember member) {
     if (member.protocol.wantsFlush() && random.nextBoolean()) {
       member.protocol.flush(member.clock(now));
@@ -239,8 +239,8 @@ final class Model {
   // Faults
 
   /**
-   * One disk at a time, and not before the group has replaced the last: each is a voter less until
-   * then. While the group is founded, one.
+   * Loses one disk at a time, and only after the group has re-admitted the last one. During
+   * bootstrap it loses at most one.
    */
   void loseDisk(ModelMember member) {
     boolean blank =
@@ -300,7 +300,7 @@ final class Model {
     return cuts.contains(from + ">" + to);
   }
 
-  /** The member sleeps, and hears of nothing until it wakes. */
+  /** Pauses the member. It receives no message until it resumes. */
   void timePasses(Duration time) {
     now += time.toNanos();
   }
@@ -309,7 +309,7 @@ final class Model {
     leaders().forEach(l -> request(l, new ChangeMembers(++ids, voters, learners, null)));
   }
 
-  /** Who must agree, and how many sessions are remembered, changes for all at once. */
+  /** Changes the quorum rule and the session limit for all members at once. */
   void changeRules() {
     QuorumRule quorum =
         random.nextBoolean() ? QuorumRule.MAJORITY : QuorumRule.flexible(1 + random.nextInt(3));
@@ -331,7 +331,9 @@ final class Model {
 
   // The end
 
-  /** All is well again: what was promised is there, once, everywhere. */
+  /**
+   * After all faults are healed, every member has applied each acknowledged command exactly once.
+   */
   void calm(Duration atMost) {
     healAll();
     members.values().forEach(this::restart);
@@ -339,7 +341,7 @@ final class Model {
     while (now < end && !isSettled()) {
       now += MS;
       for (int i = flying.size(); i > 0; i--) {
-        deliver(Chances.NONE);
+        deliver(FaultProfile.NONE);
       }
       members.values().forEach(this::storeAll);
       members.values().forEach(this::wake);

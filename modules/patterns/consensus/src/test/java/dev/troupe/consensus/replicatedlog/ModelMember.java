@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/** A member of the model: the real mind on a disk of lists, which forgets what was not stored. */
+/**
+ * A member of the model: the real protocol state, with an in-memory disk that loses unsynced
+ * writes.
+ */
 final class ModelMember {
 
   private record Write(long number, Event event, Optional<Snapshot> keep) {}
@@ -29,7 +32,7 @@ final class ModelMember {
   ReplicatedLogState protocol;
   Words words;
 
-  /** What this node's clock is ahead of the model's time, and how fast it runs. */
+  /** The offset of this node's clock from the model's time, and its rate. */
   private final long skew;
 
   private final double rate;
@@ -105,7 +108,7 @@ final class ModelMember {
     return !writes.isEmpty();
   }
 
-  /** Some of what was written first is on disk now. */
+  /** Completes some of the oldest pending writes. */
   void store(int count, long now) {
     long upTo = 0;
     for (int i = 0; i < count && !writes.isEmpty(); i++) {

@@ -24,7 +24,7 @@ class ModelTest {
   }
 
   private static Map<String, Integer> sweep(
-      int seeds, List<String> nodes, String settings, Chances chances) {
+      int seeds, List<String> nodes, String settings, FaultProfile chances) {
     var reached = new TreeMap<String, Integer>();
     for (long seed = 1; seed <= seeds; seed++) {
       var model = new Model(seed, nodes, Settings.small(settings + hasty(seed)));
@@ -45,7 +45,7 @@ class ModelTest {
 
   @Test
   void invariantsHoldUnderAllFaults() {
-    var reached = sweep(seeds(200), THREE, "", Chances.BAD);
+    var reached = sweep(seeds(200), THREE, "", FaultProfile.BAD);
     System.out.println(reached);
     assertThat(reached)
         .containsKeys(
@@ -57,19 +57,19 @@ class ModelTest {
   /** As much drift as the lease allows for: a fifth of the members' time, or a quarter. */
   @Test
   void noStaleReadsAtTheMaximumClockDrift() {
-    var reached = sweep(seeds(200), THREE, "max-clock-drift = 0.2", Chances.BAD);
+    var reached = sweep(seeds(200), THREE, "max-clock-drift = 0.2", FaultProfile.BAD);
     assertThat(reached).containsKeys("read LEASE", "read BOUNDED");
   }
 
   @Test
   void invariantsHoldWithFiveVoters() {
     var five = "voters = [n1, n2, n3, n4, n5]";
-    assertThat(sweep(seeds(100), FIVE, five, Chances.BAD)).containsKeys("truncated");
+    assertThat(sweep(seeds(100), FIVE, five, FaultProfile.BAD)).containsKeys("truncated");
   }
 
   @Test
   void invariantsHoldWhileMembersChange() {
-    var reached = sweep(seeds(200), FIVE, "", Chances.BAD_WITH_CHANGES);
+    var reached = sweep(seeds(200), FIVE, "", FaultProfile.BAD_WITH_CHANGES);
     System.out.println(reached);
     assertThat(reached).containsKeys("members-changed", "snapshot-installed", "MembersChanged");
   }
@@ -77,15 +77,16 @@ class ModelTest {
   /** From a majority to few that commit, and back, while voters change and everything fails. */
   @Test
   void invariantsHoldWhileRulesChange() {
-    var reached = sweep(seeds(200), FIVE, "voters = [n1, n2, n3, n4, n5]", Chances.BAD_WITH_RULES);
+    var reached =
+        sweep(seeds(200), FIVE, "voters = [n1, n2, n3, n4, n5]", FaultProfile.BAD_WITH_RULES);
     System.out.println(reached);
     assertThat(reached).containsKeys("rules asked for", "members-changed", "session expired");
   }
 
-  /** A node that forgot its votes, and what it acknowledged, comes back under its old name. */
+  /** A node restarts under its old name, without its votes and acknowledged entries. */
   @Test
   void invariantsHoldWhenDisksAreLost() {
-    var reached = sweep(seeds(300), FIVE, "", Chances.BAD_WITH_LOST_DISKS);
+    var reached = sweep(seeds(300), FIVE, "", FaultProfile.BAD_WITH_LOST_DISKS);
     System.out.println(reached);
     assertThat(reached)
         .containsKeys("disk lost", "blank disk lost", "members-changed", "voter-readmitted");
@@ -99,7 +100,7 @@ class ModelTest {
         voters = [n1, n2, n3, n4]
         quorum { kind = weighted, weights { n1 = 3, n2 = 2, n3 = 2, n4 = 1, n5 = 1 } }
         """;
-    assertThat(sweep(seeds(150), FIVE, weighted, Chances.BAD_WITH_CHANGES))
+    assertThat(sweep(seeds(150), FIVE, weighted, FaultProfile.BAD_WITH_CHANGES))
         .containsKeys("members-changed", "truncated", "snapshot-installed", "MembersChanged");
   }
 
@@ -111,7 +112,7 @@ class ModelTest {
         voters = [n1, n2, n3, n4, n5]
         quorum { kind = flexible, second = 2 }
         """;
-    assertThat(sweep(seeds(150), FIVE, flexible, Chances.BAD_WITH_CHANGES))
+    assertThat(sweep(seeds(150), FIVE, flexible, FaultProfile.BAD_WITH_CHANGES))
         .containsKeys("members-changed", "truncated", "read LEASE", "MembersChanged");
   }
 
@@ -122,7 +123,7 @@ class ModelTest {
         voters = [n1, n2, n3, n4, n5]
         quorum { kind = zones, zones { a = [n1, n2], b = [n3, n4], c = [n5] } }
         """;
-    assertThat(sweep(seeds(100), FIVE, zoned, Chances.BAD_WITH_CHANGES))
+    assertThat(sweep(seeds(100), FIVE, zoned, FaultProfile.BAD_WITH_CHANGES))
         .containsKeys("members-changed", "truncated", "refused");
   }
 }

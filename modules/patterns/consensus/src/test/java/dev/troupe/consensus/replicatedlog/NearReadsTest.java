@@ -23,7 +23,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Whoever has no member asks: n1 is near, the others are not. */
+/** A node without a member sends requests. n1 is in its zone, and the others are not. */
 class NearReadsTest {
 
   private static final ReplicatedLogSettings SETTINGS =
@@ -36,7 +36,7 @@ class NearReadsTest {
   /** Soon after a member's silence was noticed. */
   private static final Duration SOON = SETTINGS.pipeline().resendAfter().plusMillis(100);
 
-  /** Answers who answers, and how many words it has. */
+  /** Replies with its node's name and its number of words. */
   private record Named(NodeId node, Words words) implements StateMachine {
 
     @Override
@@ -143,7 +143,7 @@ class NearReadsTest {
     }
   }
 
-  /** It answers, but not what is asked of it: it has lost touch with the others. */
+  /** The near member responds but rejects the read, because it is partitioned from the others. */
   @SimulationTest(seeds = 3)
   void aFurtherMemberAnswersWhatTheNearOneCannot(long seed) {
     List<Reply> told = new ArrayList<>();
@@ -157,7 +157,7 @@ class NearReadsTest {
     }
   }
 
-  /** What may be done twice is asked for once, however long the answer takes. */
+  /** A command without a session is sent once, however long the reply takes. */
   @SimulationTest(seeds = 3)
   void aCommandIsNeverSentToAnother(long seed) {
     List<Reply> told = new ArrayList<>();

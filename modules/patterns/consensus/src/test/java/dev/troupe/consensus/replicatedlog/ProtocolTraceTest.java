@@ -92,12 +92,12 @@ class ProtocolTraceTest {
                 })
             .start()) {
       sim.runFor(Duration.ofSeconds(1));
-      var desk = new Desk(sim);
+      var desk = new GroupProbe(sim);
       String first = desk.leader().orElseThrow();
       sim.node(first).crash();
       for (int i = 1; i <= 20; i++) {
         long id = i;
-        desk.insist(
+        desk.retryUntil(
             Applied.class,
             Duration.ofSeconds(5),
             to -> new Propose(Propose.NO_SESSION, id, Bytes.of("w" + id), to));
@@ -113,7 +113,7 @@ class ProtocolTraceTest {
       var others = new ArrayList<>(List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3")));
       others.remove(new NodeId(first));
       for (var learners : List.of(List.<NodeId>of(), List.of(new NodeId(first)))) {
-        desk.insist(
+        desk.retryUntil(
             MembersChanged.class,
             Duration.ofSeconds(5),
             to -> new ChangeMembers(1, others, learners, to));
@@ -124,7 +124,7 @@ class ProtocolTraceTest {
   }
 
   @Test
-  void everyLineIsInTheVocabularyAndWholeAndNothingIsReceivedThatWasNotSent() {
+  void traceLinesAreWellFormedAndEveryReceiveHasASend() {
     var names = new TreeSet<String>();
     var sent = new TreeSet<String>();
     var leaders = new TreeMap<Long, String>();
@@ -256,7 +256,7 @@ class ProtocolTraceTest {
     assertThat(onDisk).hasSizeGreaterThan(1);
   }
 
-  /** What etcd's trace has as {@code prop.cc}, for the lines on members. */
+  /** The value of {@code prop.cc} in etcd's trace, for lines about membership changes. */
   @Test
   void traceListsAddedAndRemovedMembers() {
     var changes = new ArrayList<String>();

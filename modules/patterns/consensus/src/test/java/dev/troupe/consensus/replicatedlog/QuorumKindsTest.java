@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Groups in which not every voter counts alike, or may stand anywhere. */
 class QuorumKindsTest {
 
-  /** Of five votes n2 has three; n1, who is tried, has one. */
+  /** n2 has three of five votes. n1, the member under test, has one. */
   private static final String HEAVY =
       "quorum { kind = weighted, weights { n1 = 1, n2 = 3, n3 = 1, n4 = 2 } }\n";
 
@@ -36,13 +36,13 @@ class QuorumKindsTest {
   private static final String FEW =
       "voters = [n1, n2, n3, n4, n5], quorum { kind = flexible, second = 2 }\n";
 
-  private static Trial leader() {
-    return new Trial(HEAVY).lead();
+  private static MemberFixture leader() {
+    return new MemberFixture(HEAVY).lead();
   }
 
   @Test
-  void votesElectAndHeadsDoNot() {
-    var candidate = new Trial(HEAVY + "pre-vote = off");
+  void electionCountsWeights() {
+    var candidate = new MemberFixture(HEAVY + "pre-vote = off");
     candidate.now = candidate.protocol.wakeAt();
     candidate.wakeup().store();
     candidate.hear("n3", 1, new Vote(true));
@@ -55,7 +55,7 @@ class QuorumKindsTest {
 
   @Test
   void preVoteCountsWeights() {
-    var asking = new Trial(HEAVY);
+    var asking = new MemberFixture(HEAVY);
     asking.now = asking.protocol.wakeAt();
     asking.wakeup().hear("n3", 0, new PreVoteAnswer(1, true));
     assertThat(asking.role()).isEqualTo(Role.PRE_CANDIDATE);
@@ -64,15 +64,15 @@ class QuorumKindsTest {
   }
 
   @Test
-  void votesCommitAndHeadsDoNot() {
+  void commitCountsWeights() {
     var leader = leader().accept("n3", 1);
     assertThat(leader.commit()).as("on the disks of two of three, with two of five votes").isZero();
     assertThat(leader.accept("n2", 1).commit()).isEqualTo(1);
   }
 
   @Test
-  void aLeaderOfMostVotesNeedsNobodyAndAnsweringHeadsAloneDoNotKeepOne() {
-    var alone = new Trial("n2", HEAVY, StoredLog.BLANK);
+  void checkQuorumCountsWeights() {
+    var alone = new MemberFixture("n2", HEAVY, StoredLog.BLANK);
     alone.now = alone.protocol.wakeAt();
     alone.wakeup().store().flush().store();
     assertThat(alone.role()).isEqualTo(Role.LEADER);
@@ -87,7 +87,7 @@ class QuorumKindsTest {
   }
 
   @Test
-  void aReadIsConfirmedByVotesNotByHeads() {
+  void readConfirmationCountsWeights() {
     var leader = leader().accept("n2", 1);
     leader.request(new Read(7, ReadPolicy.LINEARIZABLE, Bytes.NONE, null)).flush();
     leader.now += Model.MS;
@@ -99,12 +99,12 @@ class QuorumKindsTest {
 
   /** From 1, 3, 1 to 1, 1, 2: for a while three of five votes, and three of four, must agree. */
   @Test
-  void votersOfOtherWeightsComeByWayOfBothRules() {
+  void weightedVotersChangeThroughAJointConfiguration() {
     var leader = leader().accept("n2", 1);
-    Trial.change(leader, List.of("n1", "n2", "n3"), List.of("n4"));
+    MemberFixture.change(leader, List.of("n1", "n2", "n3"), List.of("n4"));
     leader.flush().store().accept("n2", 2).accept("n4", 2);
     leader.answers.clear();
-    Trial.change(leader, List.of("n1", "n3", "n4"), List.of());
+    MemberFixture.change(leader, List.of("n1", "n3", "n4"), List.of());
     leader.flush().store().accept("n3", 3).accept("n4", 3);
     assertThat(leader.commit()).as("all votes of the new, two of five of the old").isEqualTo(2);
     leader.accept("n2", 3);
@@ -118,10 +118,10 @@ class QuorumKindsTest {
   @Test
   void nodeWithoutWeightCanOnlyBeALearner() {
     var leader = leader().accept("n2", 1);
-    Trial.change(leader, List.of("n1", "n2", "n3"), List.of("n5"));
+    MemberFixture.change(leader, List.of("n1", "n2", "n3"), List.of("n5"));
     leader.flush().store().accept("n2", 2).accept("n5", 2);
     leader.answers.clear();
-    Trial.change(leader, List.of("n1", "n2", "n3", "n5"), List.of());
+    MemberFixture.change(leader, List.of("n1", "n2", "n3", "n5"), List.of());
     assertThat(leader.answers)
         .singleElement()
         .satisfies(a -> assertThat(((Refused) a).why()).contains("n5 has no vote by"));
@@ -130,7 +130,7 @@ class QuorumKindsTest {
 
   @Test
   void aChangeAfterWhichOneZoneDecidesIsRefused() {
-    var leader = new Trial(ZONES);
+    var leader = new MemberFixture(ZONES);
     leader.now = leader.protocol.wakeAt();
     leader.wakeup().hear("n2", 0, new PreVoteAnswer(1, true));
     leader.hear("n3", 0, new PreVoteAnswer(1, true)).store();
@@ -140,13 +140,13 @@ class QuorumKindsTest {
 
     refused(leader, List.of("n1", "n2", "n3"), "the loss of zone a alone");
     refused(leader, List.of("n1", "n2", "n3", "n4", "n5", "n7"), "n7 is in no zone");
-    Trial.change(leader, List.of("n1", "n3", "n5"), List.of());
+    MemberFixture.change(leader, List.of("n1", "n3", "n5"), List.of());
     assertThat(leader.answers).isEmpty();
     assertThat(leader.protocol.server().members().isJoint()).isTrue();
   }
 
-  private static Trial leaderOfFew() {
-    var leader = new Trial(FEW);
+  private static MemberFixture leaderOfFew() {
+    var leader = new MemberFixture(FEW);
     leader.now = leader.protocol.wakeAt();
     leader.wakeup();
     for (String voter : List.of("n2", "n3", "n4")) {
@@ -163,7 +163,7 @@ class QuorumKindsTest {
   }
 
   @Test
-  void whereFewCommitManyElect() {
+  void smallCommitQuorumNeedsALargeElectionQuorum() {
     var leader = leaderOfFew();
     assertThat(leader.commit()).isZero();
     assertThat(leader.accept("n5", 1).commit()).as("on the disks of two").isEqualTo(1);
@@ -183,7 +183,7 @@ class QuorumKindsTest {
     assertThat(leader.answers).singleElement().isInstanceOf(Value.class);
   }
 
-  /** The group goes on, and would have nobody. */
+  /** The transfer would leave the group without a leader. */
   @Test
   void aLeaderThatCouldNotBeReplacedDoesNotHandOver() {
     var leader = leaderOfFew().accept("n5", 1);
@@ -199,20 +199,20 @@ class QuorumKindsTest {
     assertThat(leader.sentTo("n5", TimeoutNow.class)).hasSize(1);
   }
 
-  private static void refused(Trial leader, List<String> voters, String why) {
-    Trial.change(leader, voters, List.of());
+  private static void refused(MemberFixture leader, List<String> voters, String why) {
+    MemberFixture.change(leader, voters, List.of());
     assertThat(leader.answers.removeLast())
         .satisfies(a -> assertThat(((Refused) a).why()).contains(why));
     assertThat(leader.protocol.server().members().isJoint()).isFalse();
   }
 
   @Test
-  void aMemberWhoseLogKnowsAVoterThatItsSettingsDoNotWeighDoesNotStart() {
+  void memberWithoutAWeightForAVoterDoesNotStart() {
     var stored = StoredLog.of(StoredLog.BLANK);
     var members = Members.of(List.of(new NodeId("n1"), new NodeId("n9")));
     stored.apply(new Event.Appended(List.of(new Entry(1, 1, new Entry.NewMembers(members)))));
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new Trial("n1", HEAVY, stored.image()))
+        .isThrownBy(() -> new MemberFixture("n1", HEAVY, stored.image()))
         .withMessageContaining("n9 has no vote by");
   }
 

@@ -1,8 +1,8 @@
 package dev.troupe.consensus.replicatedlog;
 
-import static dev.troupe.consensus.replicatedlog.Trial.MS;
-import static dev.troupe.consensus.replicatedlog.Trial.append;
-import static dev.troupe.consensus.replicatedlog.Trial.established;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.MS;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.append;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.established;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.consensus.replicatedlog.Letter.AskReadIndex;
@@ -14,8 +14,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a read rests on is what its policy says: nothing weaker, which would be stale one day, and
- * nothing stronger, which would take a round trip for nothing.
+ * A read uses exactly the mechanism of its policy. A weaker one could be stale, and a stronger one
+ * would waste a round trip.
  */
 class ReadPolicyTest {
 
@@ -24,7 +24,7 @@ class ReadPolicyTest {
       List.of(ReadPolicy.LOCAL, BOUNDED, ReadPolicy.LEASE, ReadPolicy.LINEARIZABLE);
 
   /** Those that are answered at once. */
-  private static List<ReadPolicy> answeredAtOnce(Trial member) {
+  private static List<ReadPolicy> answeredAtOnce(MemberFixture member) {
     return ALL.stream()
         .filter(
             policy -> {
@@ -36,13 +36,13 @@ class ReadPolicyTest {
   }
 
   @Test
-  void aLeaderWithALeaseAsksAMajorityForLinearizableReadsAlone() {
+  void leaderWithALeaseConfirmsOnlyLinearizableReads() {
     assertThat(answeredAtOnce(established("")))
         .containsExactly(ReadPolicy.LOCAL, BOUNDED, ReadPolicy.LEASE);
   }
 
   @Test
-  void aLeaderWhoseLeaseIsOverAsksAMajorityForAllButLocalReads() {
+  void leaderWithoutALeaseConfirmsAllButLocalReads() {
     var leader = established("");
     leader.now += 150 * MS;
     assertThat(answeredAtOnce(leader)).containsExactly(ReadPolicy.LOCAL);
@@ -51,7 +51,7 @@ class ReadPolicyTest {
   /** A lease is as good as the leader's clock, and a linearizable read rests on none. */
   @Test
   void aFollowerLetsTheLeaderUseItsLeaseForReadsByLeaseAlone() {
-    var follower = new Trial("").hear("n2", 1, append(0, 0, 0));
+    var follower = new MemberFixture("").hear("n2", 1, append(0, 0, 0));
     assertThat(answeredAtOnce(follower))
         .as("or refused")
         .containsExactly(ReadPolicy.LOCAL, BOUNDED);

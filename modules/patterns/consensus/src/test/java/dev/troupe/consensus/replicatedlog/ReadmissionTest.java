@@ -17,7 +17,7 @@ class ReadmissionTest {
   private static final NodeId N3 = new NodeId("n3");
   private static final long NEW_JOURNAL = 33;
 
-  private final Trial leader = Trial.established("");
+  private final MemberFixture leader = MemberFixture.established("");
 
   private void newJournalHas(long index) {
     var answer = new AppendAnswer(true, index, index, 0, leader.now, Append.NEVER);
@@ -25,7 +25,7 @@ class ReadmissionTest {
   }
 
   private boolean isReadmittedAfterHeartbeat() {
-    leader.now += 60 * Trial.MS;
+    leader.now += 60 * MemberFixture.MS;
     return leader.wakeup().store().protocol.server().members().isVoter(N3, NEW_JOURNAL);
   }
 
@@ -54,12 +54,12 @@ class ReadmissionTest {
   /** The lost journal may have been in a later term, so this leader may be a deposed one. */
   @Test
   void newJournalNeitherCommitsNorRenewsTheLeaseBeforeItIsReadmitted() {
-    leader.now += 160 * Trial.MS;
-    leader.request(Trial.command(1)).flush().store();
+    leader.now += 160 * MemberFixture.MS;
+    leader.request(MemberFixture.command(1)).flush().store();
     newJournalHas(2);
     assertThat(leader.commit()).isEqualTo(1);
     assertThat(leader.protocol.status(1, leader.now).lease()).isZero();
-    leader.now += 60 * Trial.MS;
+    leader.now += 60 * MemberFixture.MS;
     assertThat(leader.wakeup().role()).isEqualTo(ReplicatedLog.Role.FOLLOWER);
   }
 
@@ -76,10 +76,10 @@ class ReadmissionTest {
 
   @Test
   void followerStopsIfTheLeaderLacksACommittedEntry() {
-    var follower = new Trial("");
-    follower.hear("n2", 1, Trial.append(0, 0, 1, Trial.entry(1, 1)));
+    var follower = new MemberFixture("");
+    follower.hear("n2", 1, MemberFixture.append(0, 0, 1, MemberFixture.entry(1, 1)));
     assertThatIllegalStateException()
-        .isThrownBy(() -> follower.hear("n3", 2, Trial.append(1, 2, 1)))
+        .isThrownBy(() -> follower.hear("n3", 2, MemberFixture.append(1, 2, 1)))
         .withMessageContainingAll("entry 1", "committed", "empty");
   }
 
@@ -93,7 +93,7 @@ class ReadmissionTest {
   @Test
   void onlyARejectionOfALaterMessageProvesThatEntriesWereLost() {
     n2Rejects(leader.now - 1, 1, FeatureLevel.LEVEL_1);
-    leader.now += 60 * Trial.MS;
+    leader.now += 60 * MemberFixture.MS;
     n2Rejects(leader.now, 0, FeatureLevel.LEVEL_1);
     assertThat(leader.sentTo("n2", EntriesLost.class)).isEmpty();
     n2Rejects(leader.now, 1, FeatureLevel.LEVEL_1);
@@ -103,7 +103,7 @@ class ReadmissionTest {
 
   @Test
   void olderBuildThatLostEntriesIsSentThemAgain() {
-    leader.now += 60 * Trial.MS;
+    leader.now += 60 * MemberFixture.MS;
     n2Rejects(leader.now, 1, FeatureLevel.INITIAL);
     n2Rejects(leader.now, 1, FeatureLevel.INITIAL);
     assertThat(leader.sentTo("n2"))
@@ -113,13 +113,13 @@ class ReadmissionTest {
 
   @Test
   void followerThatLostEntriesGivesUpItsVoteOnceAndDurably() {
-    var follower = new Trial("");
-    follower.hear("n2", 1, Trial.append(0, 0, 0, Trial.entry(1, 1)));
+    var follower = new MemberFixture("");
+    follower.hear("n2", 1, MemberFixture.append(0, 0, 0, MemberFixture.entry(1, 1)));
     follower.hear("n2", 1, new EntriesLost(0)).store();
     long identity = follower.protocol.server().identity();
     follower.hear("n2", 1, new EntriesLost(0)).store().restart();
     assertThat(follower.protocol.server().identity()).isEqualTo(identity);
-    assertThat(follower.protocol.server().mayStand()).isFalse();
+    assertThat(follower.protocol.server().mayCampaign()).isFalse();
     assertThat(follower.protocol.status(1, follower.now).missing())
         .isEqualTo(List.of(Missing.otherJournal(follower.self)));
     assertThat(follower.warnings).first().asString().contains("has no vote");

@@ -27,7 +27,7 @@ class ReplicatedLogSettingsTest {
   }
 
   @Test
-  void aGroupsOwnSettingsStandAboveTheGeneralOnes() {
+  void groupSettingsOverrideTheDefaults() {
     var settings =
         Settings.of(
             """
@@ -40,7 +40,7 @@ class ReplicatedLogSettingsTest {
   }
 
   @Test
-  void eachKindOfQuorumIsReadAndMayNameWhoJoinsLater() {
+  void quorumSettingsMayNameFutureVoters() {
     var founders = new TreeSet<>(ids("n1", "n2", "n3"));
     var plain = Settings.of("voters = [n1, n2, n3]").quorum().of(founders);
     assertThat(plain).isEqualTo(new Majority(founders));

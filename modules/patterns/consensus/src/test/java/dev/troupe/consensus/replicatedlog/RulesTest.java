@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What all members must do alike is in the log, whatever the files of some of them say. */
+/** The rules that all members must share come from the log, whatever their own settings are. */
 class RulesTest {
 
   private static final String FIVE = "voters = [n1, n2, n3, n4, n5]";
@@ -23,8 +23,8 @@ class RulesTest {
     return new Rules(Optional.of((NamedRule) quorum), sessions, 8, new TreeMap<>());
   }
 
-  private static Trial leaderOfFive() {
-    var leader = new Trial(FIVE);
+  private static MemberFixture leaderOfFive() {
+    var leader = new MemberFixture(FIVE);
     leader.now = Math.max(leader.now, leader.protocol.wakeAt());
     leader.wakeup();
     for (String node : List.of("n2", "n3")) {
@@ -70,14 +70,14 @@ class RulesTest {
         .satisfies(a -> assertThat(((Refused) a).lasting()).isTrue());
   }
 
-  private static void limit(Trial leader, long id, String name, long limit) {
+  private static void limit(MemberFixture leader, long id, String name, long limit) {
     var rules =
         new Rules(
             Optional.of((NamedRule) QuorumRule.MAJORITY), 8, 8, new TreeMap<>(Map.of(name, limit)));
     leader.request(new ChangeRules(id, rules, null)).flush().store();
   }
 
-  /** A member that reads the others from its own file would apply what the rest refuses. */
+  /** A member that used its own settings would apply commands that the others reject. */
   @Test
   void limitsThatAreNotNamedStay() {
     var leader = leaderOfFive();
@@ -142,13 +142,13 @@ class RulesTest {
             Optional.empty(),
             Optional.empty(),
             List.of(new Entry(1, 1, new Entry.NewMembers(written))));
-    var member = new Trial("n1", "", stored);
+    var member = new MemberFixture("n1", "", stored);
     assertThat(member.protocol.server().committing())
         .isEqualTo(QuorumRule.flexible(2).of(member.protocol.server().committing().voters()));
-    assertThat(member.protocol.server().founding().ignoredSettings())
+    assertThat(member.protocol.server().bootstrap().ignoredSettings())
         .hasSize(2)
         .anySatisfy(it -> assertThat(it).contains("PUT /groups/test/members/NODE"))
         .anySatisfy(it -> assertThat(it).contains("PUT /groups/test/rules", "77"));
-    assertThat(new Trial("").protocol.server().founding().ignoredSettings()).isEmpty();
+    assertThat(new MemberFixture("").protocol.server().bootstrap().ignoredSettings()).isEmpty();
   }
 }

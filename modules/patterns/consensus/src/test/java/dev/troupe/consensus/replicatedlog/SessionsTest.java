@@ -1,6 +1,6 @@
 package dev.troupe.consensus.replicatedlog;
 
-import static dev.troupe.consensus.replicatedlog.Trial.established;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.established;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Applied;

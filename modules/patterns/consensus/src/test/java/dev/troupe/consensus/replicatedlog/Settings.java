@@ -2,7 +2,7 @@ package dev.troupe.consensus.replicatedlog;
 
 import com.typesafe.config.ConfigFactory;
 
-/** Settings for tests: the shipped ones but for what is given. */
+/** The default settings with overrides. */
 final class Settings {
 
   private Settings() {}

@@ -192,14 +192,14 @@ class SnapshotReadBackTest {
           sim.node("n1").restart();
         }
         var applied =
-            new Desk(sim)
-                .insist(
+            new GroupProbe(sim)
+                .retryUntil(
                     Applied.class,
                     Duration.ofSeconds(5),
                     to -> new Propose(Propose.NO_SESSION, 1, add, to));
         assertThat(form(empty).message(applied.result().array())).isEqualTo(new Total(count));
       }
-      assertThat(new Desk(sim).status("n1").orElseThrow().snapshot()).isZero();
+      assertThat(new GroupProbe(sim).status("n1").orElseThrow().snapshot()).isZero();
     }
   }
 }

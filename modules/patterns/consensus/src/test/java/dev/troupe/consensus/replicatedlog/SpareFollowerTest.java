@@ -1,6 +1,6 @@
 package dev.troupe.consensus.replicatedlog;
 
-import static dev.troupe.consensus.replicatedlog.Trial.command;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.consensus.replicatedlog.Letter.Append;
@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 /** A busy leader of three needs one follower at once, and the other soon. */
 class SpareFollowerTest {
 
-  private final Trial leader =
-      new Trial("batch-entries = 100, batch-bytes = 10000, pipeline-bytes = 10000");
+  private final MemberFixture leader =
+      new MemberFixture("batch-entries = 100, batch-bytes = 10000, pipeline-bytes = 10000");
 
   @BeforeEach
   void lead() {
@@ -23,17 +23,17 @@ class SpareFollowerTest {
     leader.sentTo("n3");
   }
 
-  private Trial write(long index) {
+  private MemberFixture write(long index) {
     return leader.request(command(index)).flush().store();
   }
 
-  /** How many entries each letter had. */
+  /** The number of entries in each message. */
   private List<Integer> batches(String node) {
     return leader.sentTo(node, Append.class).stream().map(it -> it.entries().size()).toList();
   }
 
   private void waitForTheLag() {
-    leader.now += 10 * Trial.MS;
+    leader.now += 10 * MemberFixture.MS;
     assertThat(leader.protocol.wakeAt()).isEqualTo(leader.now);
     assertThat(leader.wakeup().protocol.wakeAt()).isGreaterThan(leader.now);
   }

@@ -1,7 +1,7 @@
 package dev.troupe.consensus.replicatedlog;
 
-import static dev.troupe.consensus.replicatedlog.Trial.append;
-import static dev.troupe.consensus.replicatedlog.Trial.entry;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.append;
+import static dev.troupe.consensus.replicatedlog.MemberFixture.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.consensus.replicatedlog.Letter.PreVote;
@@ -15,22 +15,22 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Who is voted for, who counts, and when it may be said. */
+/** When a member grants a vote, which votes count, and when they may be sent. */
 class VotingTest {
 
   private static final RequestVote BLANK_LOG = new RequestVote(0, 0, false);
   private static final Vote YES = new Vote(true);
   private static final Vote NO = new Vote(false);
 
-  /** Long enough after its start that it owes nobody loyalty. */
-  private static Trial free() {
-    return new Trial("").at(1_300);
+  /** Long enough after its start that no leader's lease can rely on it. */
+  private static MemberFixture free() {
+    return new MemberFixture("").at(1_300);
   }
 
-  private static Trial withLog(Entry... entries) {
+  private static MemberFixture withLog(Entry... entries) {
     long term = entries[entries.length - 1].term();
     var stored = new StoredLog.Image(term, Optional.empty(), Optional.empty(), List.of(entries));
-    return new Trial("n1", "", stored).at(1_300);
+    return new MemberFixture("n1", "", stored).at(1_300);
   }
 
   @Test
@@ -84,8 +84,8 @@ class VotingTest {
     assertThat(candidate.hear("n3", 2, YES).role()).isEqualTo(Role.LEADER);
   }
 
-  private static Trial candidate() {
-    var one = new Trial("").at(1_500).wakeup();
+  private static MemberFixture candidate() {
+    var one = new MemberFixture("").at(1_500).wakeup();
     return one.hear("n2", 0, new PreVoteAnswer(1, true));
   }
 
@@ -97,7 +97,7 @@ class VotingTest {
   }
 
   @Test
-  void aCandidateThatCrashesDoesNotStandTwiceInOneTerm() {
+  void restartedCandidateDoesNotCampaignTwiceInOneTerm() {
     var candidate = candidate().store().restart();
     candidate.at(3_000).wakeup().hear("n2", 1, new PreVoteAnswer(2, true)).store();
     assertThat(candidate.term()).isEqualTo(2);
@@ -105,7 +105,7 @@ class VotingTest {
 
   @Test
   void theSameVoterCountsOnceAndARefusalNot() {
-    var five = new Trial("voters = [n1, n2, n3, n4, n5]").at(1_500).wakeup();
+    var five = new MemberFixture("voters = [n1, n2, n3, n4, n5]").at(1_500).wakeup();
     five.hear("n2", 0, new PreVoteAnswer(1, true)).hear("n3", 0, new PreVoteAnswer(1, true));
     five.store().hear("n2", 1, YES).hear("n2", 1, YES).hear("n3", 1, NO).hear("n4", 1, NO);
     assertThat(five.role()).isEqualTo(Role.CANDIDATE);
@@ -144,7 +144,7 @@ class VotingTest {
   @Test
   void aPreVoteGrantedInAnOlderTermCounts() {
     var stored = new StoredLog.Image(7, Optional.empty(), Optional.empty(), List.of());
-    var asking = new Trial("n1", "", stored).at(1_500).wakeup();
+    var asking = new MemberFixture("n1", "", stored).at(1_500).wakeup();
     asking.hear("n2", 3, new PreVoteAnswer(8, true));
     assertThat(asking.role()).isEqualTo(Role.CANDIDATE);
   }
@@ -162,20 +162,20 @@ class VotingTest {
     assertThat(asking.role()).isEqualTo(Role.PRE_CANDIDATE);
     assertThat(asking.term()).isZero();
     assertThat(asking.sentTo("n2")).containsExactly(new PreVote(1, 0, 0));
-    assertThat(new Trial("pre-vote = off").at(1_500).wakeup().term()).isEqualTo(1);
+    assertThat(new MemberFixture("pre-vote = off").at(1_500).wakeup().term()).isEqualTo(1);
   }
 
   @Test
   void aLearnerNeverStands() {
-    var learner = new Trial("n9", "", StoredLog.BLANK).at(5_000).wakeup();
+    var learner = new MemberFixture("n9", "", StoredLog.BLANK).at(5_000).wakeup();
     assertThat(learner.role()).isEqualTo(Role.FOLLOWER);
     assertThat(learner.sentTo("n1")).isEmpty();
   }
 
-  /** Whoever asks may know it for a voter already (etcd #10998). */
+  /** The candidate's configuration may already have it as a voter (etcd #10998). */
   @Test
   void aLearnerVotes() {
-    var learner = new Trial("n9", "", StoredLog.BLANK).at(1_300);
+    var learner = new MemberFixture("n9", "", StoredLog.BLANK).at(1_300);
     learner.hear("n3", 1, new PreVote(2, 1, 1));
     assertThat(learner.sentTo("n3")).containsExactly(new PreVoteAnswer(2, true));
     learner.hear("n3", 2, new RequestVote(1, 1, false)).store();

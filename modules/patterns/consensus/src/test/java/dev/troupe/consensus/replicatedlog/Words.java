@@ -6,9 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A state machine for tests: writes down what it is told, in order, and answers how much it has.
- */
+/** A state machine that appends each command to a list, and replies with the list's size. */
 final class Words implements StateMachine {
 
   private List<String> words = new ArrayList<>();

@@ -23,7 +23,7 @@ final class Seat {
 
   record Found(Optional<String> request) {}
 
-  /** Waits until a seat is free after so many reservations. */
+  /** Waits until a seat is free after this number of reservations. */
   record AwaitFree(String seat, long reservations) implements Awaited<Free> {
     @Override
     public String topic() {

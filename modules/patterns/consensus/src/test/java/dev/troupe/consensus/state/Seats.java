@@ -13,8 +13,8 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * @param taken who has which seat
- * @param carriedOut how often each request was
+ * @param taken the holder of each seat
+ * @param carriedOut how often each request was applied
  */
 record Seats(PSortedMap<String, Taken> taken, PSortedMap<String, Integer> carriedOut, long count)
     implements ReplicatedState<Seats> {

@@ -33,12 +33,15 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
-/** A state of one's own on simulated nodes: once, in time, and told to who waits. */
+/**
+ * An application's replicated state on simulated nodes: exactly-once changes, expiries and waiting
+ * queries.
+ */
 class StateGroupTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  /** What was asked of a node's guardian. */
+  /** A request to a node's guardian. */
   private record Question<R>(Ask<R> ask, List<Outcome<R>> answers) {}
 
   private static SimulationBuilder group(long seed) {
@@ -78,7 +81,7 @@ class StateGroupTest {
                   question.answers().add(outcome);
                   return Behaviors.stopped();
                 }));
-    client.tell(new StateClient.Asked<>(question.ask(), PATIENCE, answers));
+    client.tell(new StateClient.Asked<>(question.ask(), TIMEOUT, answers));
     return Behaviors.same();
   }
 
@@ -96,7 +99,7 @@ class StateGroupTest {
   }
 
   @Test
-  void aNodeWithoutAMemberAsksAsWell() {
+  void nodeWithoutAMemberSendsRequests() {
     try (var sim = group(1).start()) {
       assertThat(answer(sim, "n4", new Reserve("1a", "r1", 60_000)).until()).isPositive();
       assertThat(answer(sim, "n2", new Reserve("1a", "r2", 60_000))).isEqualTo(new Reserved(0));
@@ -118,7 +121,7 @@ class StateGroupTest {
     }
   }
 
-  /** What cannot have been done is never told as what may have been. */
+  /** A change that cannot have been applied is never reported as unknown. */
   @Test
   void changeWithoutALeaderIsNotDone() {
     try (var sim = group(3).start()) {
@@ -128,13 +131,13 @@ class StateGroupTest {
       sim.runFor(Duration.ofSeconds(5));
       var reserved = ask(sim, "n1", new Reserve("1b", "r2", 60_000));
       var asStranger = ask(sim, "n4", new Reserve("1c", "r3", 60_000));
-      sim.runFor(PATIENCE);
+      sim.runFor(TIMEOUT);
       assertThat(reserved).containsExactly(new NotDone<>("nobody leads the group now"));
       assertThat(asStranger).hasOnlyElementsOfType(NotDone.class).hasSize(1);
     }
   }
 
-  /** The leader took it into its log, and nobody knows whether the others did. */
+  /** The leader has appended the change, and it is unknown whether the followers have. */
   @Test
   void changeThatMayBeInALogIsNeverReportedAsNotDone() {
     try (var sim = group(6).start()) {
@@ -151,7 +154,7 @@ class StateGroupTest {
           .filter(node -> !node.equals(leader))
           .forEach(node -> sim.node(node).crash());
       var reserved = ask(sim, leader, new Reserve("1a", "r1", 60_000));
-      sim.runFor(PATIENCE.plusSeconds(1));
+      sim.runFor(TIMEOUT.plusSeconds(1));
       assertThat(reserved).hasOnlyElementsOfType(Unknown.class).hasSize(1);
     }
   }
@@ -182,7 +185,10 @@ class StateGroupTest {
     }
   }
 
-  /** Who counts from before it asked is never surprised, whoever leads and sleeps meanwhile. */
+  /**
+   * A client that counts from sending its request never sees an early expiry, whatever the
+   * elections and pauses.
+   */
   @SimulationTest(seeds = 25, mustReach = "crash")
   void nothingExpiresEarly(long seed) {
     long millis = 3_000;
@@ -211,7 +217,7 @@ class StateGroupTest {
     }
   }
 
-  /** The client repeats what it has no answer to; the group carries it out once. */
+  /** The client retries a change that has no reply, and the group applies it once. */
   @SimulationTest(seeds = 25, mustReach = "crash")
   void eachChangeIsAppliedOnce(long seed) {
     var asked = new TreeMap<String, List<Outcome<Reserved>>>();
@@ -227,7 +233,7 @@ class StateGroupTest {
         asked.put(request, ask(sim, "n4", new Reserve("s" + i, request, 3_600_000)));
         sim.runFor(Duration.ofMillis(250));
       }
-      sim.runFor(PATIENCE);
+      sim.runFor(TIMEOUT);
       asked.values().removeIf(List::isEmpty); // who asked crashed
       assertThat(asked).hasSizeGreaterThan(5);
       for (var one : asked.entrySet()) {

@@ -48,16 +48,16 @@ public final class Asks implements Extension {
    * Sends a request once and returns its reply.
    *
    * @param question creates the request from the reply address
-   * @param patience the timeout
+   * @param timeout the timeout
    * @return the first reply. It fails with {@link TimeoutException} if no reply arrives in time or
    *     the actor system terminates, and with the exception of {@code question} if that throws
    */
   public <Q, R> CompletionStage<R> ask(
-      ActorRef<Q> target, Function<ActorRef<R>, Q> question, Duration patience) {
+      ActorRef<Q> target, Function<ActorRef<R>, Q> question, Duration timeout) {
     var answer = new CompletableFuture<R>();
     try {
       system.systemActorOf(
-          asking(target, question, patience, answer),
+          asking(target, question, timeout, answer),
           "ask-" + asked.incrementAndGet(),
           Props.empty());
     } catch (IllegalStateException e) { // the actor system is terminating
@@ -70,11 +70,11 @@ public final class Asks implements Extension {
   private static <Q, R> Behavior<Object> asking(
       ActorRef<Q> target,
       Function<ActorRef<R>, Q> question,
-      Duration patience,
+      Duration timeout,
       CompletableFuture<R> answer) {
     return Behaviors.setup(
         context -> {
-          context.setReceiveTimeout(patience, Silence.TOO_LONG);
+          context.setReceiveTimeout(timeout, Silence.TOO_LONG);
           try {
             target.tell(question.apply(context.getSelf().narrow()));
           } catch (RuntimeException e) {
@@ -84,7 +84,7 @@ public final class Asks implements Extension {
           return Behaviors.receive(Object.class)
               .onMessageEquals(Silence.TOO_LONG, Behaviors::stopped)
               .onAnyMessage(reply -> Asks.<R>complete(answer, reply))
-              .onSignal(PostStop.class, stop -> giveUp(target, patience, answer))
+              .onSignal(PostStop.class, stop -> giveUp(target, timeout, answer))
               .build();
         });
   }
@@ -96,10 +96,10 @@ public final class Asks implements Extension {
   }
 
   private static <R> Behavior<Object> giveUp(
-      ActorRef<?> target, Duration patience, CompletableFuture<R> answer) {
+      ActorRef<?> target, Duration timeout, CompletableFuture<R> answer) {
     if (!answer.isDone()) {
       answer.completeExceptionally(
-          new TimeoutException("%s did not answer within %s".formatted(target, patience)));
+          new TimeoutException("%s did not answer within %s".formatted(target, timeout)));
     }
     return Behaviors.same();
   }

@@ -26,7 +26,7 @@ final class ClockKeeper extends PersistentActor<ClockKeeper.Tick, ClockKeeper.Bo
   private static final Duration AHEAD = Duration.ofSeconds(2);
 
   private static final Duration PACE = Duration.ofSeconds(1);
-  private static final int MOST_WAITING = 10_000;
+  private static final int MAX_STASHED = 10_000;
   private static final int SNAPSHOT_EVERY = 100;
 
   enum Tick {
@@ -54,7 +54,7 @@ final class ClockKeeper extends PersistentActor<ClockKeeper.Tick, ClockKeeper.Bo
     return Behaviors.<Object>setup(
             context ->
                 Behaviors.withStash(
-                    MOST_WAITING,
+                    MAX_STASHED,
                     stash -> {
                       var keeper = create(node, clock, context.getSelf());
                       context.watch(context.spawn(keeper, "clock"));

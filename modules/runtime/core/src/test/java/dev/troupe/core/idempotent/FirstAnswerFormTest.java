@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What was once persisted is read for ever. */
+/** Data of earlier versions is read with the same meaning. */
 class FirstAnswerFormTest {
 
   @Test

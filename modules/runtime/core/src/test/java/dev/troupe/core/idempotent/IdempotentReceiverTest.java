@@ -363,7 +363,7 @@ class IdempotentReceiverTest {
     assertThat(count(till)).isEqualTo(10);
   }
 
-  /** An actor that persists nothing: what it did once is counted outside. */
+  /** An actor that persists nothing. Its executions are counted outside it. */
   @Test
   void anyActorExecutesOnce() {
     var gateway = KIT.<Pay>createTestProbe();

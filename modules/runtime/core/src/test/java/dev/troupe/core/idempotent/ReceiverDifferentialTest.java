@@ -87,7 +87,7 @@ class ReceiverDifferentialTest {
     }
   }
 
-  /** What the outside world saw. */
+  /** The externally visible effects. */
   private record Observed(
       List<String> client, List<String> thirdParty, List<Object> events, boolean stopped) {}
 

@@ -40,7 +40,7 @@ class RetentionTest {
   /** The sums whose snapshots cannot be read. */
   private static final List<Long> UNREADABLE = List.of(14L, 21L);
 
-  /** Adds what it is sent, and answers with the sum. */
+  /** Counts its commands, and replies with the count. */
   private static final class Counter extends PersistentActor<Counter.Add, String, Long> {
 
     record Add(ActorRef<Long> replyTo) {}

@@ -22,7 +22,7 @@ import java.util.List;
  * timestamp if the kind says so, and its payload. A command passes through here seven times in a
  * group of three.
  */
-final class EntriesForm {
+final class EntriesCodec {
 
   private static final int BLANK = 0;
   private static final int SESSION = 1;
@@ -38,7 +38,7 @@ final class EntriesForm {
   /** Added to the kind of an entry that has a timestamp. */
   private static final int TIMED = 8;
 
-  private EntriesForm() {}
+  private EntriesCodec() {}
 
   /** Writes entries with consecutive indexes. */
   static final class Writer extends JsonSerializer<List<Entry>> {

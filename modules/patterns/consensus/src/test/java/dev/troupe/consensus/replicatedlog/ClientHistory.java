@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/** What the clients of one run did and learned, and what its members were seen to break. */
-final class Deeds {
+/** The clients' history of one run, and the invariant violations of its members. */
+final class ClientHistory {
 
   static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
@@ -24,11 +24,11 @@ final class Deeds {
   private int processes;
   private int values;
 
-  Deeds(HistoryRecorder history) {
+  ClientHistory(HistoryRecorder history) {
     this.history = history;
   }
 
-  /** Whoever does not know what became of its last request goes on under another name. */
+  /** A client whose last request has an unknown outcome continues as a new process. */
   int newProcess() {
     return ++processes;
   }
@@ -55,7 +55,7 @@ final class Deeds {
     };
   }
 
-  /** For the judge of several keys in one history. */
+  /** Lets the checker split one history by key. */
   static JsonNode keyed(String key, JsonNode value) {
     return JSON.arrayNode().add(key).add(value);
   }

@@ -9,12 +9,12 @@ import java.util.Optional;
  * A snapshot that is being received in chunks. It is discarded in a crash or a new term, because
  * two leaders' snapshots at the same index need not have the same bytes.
  */
-final class Incoming {
+final class IncomingSnapshot {
 
   private final long index;
   private final ByteArrayOutputStream image = new ByteArrayOutputStream();
 
-  Incoming(long index) {
+  IncomingSnapshot(long index) {
     this.index = index;
   }
 

@@ -6,13 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How bad the world of a {@link Model} is.
+ * The faults and changes in a {@link Model}.
  *
- * @param faults share of the steps that may be faults in which one happens
- * @param changesRules who must agree, and how many sessions are remembered
- * @param losesDisks whether nodes come back without theirs
+ * @param faults the probability of a fault in each step that allows one
+ * @param changesRules whether the quorum rule and the session limit change
+ * @param losesDisks whether nodes restart with empty disks
  */
-record Chances(
+record FaultProfile(
     double loss,
     double duplication,
     double reordering,
@@ -21,11 +21,14 @@ record Chances(
     boolean changesRules,
     boolean losesDisks) {
 
-  static final Chances NONE = new Chances(0, 0, 0, 0, false, false, false);
-  static final Chances BAD = new Chances(0.05, 0.05, 0.3, 0.25, false, false, false);
-  static final Chances BAD_WITH_CHANGES = new Chances(0.03, 0.05, 0.3, 0.25, true, false, false);
-  static final Chances BAD_WITH_RULES = new Chances(0.03, 0.05, 0.3, 0.25, true, true, false);
-  static final Chances BAD_WITH_LOST_DISKS = new Chances(0.03, 0.05, 0.3, 0.25, true, false, true);
+  static final FaultProfile NONE = new FaultProfile(0, 0, 0, 0, false, false, false);
+  static final FaultProfile BAD = new FaultProfile(0.05, 0.05, 0.3, 0.25, false, false, false);
+  static final FaultProfile BAD_WITH_CHANGES =
+      new FaultProfile(0.03, 0.05, 0.3, 0.25, true, false, false);
+  static final FaultProfile BAD_WITH_RULES =
+      new FaultProfile(0.03, 0.05, 0.3, 0.25, true, true, false);
+  static final FaultProfile BAD_WITH_LOST_DISKS =
+      new FaultProfile(0.03, 0.05, 0.3, 0.25, true, false, true);
 
   void strike(Model model) {
     ModelMember one = model.anyone();
@@ -52,7 +55,7 @@ record Chances(
     }
   }
 
-  /** One who is not there learns, a learner votes, or a voter goes. */
+  /** Adds a learner, promotes a learner, or removes a voter. */
   private void change(Model model) {
     for (ModelMember leader : model.leaders()) {
       Members members = leader.protocol.server().members();

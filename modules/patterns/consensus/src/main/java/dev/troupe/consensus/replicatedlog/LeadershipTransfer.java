@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /** Transfers leadership to another voter (thesis §3.10). */
-final class Handover {
+final class LeadershipTransfer {
 
   private final Server server;
   private final Replication replication;
@@ -18,7 +18,7 @@ final class Handover {
   private long deadline = Long.MAX_VALUE;
   private boolean told;
 
-  Handover(Server server, Replication replication) {
+  LeadershipTransfer(Server server, Replication replication) {
     this.server = server;
     this.replication = replication;
   }
@@ -28,7 +28,7 @@ final class Handover {
    * recipient then wins votes although this leader is alive. So this leader has no lease for the
    * rest of the term.
    */
-  boolean wasTold() {
+  boolean sentTimeoutNow() {
     return told;
   }
 

@@ -18,7 +18,7 @@ import java.util.TreeSet;
  * and name the same voters and rules, it records their journal identities. If one has a log, that
  * group exists already, and this member waits for its leader.
  */
-final class Founding {
+final class Bootstrap {
 
   private final Server server;
 
@@ -33,7 +33,7 @@ final class Founding {
   /** The highest feature level that all founders that have answered support. */
   private int commonLevel;
 
-  Founding(Server server) {
+  Bootstrap(Server server) {
     this.commonLevel = server.settings.maxFeatureLevel();
     this.server = server;
     this.founders = server.settings.founders().ruledBy(Rules.of(server.settings));
@@ -70,7 +70,7 @@ final class Founding {
       }
     }
     Members known =
-        server.isBlank() ? foundersAsSeenBy(level, question.founders()) : server.members();
+        server.isBlank() ? initialMembersAsSeenBy(level, question.founders()) : server.members();
     server.sendWhenStored(from, new Founder(identity, server.isBlank(), known));
     return replaced;
   }
@@ -79,7 +79,7 @@ final class Founding {
    * Returns the initial configuration for comparison with another member's. If that member runs an
    * older build, the limits that it does not name are left out, because it cannot know them.
    */
-  private Members foundersAsSeenBy(int level, Members theirs) {
+  private Members initialMembersAsSeenBy(int level, Members theirs) {
     if (level >= FeatureLevel.NEWEST || theirs.rules().isEmpty()) {
       return founders;
     }
@@ -98,7 +98,7 @@ final class Founding {
       obstacles.put(
           from,
           "has a log, of %s: this node waits to be added to that group".formatted(answer.known()));
-    } else if (!answer.known().equals(foundersAsSeenBy(level, answer.known()))) {
+    } else if (!answer.known().equals(initialMembersAsSeenBy(level, answer.known()))) {
       obstacles.put(
           from,
           "would bootstrap another group, of %s: give all initial voters the same settings"

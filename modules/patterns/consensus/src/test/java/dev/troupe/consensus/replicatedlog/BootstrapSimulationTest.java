@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 
 /** Nodes with empty disks never make a second group beside one that has written. */
-class FoundingSimulationTest {
+class BootstrapSimulationTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private static List<NodeId> ids(String... names) {
     return Stream.of(names).map(NodeId::new).toList();
@@ -34,7 +34,7 @@ class FoundingSimulationTest {
   /** Three nodes, of which some have never been started. */
   private static final class Group implements AutoCloseable {
 
-    /** As each node's configuration file has them, to be changed between its lives. */
+    /** The voters in each node's settings. A test may change them before a restart. */
     final Map<String, String> voters = new TreeMap<>();
 
     final Simulation sim;
@@ -72,26 +72,27 @@ class FoundingSimulationTest {
 
     /** The number of words that the group has then. */
     String write(String word) {
-      return new Desk(sim)
-          .insist(
-              Applied.class, PATIENCE, to -> new Propose(Propose.NO_SESSION, 1, Bytes.of(word), to))
+      return new GroupProbe(sim)
+          .retryUntil(
+              Applied.class, TIMEOUT, to -> new Propose(Propose.NO_SESSION, 1, Bytes.of(word), to))
           .result()
           .text();
     }
 
     void change(List<NodeId> voting, List<NodeId> learning) {
-      new Desk(sim)
-          .insist(MembersChanged.class, PATIENCE, to -> new ChangeMembers(1, voting, learning, to));
+      new GroupProbe(sim)
+          .retryUntil(
+              MembersChanged.class, TIMEOUT, to -> new ChangeMembers(1, voting, learning, to));
     }
 
     Reply foundAnew(String node, String... gone) {
-      return new Desk(sim)
-          .answer(node, PATIENCE, to -> new FoundAnew(1, ids(gone), to))
+      return new GroupProbe(sim)
+          .answer(node, TIMEOUT, to -> new FoundAnew(1, ids(gone), to))
           .orElseThrow();
     }
 
     Status status(String node) {
-      return new Desk(sim).status(node).orElseThrow();
+      return new GroupProbe(sim).status(node).orElseThrow();
     }
 
     @Override
@@ -100,9 +101,9 @@ class FoundingSimulationTest {
     }
   }
 
-  /** What a first configuration file invites to: a node alone, and later two more beside it. */
+  /** A typical first deployment: one node alone, and later two more beside it. */
   @SimulationTest(seeds = 3)
-  void newNodesThatNameAnOldOneAsAFounderDoNotDeposeIt(long seed) {
+  void newNodesDoNotDeposeAnExistingSingleVoter(long seed) {
     try (var group = new Group(seed, "[n1]", "n1")) {
       group.write("one");
       group.write("two");
@@ -150,7 +151,7 @@ class FoundingSimulationTest {
     }
   }
 
-  /** Two disks of three are gone for good, so the third can never decide. */
+  /** Two disks of three are permanently lost, so the third can never form a quorum. */
   @SimulationTest(seeds = 3)
   void survivorCanForceANewCluster(long seed) {
     try (var group = new Group(seed, "[n1, n2, n3]", "n1", "n2", "n3")) {

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/** One mind, told by hand what it hears, and a disk that stores when it is told to. */
-final class Trial {
+/** One member's protocol state. The test delivers its messages and completes its disk writes. */
+final class MemberFixture {
 
   static final long MS = 1_000_000;
 
@@ -42,21 +42,21 @@ final class Trial {
   private final List<Sent> sent = new ArrayList<>();
 
   /** Member n1 of n1, n2 and n3, unless the settings say otherwise. */
-  Trial(String overrides) {
+  MemberFixture(String overrides) {
     this("n1", overrides, StoredLog.BLANK);
   }
 
-  Trial(String self, String overrides, StoredLog.Image stored) {
+  MemberFixture(String self, String overrides, StoredLog.Image stored) {
     this(self, Settings.small(overrides), stored);
   }
 
-  Trial(String self, ReplicatedLogSettings settings, StoredLog.Image stored) {
+  MemberFixture(String self, ReplicatedLogSettings settings, StoredLog.Image stored) {
     this.self = new NodeId(self);
     this.settings = settings;
     start(stored.isBlank() && stored.identity() == 0 ? founded(stored) : stored);
   }
 
-  /** A member whose group was founded, and has written nothing yet. */
+  /** A member of a bootstrapped group that has no entries yet. */
   private StoredLog.Image founded(StoredLog.Image stored) {
     var founders = settings.founders().ruledBy(Rules.of(settings));
     return new StoredLog.Image(
@@ -68,7 +68,7 @@ final class Trial {
         Optional.of(founders));
   }
 
-  /** Who belongs to the group, without journals and rules. */
+  /** The voters and learners, without journal identities and rules. */
   Members members() {
     return who(protocol.server().members());
   }
@@ -86,45 +86,45 @@ final class Trial {
     sent.clear();
   }
 
-  /** The power fails: what was not stored is gone. */
-  Trial restart() {
+  /** Simulates a power failure, which loses the pending writes. */
+  MemberFixture restart() {
     start(disk.image());
     return this;
   }
 
-  Trial at(long millis) {
+  MemberFixture at(long millis) {
     now = millis * MS;
     return this;
   }
 
-  Trial wakeup() {
+  MemberFixture wakeup() {
     protocol.wakeup(now);
     return settle();
   }
 
-  Trial hear(String from, long term, Message message) {
+  MemberFixture hear(String from, long term, Message message) {
     return hear(from, 0, term, message);
   }
 
   /**
    * @param identity of the sender's journal
    */
-  Trial hear(String from, long identity, long term, Message message) {
+  MemberFixture hear(String from, long identity, long term, Message message) {
     protocol.receive(new Letter("test", new NodeId(from), term, message, identity), now);
     return settle();
   }
 
-  Trial request(Request request) {
+  MemberFixture request(Request request) {
     protocol.request(request, now);
     return settle();
   }
 
-  Trial flush() {
+  MemberFixture flush() {
     protocol.flush(now);
     return settle();
   }
 
-  Trial store() {
+  MemberFixture store() {
     for (Written next : unstored) {
       disk.apply(next.event());
     }
@@ -134,7 +134,7 @@ final class Trial {
     return settle();
   }
 
-  private Trial settle() {
+  private MemberFixture settle() {
     for (Effect effect : protocol.takeEffects()) {
       switch (effect) {
         case Effect.Persist(long number, Event event) -> unstored.add(new Written(number, event));
@@ -152,7 +152,7 @@ final class Trial {
     return this;
   }
 
-  /** What went to this node since this was last asked. */
+  /** Returns the messages sent to this node since the last call. */
   List<Message> sentTo(String node) {
     var messages = new ArrayList<Message>();
     sent.removeIf(one -> one.to().name().equals(node) && messages.add(one.letter().message()));
@@ -176,7 +176,7 @@ final class Trial {
   }
 
   /** It is elected in the next term, by n2; its first entry is on its own disk. */
-  Trial lead() {
+  MemberFixture lead() {
     now = Math.max(now, protocol.wakeAt());
     wakeup();
     hear("n2", term(), new PreVoteAnswer(term() + 1, true));
@@ -186,8 +186,8 @@ final class Trial {
     return flush().store();
   }
 
-  /** The node says that it has everything up to here. */
-  Trial accept(String from, long match) {
+  /** The node acknowledges the log up to this index. */
+  MemberFixture accept(String from, long match) {
     return hear(from, term(), new AppendAnswer(true, match, match, 0, now, Append.NEVER));
   }
 
@@ -204,15 +204,15 @@ final class Trial {
   }
 
   /** Its first entry is committed. */
-  static Trial established(String overrides) {
-    var leader = new Trial(overrides).lead().accept("n2", 1);
+  static MemberFixture established(String overrides) {
+    var leader = new MemberFixture(overrides).lead().accept("n2", 1);
     assertThat(leader.commit()).isEqualTo(1);
     leader.sentTo("n2");
     leader.sentTo("n3");
     return leader;
   }
 
-  static void change(Trial leader, List<String> voters, List<String> learners) {
+  static void change(MemberFixture leader, List<String> voters, List<String> learners) {
     leader.request(
         new ReplicatedLog.ChangeMembers(
             9,

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What earlier versions have persisted is still read, with the same meaning. */
-class StoredLogFormTest {
+/** Data of earlier versions is read with the same meaning. */
+class StoredLogFormatTest {
 
   private static final NodeId N1 = new NodeId("node-1");
   private static final NodeId N2 = new NodeId("node-2");
@@ -133,7 +133,7 @@ class StoredLogFormTest {
           new Command(1, 3, Bytes.of("another")),
           new Command(0, 7, Bytes.of("e")));
 
-  /** What that build made of it, in format 1. */
+  /** That build's snapshot of the log, in format 1. */
   private static final Bytes ITS_IMAGE =
       hex(
           """
@@ -154,7 +154,9 @@ class StoredLogFormTest {
     return machine;
   }
 
-  /** One member has its snapshot, another replays the log: both go on as that build did. */
+  /**
+   * One member restores the snapshot and another replays the log. Both continue as that build did.
+   */
   @Test
   void aLogInWhichASequenceWasUsedTwiceIsAppliedAsItWas() {
     var oldWords = new Words();
@@ -226,7 +228,7 @@ class StoredLogFormTest {
   }
 
   @Test
-  void aStateMayBeGivenAndTakenAsAStreamWhileCommandsGoOn() {
+  void snapshotIsStreamedWhileCommandsAreApplied() {
     var machine = new Machine(new Counter(), LIMITS);
     machine.apply(new Entry(1, 1, new Command(0, 1, Bytes.of("a"))));
     var begun = machine.image();

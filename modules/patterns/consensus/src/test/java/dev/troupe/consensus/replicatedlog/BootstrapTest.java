@@ -16,13 +16,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** A blank member belongs to nobody until all founders have answered. */
-class FoundingTest {
+/** A blank member joins no group until all initial voters have responded. */
+class BootstrapTest {
 
   private static final long OWN = 11;
 
-  private final Trial member =
-      new Trial(
+  private final MemberFixture member =
+      new MemberFixture(
           "n1",
           "",
           new StoredLog.Image(
@@ -30,7 +30,7 @@ class FoundingTest {
 
   private final Members founders = member.settings.founders().ruledBy(Rules.of(member.settings));
 
-  private Trial answer(String from, long identity) {
+  private MemberFixture answer(String from, long identity) {
     return member.hear(from, identity, 0, new Founder(OWN, true, founders));
   }
 
@@ -56,7 +56,7 @@ class FoundingTest {
     assertThat(member.at(9_000).wakeup().role()).isEqualTo(Role.PRE_CANDIDATE);
   }
 
-  /** Whoever has a log is counted by the one that it names, whatever this member knows. */
+  /** A candidate with a log counts the vote by its own configuration, so granting it is safe. */
   @Test
   void blankMemberVotesForACandidateWithALog() {
     member.at(5_000).hear("n2", 22, 4, new RequestVote(7, 3, false)).store();
@@ -78,7 +78,7 @@ class FoundingTest {
   @Test
   void olderBuildThatLacksALimitCanBootstrapWithThisOne() {
     var limits = new TreeMap<>(Map.of("max-entries", 5L, "max-bytes", 9L));
-    var newer = new Trial("n1", member.settings.withLimits(limits), member.disk.image());
+    var newer = new MemberFixture("n1", member.settings.withLimits(limits), member.disk.image());
     limits.remove("max-bytes");
     var older = founders.ruledBy(Rules.of(member.settings.withLimits(limits)));
     newer.hear("n2", 22, 0, new AskFounder(older));

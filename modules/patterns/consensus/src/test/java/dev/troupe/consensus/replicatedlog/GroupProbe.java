@@ -16,7 +16,7 @@ import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Asks members from within their nodes, whose guardians they are. */
-record Desk(Simulation sim) {
+record GroupProbe(Simulation sim) {
 
   /** The answers, when they come. */
   List<Reply> ask(String node, Function<ActorRef<Reply>, Request> question) {
@@ -41,12 +41,12 @@ record Desk(Simulation sim) {
 
   /** The first answer; a time of silence later, or a node that is down, none. */
   Optional<Reply> answer(
-      String node, Duration patience, Function<ActorRef<Reply>, Request> question) {
+      String node, Duration timeout, Function<ActorRef<Reply>, Request> question) {
     if (!sim.node(node).isUp()) {
       return Optional.empty();
     }
     List<Reply> answers = ask(node, question);
-    sim.runUntil(patience, () -> !answers.isEmpty());
+    sim.runUntil(timeout, () -> !answers.isEmpty());
     return answers.stream().findFirst();
   }
 
@@ -67,8 +67,8 @@ record Desk(Simulation sim) {
         .map(status -> status.node().name());
   }
 
-  /** Asks whoever leads until the answer is of this type. */
-  <R extends Reply> R insist(
+  /** Sends the request to the current leader until the reply has this type. */
+  <R extends Reply> R retryUntil(
       Class<R> type, Duration limit, Function<ActorRef<Reply>, Request> question) {
     Duration end = sim.time().plus(limit);
     Optional<Reply> last = Optional.empty();

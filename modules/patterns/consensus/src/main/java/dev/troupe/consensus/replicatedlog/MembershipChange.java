@@ -19,13 +19,13 @@ import java.util.function.Supplier;
  * Changes the configuration through the log, one change at a time: first a joint configuration, in
  * which the old and the new voters must both agree, and then the new one (Raft §6, thesis §4.3).
  */
-final class MembersChange {
+final class MembershipChange {
 
   private final Server server;
   private final Replication replication;
   private Optional<Request> asked;
 
-  MembersChange(Server server, Replication replication) {
+  MembershipChange(Server server, Replication replication) {
     this.server = server;
     this.replication = replication;
     this.asked = server.carried.takeForcedChange();

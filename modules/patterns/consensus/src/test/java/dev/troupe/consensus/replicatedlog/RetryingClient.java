@@ -29,18 +29,18 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * A client in the simulation: one request at a time, repeated under its id until it is answered,
  * and written into the history once.
  */
-final class Customer {
+final class RetryingClient {
 
   private enum Timer {
     NEXT,
     AGAIN
   }
 
-  private static final Duration PATIENCE = Duration.ofMillis(700);
+  private static final Duration TIMEOUT = Duration.ofMillis(700);
   private static final int MOST_ATTEMPTS = 12;
   private static final List<String> KEYS = List.of("x", "y");
 
-  private final Deeds deeds;
+  private final ClientHistory deeds;
   private final RandomGenerator random;
   private final TimerScheduler<Object> timers;
   private final ActorRef<Reply> self;
@@ -55,22 +55,22 @@ final class Customer {
   private String word;
   private int attempts;
 
-  static Behavior<Object> create(NodeContext node, List<NodeId> members, Deeds deeds) {
+  static Behavior<Object> create(NodeContext node, List<NodeId> members, ClientHistory deeds) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers -> {
-                  var customer = new Customer(node, context, timers, members, deeds);
+                  var customer = new RetryingClient(node, context, timers, members, deeds);
                   return Behaviors.receiveMessage(customer::receive);
                 }));
   }
 
-  private Customer(
+  private RetryingClient(
       NodeContext node,
       ActorContext<Object> context,
       TimerScheduler<Object> timers,
       List<NodeId> members,
-      Deeds deeds) {
+      ClientHistory deeds) {
     this.deeds = deeds;
     this.random = node.random("customer");
     this.timers = timers;
@@ -105,7 +105,8 @@ final class Customer {
     } else if (random.nextInt(3) == 0) {
       var policy = random.nextBoolean() ? ReadPolicy.LINEARIZABLE : ReadPolicy.LEASE;
       pending = new Read(ids, policy, Bytes.of("read " + key), self);
-      deeds.history.invoke(process, "read", Deeds.keyed(key, Deeds.JSON.nullNode()));
+      deeds.history.invoke(
+          process, "read", ClientHistory.keyed(key, ClientHistory.JSON.nullNode()));
     } else {
       word = deeds.newValue();
       deeds.asked.add(word);
@@ -117,12 +118,13 @@ final class Customer {
   private void change() {
     if (random.nextInt(3) > 0) {
       pending = new Propose(session, ids, Bytes.of("write " + key + " " + word), self);
-      deeds.history.invoke(process, "write", Deeds.keyed(key, Deeds.JSON.textNode(word)));
+      deeds.history.invoke(
+          process, "write", ClientHistory.keyed(key, ClientHistory.JSON.textNode(word)));
     } else {
       String old = "v" + (1 + random.nextInt(50));
       pending = new Propose(session, ids, Bytes.of("cas %s %s %s".formatted(key, old, word)), self);
-      JsonNode pair = Deeds.JSON.arrayNode().add(old).add(word);
-      deeds.history.invoke(process, "cas", Deeds.keyed(key, pair));
+      JsonNode pair = ClientHistory.JSON.arrayNode().add(old).add(word);
+      deeds.history.invoke(process, "cas", ClientHistory.keyed(key, pair));
     }
   }
 
@@ -132,7 +134,7 @@ final class Customer {
       at = members.get(random.nextInt(members.size())); // followers read too
     }
     peers.tell(at, pending);
-    timers.startSingleTimer(Timer.AGAIN, PATIENCE);
+    timers.startSingleTimer(Timer.AGAIN, TIMEOUT);
   }
 
   /** The same request, under the same id, to another member. */
@@ -159,9 +161,9 @@ final class Customer {
         deeds.reads++;
         JsonNode value =
             result.text().equals(Registers.NOTHING)
-                ? Deeds.JSON.nullNode()
-                : Deeds.JSON.textNode(result.text());
-        deeds.history.ok(process, Deeds.keyed(key, value));
+                ? ClientHistory.JSON.nullNode()
+                : ClientHistory.JSON.textNode(result.text());
+        deeds.history.ok(process, ClientHistory.keyed(key, value));
         next();
       }
       case SessionExpired expired -> giveUp("expired");
@@ -173,7 +175,7 @@ final class Customer {
 
   private void ok(boolean compared, Bytes result) {
     if (compared && result.text().equals("false")) {
-      deeds.history.ok(process, Deeds.keyed(key, Deeds.JSON.booleanNode(false)));
+      deeds.history.ok(process, ClientHistory.keyed(key, ClientHistory.JSON.booleanNode(false)));
     } else {
       deeds.history.ok(process);
     }
@@ -186,7 +188,7 @@ final class Customer {
     timers.startSingleTimer(Timer.NEXT, Duration.ofMillis(10 + random.nextInt(40)));
   }
 
-  /** What became of it nobody knows; nobody repeats it from now on. */
+  /** The request's outcome is unknown, and it is not retried any more. */
   private void giveUp(String why) {
     if (!(pending instanceof OpenSession)) {
       deeds.history.unknown(process, why);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** In simulated time: how soon a group writes again, and how much one force of a disk covers. */
 @Timeout(300)
-class PaceSimulationTest {
+class ThroughputSimulationTest {
 
   /** At the settings shipped, from the crash of the leader to the first write of another. */
   @Test
@@ -33,10 +33,10 @@ class PaceSimulationTest {
               .nodes(5, node -> Replicator.create(node, "test", Words::new, settings))
               .start()) {
         sim.runFor(Duration.ofSeconds(3));
-        var desk = new Desk(sim);
+        var desk = new GroupProbe(sim);
         sim.node(desk.leader().orElseThrow()).crash();
         Duration begin = sim.time();
-        desk.insist(
+        desk.retryUntil(
             Applied.class,
             Duration.ofSeconds(10),
             to -> new Propose(Propose.NO_SESSION, 1, Bytes.of("x"), to));
@@ -68,7 +68,7 @@ class PaceSimulationTest {
             .nodes(3, node -> Replicator.create(node, "test", Words::new, settings))
             .start()) {
       sim.runFor(Duration.ofSeconds(2));
-      String leader = new Desk(sim).leader().orElseThrow();
+      String leader = new GroupProbe(sim).leader().orElseThrow();
       List<Reply> applied = new ArrayList<>();
       long before = sim.node(leader).disk().operations();
       sim.node(leader)
@@ -83,7 +83,7 @@ class PaceSimulationTest {
     }
   }
 
-  /** Keeps so many commands outstanding, until a thousand are applied. */
+  /** Keeps this number of commands in flight, until a thousand are applied. */
   private static Behavior<Reply> load(
       ActorRef<ReplicatedLog.Command> leader, int outstanding, List<Reply> applied) {
     return Behaviors.setup(

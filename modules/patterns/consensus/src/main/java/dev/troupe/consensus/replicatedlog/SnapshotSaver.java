@@ -17,9 +17,9 @@ import org.apache.pekko.persistence.typed.PersistenceId;
  * Serializes, verifies and saves one snapshot while the log store goes on writing. An {@code
  * EventSourcedBehavior} that saves its own state would handle no commands in the meantime.
  */
-final class SnapshotSaving {
+final class SnapshotSaver {
 
-  private SnapshotSaving() {}
+  private SnapshotSaver() {}
 
   /**
    * @param snapshotPlugin the id of the snapshot store; empty for the system's default
