@@ -304,6 +304,18 @@ class QuotaTest {
     }
   }
 
+  @Test
+  void snapshotWithKeysAsValuesReadsBackEqual() throws IOException {
+    long lease = lease();
+    apply(new Lock.Acquire("door", lease, "me"));
+    apply(Requests.Once.of("once", put("colour", "red")));
+    apply(new Job.Enqueue("q", "bill", 5, 0, 3));
+    apply(new Limit.Claim("bank", lease, 10, 5));
+    var written = new ByteArrayOutputStream();
+    CoordinationState.CODEC.write(state.image(), written, FeatureLevel.LEVEL_2);
+    assertThat(read(written.toByteArray()).image()).isEqualTo(state.image());
+  }
+
   private CoordinationState read(byte[] snapshot) throws IOException {
     return CoordinationState.CODEC.read(
         new ByteArrayInputStream(snapshot), empty(1_000_000, 32 << 20, FeatureLevel.LEVEL_1));
