@@ -129,7 +129,9 @@ record ClusterJournalSettings(
       own.put("max-waiting-bytes", commandBytes);
     }
     // A follower that lags by more must copy files. With fewer groups, each can use more memory.
-    own.put("trailing-entries", Math.max(100, 400 / groups));
+    if (!config.hasPath(LOG + ".groups." + group(group) + ".trailing-entries")) {
+      own.put("trailing-entries", Math.max(100, 400 / groups));
+    }
     var given = ConfigFactory.parseMap(own).atPath(LOG + ".groups." + group(group));
     return ReplicatedLogSettings.from(given.withFallback(config), group(group));
   }

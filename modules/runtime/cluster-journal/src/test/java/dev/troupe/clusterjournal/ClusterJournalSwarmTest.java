@@ -18,6 +18,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.typed.EventRejectedException;
@@ -37,6 +38,16 @@ class ClusterJournalSwarmTest {
       Nemesis.chaos().every(Duration.ofSeconds(8)).until(Duration.ofSeconds(15));
 
   private static final Duration TICK = Duration.ofMillis(60);
+
+  /** Longer than the request timeout and several scrubs, the longest timers of the journal. */
+  private static final Duration QUIET_TIME = Duration.ofSeconds(12);
+
+  /** A follower then needs files after a few seconds of isolation. */
+  private static final String SHORT_LOGS =
+      IntStream.range(0, 4)
+          .mapToObj(
+              "troupe.replicated-log.groups.cluster-journal-%d.trailing-entries = 60"::formatted)
+          .collect(Collectors.joining("\n"));
 
   @TempDir private static Path folder;
 
@@ -79,8 +90,9 @@ class ClusterJournalSwarmTest {
                       .formatted(groups, swarm.pick("snapshot-every", "4KiB", "16KiB", "256KiB")))
               .config("troupe.cluster-journal.scrub-interval = 2s")
               .settingsChanges("troupe.cluster-journal { snapshot-every = 8KiB, spare-lag = 0 }")
-              .idlePeriod(Duration.ofSeconds(30))
-              .longAbsence(Duration.ofSeconds(30))
+              .config(SHORT_LOGS)
+              .idlePeriod(QUIET_TIME)
+              .longAbsence(QUIET_TIME)
               .allowFailure(EventRejectedException.class)
               .onExit(this::exited);
       try (var started = builder.start()) {
@@ -206,7 +218,7 @@ class ClusterJournalSwarmTest {
     private void isolateFollower() {
       SimulatedNode follower = journal.follower();
       Cut cut = journal.isolate(follower);
-      sim.runFor(Duration.ofSeconds(swarm.pick("isolation seconds", 4, 25)));
+      sim.runFor(Duration.ofSeconds(swarm.pick("isolation seconds", 2, 10)));
       workload.expectNoFailuresOn(List.of(journal.leader()));
       cut.heal();
       sim.runFor(Duration.ofSeconds(3));
@@ -217,10 +229,10 @@ class ClusterJournalSwarmTest {
     private void damageLeader() throws IOException {
       SimulatedNode leader = journal.leader();
       Cut cut = journal.isolate(journal.follower());
-      sim.runFor(Duration.ofSeconds(swarm.pick("isolation seconds", 4, 25)));
+      sim.runFor(Duration.ofSeconds(swarm.pick("isolation seconds", 2, 10)));
       SimulatedJournal.damageTables(leader);
       cut.heal();
-      sim.runFor(Duration.ofSeconds(10));
+      sim.runFor(Duration.ofSeconds(5));
       awaitHealth();
     }
 
@@ -260,7 +272,10 @@ class ClusterJournalSwarmTest {
       workload.stop();
       verify();
       if (hasConsumer) {
-        sim.runFor(Duration.ofSeconds(10));
+        int seconds = 0;
+        do {
+          sim.runFor(Duration.ofSeconds(1));
+        } while (++seconds < 10 && !workload.hasConsumedEverything());
         sim.eventually(
             Duration.ZERO, "the consumer receives every event", workload::hasConsumedEverything);
       }
