@@ -20,6 +20,9 @@ import org.apache.pekko.pattern.Patterns;
  */
 public record BoundedClock(ActorSystem<?> system, NodeContext node, Supplier<Duration> error) {
 
+  /** A long wait reads the clock again this often, because it may have been corrected. */
+  private static final Duration MAX_SLEEP = Duration.ofSeconds(1);
+
   /** Returns a clock whose error bound is {@code troupe.clock.max-error}. */
   public static BoundedClock of(ActorSystem<?> system, NodeContext node) {
     Duration error = ClockSettings.from(system.settings().config()).maxError();
@@ -40,6 +43,7 @@ public record BoundedClock(ActorSystem<?> system, NodeContext node, Supplier<Dur
       return CompletableFuture.completedFuture(moment);
     }
     Duration left = Duration.between(now.earliest(), moment).plusNanos(1);
-    return Patterns.after(left, system, () -> passed(moment));
+    return Patterns.after(
+        left.compareTo(MAX_SLEEP) < 0 ? left : MAX_SLEEP, system, () -> passed(moment));
   }
 }

@@ -214,6 +214,19 @@ class HybridClockTest {
   }
 
   @Test
+  void commitWaitEndsSoonAfterAClockThatWasSetBackIsCorrected() throws Exception {
+    var clock = new BoundedClock(KIT.system(), node, SETTINGS::maxError);
+    Instant timestamp = clock.now().latest();
+    off = Duration.ofDays(-365);
+    var passed = clock.passed(timestamp).toCompletableFuture();
+    assertThat(passed).isNotDone();
+
+    off = Duration.ZERO;
+
+    assertThat(passed.get(10, TimeUnit.SECONDS)).isEqualTo(timestamp);
+  }
+
+  @Test
   void timestampHasPassedOnlyWhenItHasOnEveryClock() throws Exception {
     var clock = new BoundedClock(KIT.system(), node, SETTINGS::maxError);
     Instant date = clock.now().latest();
