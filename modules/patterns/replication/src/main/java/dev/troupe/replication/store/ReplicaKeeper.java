@@ -52,6 +52,9 @@ final class ReplicaKeeper extends PersistentActor<Command, Event, ReplicaState> 
   /** How long the actor stays after leaving, to finish deleting its data. */
   private static final Duration DELETION_TIME = Duration.ofSeconds(5);
 
+  /** Less garbage than this many keys of the maximum size is not worth a snapshot. */
+  private static final long MIN_GARBAGE_KEYS = 4;
+
   private final NodeContext node;
   private final StoreSettings settings;
   private final Directory directory;
@@ -69,6 +72,8 @@ final class ReplicaKeeper extends PersistentActor<Command, Event, ReplicaState> 
 
   /** Whether this node has stopped being a replica, and is deleting the partition. */
   private boolean isLeaving;
+
+  private long discardedAtSnapshot;
 
   /** Creates a replica for a fixed ring. */
   static Behavior<Command> create(
@@ -285,9 +290,21 @@ final class ReplicaKeeper extends PersistentActor<Command, Event, ReplicaState> 
     }
   }
 
+  /**
+   * Also takes a snapshot once there is more garbage than live data, so that overwritten and
+   * deleted values leave the disk however few events follow them.
+   */
   @Override
   public boolean shouldSnapshot(ReplicaState state, Event event, long sequenceNr) {
-    return super.shouldSnapshot(state, event, sequenceNr) || event instanceof Left;
+    long garbage = state.discardedBytes() - discardedAtSnapshot;
+    boolean isDue =
+        super.shouldSnapshot(state, event, sequenceNr)
+            || event instanceof Left
+            || garbage > Math.max(state.liveBytes(), MIN_GARBAGE_KEYS * settings.maxSiblingBytes());
+    if (isDue) {
+      discardedAtSnapshot = state.discardedBytes();
+    }
+    return isDue;
   }
 
   @Override

@@ -96,6 +96,12 @@ final class ReplicaState {
    */
   private long counter;
 
+  /** The approximate size of all keys. */
+  private long liveBytes;
+
+  /** The size of the states that were replaced or removed since this object was created. */
+  private long discardedBytes;
+
   /** Whether a crash may have lost one more dot, which other replicas may know. */
   private boolean isForgetful;
 
@@ -421,7 +427,8 @@ final class ReplicaState {
         if (name.isEmpty()) {
           goOnAs(self.name());
         }
-        keys.put(key, state);
+        discard(key, keys.put(key, state));
+        liveBytes += new Stored(key, state).size();
         changed.add(key);
         if (changed.size() > MAX_UNHASHED) {
           tree();
@@ -442,6 +449,7 @@ final class ReplicaState {
       case Left gone -> {
         changed.addAll(keys.keySet());
         keys.clear();
+        liveBytes = 0;
         copying.clear();
         name = Optional.empty();
         aged = Optional.empty();
@@ -450,7 +458,7 @@ final class ReplicaState {
       }
       case Forgotten(var gone) -> {
         changed.addAll(gone);
-        gone.forEach(keys::remove);
+        gone.forEach(key -> discard(key, keys.remove(key)));
       }
       case Aged now -> {
         aged = Optional.of(now);
@@ -465,6 +473,20 @@ final class ReplicaState {
       }
     }
     return this;
+  }
+
+  private void discard(String key, Siblings<Content> former) {
+    int size = former == null ? 0 : new Stored(key, former).size();
+    liveBytes -= size;
+    discardedBytes += size;
+  }
+
+  long liveBytes() {
+    return liveBytes;
+  }
+
+  long discardedBytes() {
+    return discardedBytes;
   }
 
   /** Continues with data that a complete replica stored under this name. */

@@ -38,6 +38,18 @@ final class StoreHealth {
         .or(() -> first(cluster.running(), this::hints));
   }
 
+  /** Returns the size of one replica of all keys. Call it when there is no problem. */
+  long liveBytes() {
+    return cluster.table(partitions).entrySet().stream()
+        .flatMap(
+            it ->
+                contents(it.getValue().now().getFirst(), it.getKey(), it.getValue().epoch())
+                    .orElseThrow()
+                    .stream())
+        .mapToLong(Replica.Stored::size)
+        .sum();
+  }
+
   private static <T> Optional<String> first(
       Collection<T> all, Function<T, Optional<String>> check) {
     return all.stream().flatMap(it -> check.apply(it).stream()).findFirst();

@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Tag;
 /**
  * Runs the store under a random subset of all faults, ring changes, workload features and limits.
  * Every read is checked against a model. After the faults stop, the ring must settle, replicas must
- * converge, and no hint, mark or tombstone may remain.
+ * converge, and no hint, mark or tombstone may remain, and disk use must be proportional to the
+ * live data.
  *
  * <p>At most one node loses data, which is what quorums of three replicas survive. A node that
  * returns with an older disk cannot know it, so from then on reads may be stale; but no write that
@@ -82,6 +83,7 @@ class StoreSwarmTest {
       clients.forEach(StoreClient::stop);
       awaitHealth(sim, new StoreHealth(cluster, partitions));
       model.keys().forEach(key -> checkFinalValue(cluster, model, key));
+      checkDiskUse(sim, cluster, partitions, maxValueBytes);
     }
   }
 
@@ -97,6 +99,7 @@ class StoreSwarmTest {
             troupe.hints {
               window = %s, timeout = 500ms, retry-interval = 1s, page-hints = %d, max-buffered-bytes = %d, max-marks = %d
             }
+            troupe.journal { segment-size = 8KiB, checkpoint-interval = 8KiB }
             troupe.anti-entropy { interval = 5s, tombstone-ttl = 30s }
             """
                 .formatted(
@@ -106,7 +109,7 @@ class StoreSwarmTest {
                     swarm.pick("snapshot interval", 10, 1000),
                     MAX_KEY_BYTES,
                     maxValueBytes,
-                    Math.min(81_920, 2 * maxValueBytes),
+                    maxSiblingBytes(maxValueBytes),
                     swarm.pick("requests", 2, 2000),
                     swarm.enabled("expiring-hints") ? "2s" : "10s",
                     swarm.pick("hints per page", 2, 1000),
@@ -155,6 +158,24 @@ class StoreSwarmTest {
         it -> {
           throw new AssertionError(it);
         });
+  }
+
+  private static int maxSiblingBytes(int maxValueBytes) {
+    return Math.min(81_920, 2 * maxValueBytes);
+  }
+
+  /**
+   * The limit does not depend on the number of writes. A partition keeps two snapshots and the
+   * events since the older one, and takes a snapshot when its garbage exceeds both its live data
+   * and four keys of the maximum size.
+   */
+  private static void checkDiskUse(
+      Simulation sim, StoreCluster cluster, int partitions, int maxValueBytes) {
+    long liveBytes = new StoreHealth(cluster, partitions).liveBytes();
+    long garbageBytes = 4L * maxSiblingBytes(maxValueBytes) * partitions;
+    long limit = 96 * 1024 + 6 * liveBytes + 3 * garbageBytes;
+    sim.awaitDiskUseWithin(
+        RECOVERY, node -> cluster.running().contains(node.id()) ? limit : Long.MAX_VALUE);
   }
 
   private static void checkFinalValue(StoreCluster cluster, StoreModel model, String key) {
