@@ -61,6 +61,16 @@ final class CoordinatorState {
   /** Oldest first. */
   private final Deque<Further> further = new ArrayDeque<>();
 
+  /**
+   * A session's write, which may have to search for the previous one.
+   *
+   * @param until when it stops waiting for unavailable replicas
+   */
+  private record Search(PendingWrite write, long until) {}
+
+  /** Oldest first. */
+  private final Deque<Search> searches = new ArrayDeque<>();
+
   /** The writes for which {@code hint-after} has not passed yet, oldest first. */
   private final Deque<PendingWrite> unhinted = new ArrayDeque<>();
 
@@ -95,11 +105,15 @@ final class CoordinatorState {
     while (!further.isEmpty() && further.getFirst().read().isAnswered()) {
       further.removeFirst();
     }
+    while (!searches.isEmpty() && searches.getFirst().write().isBegun()) {
+      searches.removeFirst();
+    }
     // This runs after every message, so it avoids streams.
     long end = pending.isEmpty() ? Long.MAX_VALUE : pending.firstEntry().getValue().deadline();
     long hint = unhinted.isEmpty() ? Long.MAX_VALUE : unhinted.getFirst().hintAt();
     long far = further.isEmpty() ? Long.MAX_VALUE : further.getFirst().at();
-    long due = Math.min(end, Math.min(hint, far));
+    long search = searches.isEmpty() ? Long.MAX_VALUE : searches.getFirst().until();
+    long due = Math.min(Math.min(end, search), Math.min(hint, far));
     return due == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(due);
   }
 
@@ -150,6 +164,9 @@ final class CoordinatorState {
         new PendingWrite(update, new Tally(homes, level, zone), standIns, hintAt, deadline(now));
     pending.put(id, write);
     unhinted.add(write);
+    if (written.isPresent()) {
+      searches.add(new Search(write, now + settings.patience().toNanos() / 2));
+    }
     return List.of(update);
   }
 
@@ -289,7 +306,10 @@ final class CoordinatorState {
               read.named(by, name);
           case Copying(var of, var by) when request instanceof PendingRead read -> read.copying(by);
           case Unaware(var of, var by) when request instanceof PendingWrite write ->
-              write.unaware(by, others -> suspects.first(others, self));
+              write.unaware(by);
+          case Fetched probe when request instanceof PendingWrite write -> write.probed(probe.by());
+          case Digest probe when request instanceof PendingWrite write -> write.probed(probe.by());
+          case Copying probe when request instanceof PendingWrite write -> write.probed(probe.by());
           case Unaware other -> List.of();
           case Given other -> List.of();
           case Updated other -> List.of();
@@ -350,6 +370,9 @@ final class CoordinatorState {
     }
     while (!further.isEmpty() && further.getFirst().at() <= now) {
       effects.addAll(further.removeFirst().read().late(suspects));
+    }
+    while (!searches.isEmpty() && searches.getFirst().until() <= now) {
+      effects.addAll(searches.removeFirst().write().searchOverdue());
     }
     var all = pending.values().iterator();
     while (all.hasNext()) {

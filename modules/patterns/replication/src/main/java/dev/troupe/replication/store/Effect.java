@@ -40,6 +40,9 @@ sealed interface Effect {
    */
   record SendFetch(NodeId home, long request, String key, boolean brief) implements Effect {}
 
+  /** Checks that a replica is available, with a read that no epoch rejects. */
+  record Probe(NodeId home, long request, String key) implements Effect {}
+
   /** Retries the request shortly, because a replica rejected it as outdated. */
   record Again(long request, NodeId refusedBy) implements Effect {}
 

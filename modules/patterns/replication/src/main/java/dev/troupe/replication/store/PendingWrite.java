@@ -15,7 +15,6 @@ import dev.troupe.time.version.Siblings;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.Function;
 
 /**
  * A write in flight. One replica, the <i>first</i>, assigns its dot; the others then receive that
@@ -37,7 +36,13 @@ final class PendingWrite implements CoordinatorState.Pending {
   private final long deadline;
   private final List<NodeId> hinted = new ArrayList<>();
   private final List<NodeId> kept = new ArrayList<>();
-  private final List<NodeId> unaware = new ArrayList<>();
+
+  /** Null unless the write replaces a session's previous one. */
+  private final PredecessorSearch search;
+
+  /** Whether the search waits for a probe's reply, and no replica has been sent the write. */
+  private boolean isWaiting;
+
   private Dot dot;
   private Siblings<Content> state; // null until the first replica has assigned the dot
   private boolean isKept;
@@ -50,6 +55,7 @@ final class PendingWrite implements CoordinatorState.Pending {
    */
   PendingWrite(SendUpdate update, Tally tally, List<NodeId> standIns, long hintAt, long deadline) {
     this.update = update;
+    this.search = update.written().isPresent() ? new PredecessorSearch() : null;
     this.id = update.request();
     this.key = update.key();
     this.tally = tally;
@@ -99,7 +105,7 @@ final class PendingWrite implements CoordinatorState.Pending {
 
   /** Returns whether a rejection by this replica means that the write was applied nowhere. */
   boolean isRefusedBy(NodeId home) {
-    return state == null && home.equals(first);
+    return state == null && !isWaiting && home.equals(first);
   }
 
   /** Continues with the given replicas. Earlier acknowledgements still count. */
@@ -121,21 +127,45 @@ final class PendingWrite implements CoordinatorState.Pending {
     return effects;
   }
 
-  /**
-   * Tries another replica, since this one cannot replace a write that it has not received. If no
-   * replica has it, it was lost or collected, and there is nothing to replace.
-   */
-  List<Effect> unaware(NodeId by, Function<List<NodeId>, NodeId> choose) {
+  /** Tries another replica, since this one cannot replace a write that it has not received. */
+  List<Effect> unaware(NodeId by) {
     if (!isRefusedBy(by)) {
       return List.of();
     }
-    unaware.add(by);
-    var others = tally.current().stream().filter(it -> !unaware.contains(it)).toList();
-    if (others.isEmpty()) {
+    boolean starts = search.lacks(by);
+    isWaiting = true;
+    var effects = new ArrayList<>(continueSearch());
+    if (starts) {
+      search.candidates(tally).forEach(it -> effects.add(new Effect.Probe(it, id, key)));
+    }
+    return effects;
+  }
+
+  /** A replica has replied to its probe. */
+  List<Effect> probed(NodeId by) {
+    search.replied(by);
+    return continueSearch();
+  }
+
+  /** Stops waiting for the replicas that have not replied to their probes. */
+  List<Effect> searchOverdue() {
+    search.overdue();
+    return continueSearch();
+  }
+
+  private List<Effect> continueSearch() {
+    if (!isWaiting || answered) {
+      return List.of();
+    }
+    var next = search.next(tally);
+    if (next.isPresent()) {
+      first = next.get();
+    } else if (search.isHopeless(tally)) {
       update = new SendUpdate(first, id, key, update.content(), update.seen());
     } else {
-      first = choose.apply(others);
+      return List.of();
     }
+    isWaiting = false;
     return List.of(update.to(first));
   }
 
@@ -224,15 +254,20 @@ final class PendingWrite implements CoordinatorState.Pending {
 
   List<Effect> expired(SuspectedNodes suspects) {
     if (state == null) {
+      if (isWaiting) {
+        return answer(CoordinatorState.notEnough(key, tally));
+      }
       suspects.silent(first);
       return answer(CoordinatorState.unknown(key, first));
     }
+    // If the level is met, a hint or the first replica is not persisted yet. The first replica is
+    // not among the missing ones if the partition has moved away from it.
+    NodeId silent = tally.missing().stream().findFirst().orElse(first);
     var effects =
         new ArrayList<>(
             answer(
-                tally.isEnough() // The level is met, but a hint or the first replica is not
-                    // persisted yet.
-                    ? CoordinatorState.unknown(key, tally.missing().getFirst())
+                tally.isEnough()
+                    ? CoordinatorState.unknown(key, silent)
                     : CoordinatorState.notEnough(key, tally)));
     tally.missing().forEach(suspects::silent);
     effects.addAll(late());

@@ -315,6 +315,9 @@ public final class StoreKeeper {
         case Effect.SendFetch(var home, var id, var key, var brief) ->
             homes.tell(
                 home, new Replica.Fetch(id, partition(key), key, answers, brief, state.epoch(id)));
+        case Effect.Probe(var home, var id, var key) ->
+            homes.tell(
+                home, new Replica.Fetch(id, partition(key), key, answers, true, Replica.UNCOUNTED));
         case Effect.Again(var id, var refusedBy) ->
             timers.startSingleTimer(id, new Retry(id, refusedBy), RETRY);
         case Effect.Answer(var id, var reply) -> clients.remove(id).accept(reply);

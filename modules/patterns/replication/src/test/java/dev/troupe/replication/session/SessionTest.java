@@ -174,6 +174,39 @@ class SessionTest {
   }
 
   @Test
+  void writeAtLevelOneSucceedsWhileThePreviousOneIsUnavailable() {
+    cluster.sim.network().partition(homes.subList(0, 1), homes.subList(1, 3));
+    put(homes.get(0), "first");
+
+    assertThat(put(homes.get(1), "second")).isInstanceOf(Written.class);
+  }
+
+  @Test
+  void writeWaitsForASlowReplicaThatHasThePreviousOne() {
+    cluster.sim.network().partition(homes.subList(0, 1), homes.subList(1, 3));
+    put(homes.get(0), "secret");
+    cluster.node(homes.get(0)).pause();
+    cluster.sim.network().healAll();
+    cluster.sim.after(Duration.ofMillis(300), cluster.node(homes.get(0))::resume);
+
+    assertThat(put(homes.get(1), "public")).isInstanceOf(Written.class);
+
+    assertThat(cluster.stored(homes.get(0), KEY).values()).containsExactly(value("public"));
+  }
+
+  @Test
+  void quorumWriteIsNotAppliedWhileThePreviousOneIsUnavailable() {
+    cluster.sim.network().partition(homes.subList(0, 2), homes.subList(2, 3));
+    put(homes.get(0), "secret");
+
+    PutReply reply =
+        cluster.ask(homes.get(2), Store.KEY, to -> session.delete(KEY, Level.QUORUM, to));
+
+    assertThat(reply).isInstanceOf(NotEnough.class);
+    assertThat(cluster.stored(homes.get(2), KEY).values()).isEmpty();
+  }
+
+  @Test
   void writeProceedsIfNoReplicaHasThePreviousOne() {
     session = session.after(new Written(KEY, new Dot("n1~lost", 7), homes));
     assertThat(put(homes.get(2), "ada")).isInstanceOf(Written.class);

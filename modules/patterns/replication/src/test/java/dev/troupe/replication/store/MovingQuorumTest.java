@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.core.node.NodeId;
 import dev.troupe.replication.hints.Cluster;
+import dev.troupe.replication.partition.Directory;
 import dev.troupe.replication.partition.Homes;
 import dev.troupe.replication.store.Replica.Command;
 import dev.troupe.replication.store.Replica.Fetch;
@@ -12,12 +13,15 @@ import dev.troupe.replication.store.Replica.Fetched;
 import dev.troupe.replication.store.Replica.Outdated;
 import dev.troupe.replication.store.Replica.Page;
 import dev.troupe.replication.store.Replica.Reply;
+import dev.troupe.time.version.Dot;
+import dev.troupe.time.version.Siblings;
 import dev.troupe.time.version.VersionVector;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -74,6 +78,21 @@ class MovingQuorumTest {
     assertThat(tally.isEnough()).isFalse();
     tally.copying(ALL.get(3));
     assertThat(tally.isEnough()).isTrue();
+  }
+
+  @Test
+  void writeTimesOutAsUnknownIfItsFirstReplicaFailsAfterHandingThePartitionOver() {
+    var directory = new Directory(new TreeMap<>(Map.of(0, MOVING)));
+    var first = ALL.get(2);
+    var coordinator = new CoordinatorState(first, Settings.store("partitions = 1"), directory);
+    coordinator.write(1, "k", Content.TOMBSTONE, VersionVector.EMPTY, Level.QUORUM, 0);
+    coordinator.heard(new Replica.Given(1, first, new Dot("c", 1), Siblings.none()));
+    directory.put(Map.of(0, AFTER));
+    coordinator.again(1, ALL.getFirst());
+    AFTER.now().forEach(replica -> coordinator.heard(new Replica.Merged(1, replica)));
+
+    assertThat(coordinator.wakeup(Long.MAX_VALUE))
+        .containsExactly(new Effect.Answer(1, new Store.Unknown("k", first)));
   }
 
   @Test

@@ -149,12 +149,18 @@ final class StoreModel {
           throw new AssertionError(
               "a replaced value came back: %s of %s, after %s".formatted(value, value.key, write));
         }
-        if (sessionsHold && write.own.contains(value)) {
+        if (sessionsHold && write.own.contains(value) && overlap(value, write)) {
           throw new AssertionError(
               "a session's write outlived its next one: %s of %s, after %s"
                   .formatted(value, value.key, write));
         }
       }
     }
+  }
+
+  /** Otherwise the later write may succeed while the earlier one's replicas are unavailable. */
+  private static boolean overlap(Write earlier, Write later) {
+    var levels = List.of(earlier.level, later.level);
+    return levels.contains(Level.ALL) || levels.stream().allMatch(Level.QUORUM::equals);
   }
 }
