@@ -39,7 +39,8 @@ final class RingCommand implements Runnable {
   /** The node keeps serving each partition until it has moved. */
   @Command(
       name = "leave",
-      description = "Moves a node's partitions to the others. Stop it once it holds none.")
+      description =
+          "Moves a node's partitions to the others. Stop it once it holds none and there is no warning about its vote.")
   int leave(
       @Parameters(paramLabel = "NODE", description = "its id") String id,
       @Option(

@@ -72,9 +72,21 @@ public record Coordination(
       boolean hasMember,
       Config config,
       StateGroup<?> agreed) {
+    var log = ReplicatedLogSettings.from(config, GROUP);
+    return start(context, node, hasMember, config, agreed.create(node, log, hasMember));
+  }
+
+  /** Starts the service with this client of the group. */
+  @API(status = API.Status.INTERNAL)
+  public static Coordination start(
+      ActorContext<?> context,
+      NodeContext node,
+      boolean hasMember,
+      Config config,
+      Behavior<StateClient.Message> client) {
     var settings = CoordinationSettings.from(config);
     var log = ReplicatedLogSettings.from(config, GROUP);
-    var group = context.spawn(agreed.create(node, log, hasMember), GROUP);
+    var group = context.spawn(client, GROUP);
     context.watch(group);
     var leases =
         context.spawn(

@@ -2,22 +2,26 @@ package dev.troupe.node;
 
 import com.typesafe.config.Config;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
+import dev.troupe.consensus.state.StateClient;
 import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.coordination.Coordination;
 import dev.troupe.coordination.CoordinationSettings;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.node.Roles.Starter;
+import dev.troupe.replication.store.StoreSettings;
+import java.util.List;
 import java.util.function.BiFunction;
-import java.util.function.BiPredicate;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * The role {@code coordination}: a member of the group of that name, and the node's client of it.
+ * With an agreed ring, every store node has this role, so that it can take over a leaving node's
+ * vote.
  *
- * @param group creates the group's state machine
+ * @param group creates the group's definition
  */
 public record CoordinationRole(BiFunction<NodeContext, CoordinationSettings, StateGroup<?>> group)
     implements Roles.Role {
@@ -26,36 +30,27 @@ public record CoordinationRole(BiFunction<NodeContext, CoordinationSettings, Sta
   public static final CoordinationRole STANDARD =
       new CoordinationRole((node, settings) -> Coordination.group(settings));
 
-  /**
-   * Returns whether this node is one of the group's initial voters. Other nodes are only clients.
-   */
-  static boolean isVoter(NodeId id, Config config) {
-    return ReplicatedLogSettings.from(config, Coordination.GROUP).founders().isVoter(id);
-  }
-
   @Override
   public Starter prepare(NodeId id, Config config) {
-    return prepare(id, config, (any, settings) -> true);
-  }
-
-  /**
-   * Prepares the role for a node that may be only a client.
-   *
-   * @param isMember whether the node is a member, or may become one
-   */
-  Starter prepare(NodeId id, Config config, BiPredicate<NodeId, Config> isMember) {
     var settings = CoordinationSettings.from(config);
-    ReplicatedLogSettings.from(config, Coordination.GROUP);
-    boolean hasMember = isMember.test(id, config);
-    return (node, spawner) ->
-        spawner.spawn(host(node, config, settings, hasMember), Coordination.GROUP);
+    var log = ReplicatedLogSettings.from(config, Coordination.GROUP);
+    List<NodeId> ring =
+        StoreRole.isAgreed(config) ? StoreSettings.from(config).ring().nodes() : List.of();
+    return (node, spawner) -> {
+      StateGroup<?> definition = group.apply(node, settings);
+      var client =
+          ring.isEmpty()
+              ? definition.create(node, log, true)
+              : definition.createStandby(node, log, ring);
+      spawner.spawn(host(node, config, client), Coordination.GROUP);
+    };
   }
 
-  private Behavior<Void> host(
-      NodeContext node, Config config, CoordinationSettings settings, boolean hasMember) {
+  private static Behavior<Void> host(
+      NodeContext node, Config config, Behavior<StateClient.Message> client) {
     return Behaviors.setup(
         context -> {
-          Coordination.start(context, node, hasMember, config, group.apply(node, settings));
+          Coordination.start(context, node, true, config, client);
           return Behaviors.receive(Void.class)
               .onSignal(Terminated.class, ended -> Behaviors.stopped())
               .build();

@@ -116,7 +116,7 @@ public record Roles(SortedMap<String, Role> byName, Health.Start health, Member 
     var starters = new ArrayList<Starter>();
     names.forEach(name -> starters.add(byName.get(name).prepare(id, config)));
     if (names.contains("store") && !names.contains("coordination") && StoreRole.isAgreed(config)) {
-      starters.add(CoordinationRole.STANDARD.prepare(id, config, CoordinationRole::isVoter));
+      starters.add(CoordinationRole.STANDARD.prepare(id, config));
     }
     starters.addAll(ofEveryNode(id, names, config));
     return starters;

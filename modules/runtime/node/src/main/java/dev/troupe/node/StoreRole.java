@@ -83,16 +83,20 @@ public record StoreRole(Start start, Plan plan) implements Roles.Role {
     var hints = HintsSettings.from(config);
     var antiEntropy = AntiEntropySettings.from(config);
     boolean beats = !config.getStringList("troupe.heartbeat.nodes").isEmpty();
-    return (node, spawner) ->
-        spawner.spawn(
-            Behaviors.<Store.Command>setup(
-                context -> {
-                  var sharing =
-                      isAgreed
-                          ? Sharing.agreed(new AgreedRing(context.getSystem()), plan)
-                          : Sharing.fixed(store.ring().directory());
-                  return start.create(new Parts(node, store, hints, antiEntropy, sharing, beats));
-                }),
-            "store");
+    return (node, spawner) -> {
+      spawner.spawn(
+          Behaviors.<Store.Command>setup(
+              context -> {
+                var sharing =
+                    isAgreed
+                        ? Sharing.agreed(new AgreedRing(context.getSystem()), plan)
+                        : Sharing.fixed(store.ring().directory());
+                return start.create(new Parts(node, store, hints, antiEntropy, sharing, beats));
+              }),
+          "store");
+      if (isAgreed) {
+        spawner.spawn(VoteHandover.create(node), "vote-handover");
+      }
+    };
   }
 }

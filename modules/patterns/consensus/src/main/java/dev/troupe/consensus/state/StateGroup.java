@@ -1,6 +1,7 @@
 package dev.troupe.consensus.state;
 
 import dev.troupe.consensus.replicatedlog.Forwarder;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Request;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.replicatedlog.Replicator;
@@ -8,6 +9,7 @@ import dev.troupe.consensus.state.Outcome.Unknown;
 import dev.troupe.consensus.state.TypedMachine.Changed;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.ProtocolKey;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +24,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apiguardian.api.API;
 
 /**
  * The definition of a group that replicates a {@link ReplicatedState}.
@@ -51,7 +54,9 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
               StateClient.create(
                   node,
                   form,
-                  hasMember ? member(context, node, settings) : stranger(context, node, settings),
+                  hasMember
+                      ? forwarder(context, node, settings, member(context, node, settings))
+                      : stranger(context, node, settings),
                   keepers(node, settings, hasMember),
                   settings);
           node.discovery().announce(key(name), context.getSelf());
@@ -59,20 +64,48 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
         });
   }
 
-  private ActorRef<Request> member(
+  /**
+   * Like {@link #create}, for a node that may be added to the group and removed from it while it
+   * runs. It always starts the member, and contacts other nodes while that is not in the group.
+   *
+   * @param candidates the nodes besides the initial voters that may have become members
+   */
+  @API(status = API.Status.INTERNAL)
+  public Behavior<StateClient.Message> createStandby(
+      NodeContext node, ReplicatedLogSettings settings, List<NodeId> candidates) {
+    return Behaviors.setup(
+        context -> {
+          var standby = new Standby(node, name, settings.founders().all(), candidates);
+          var member = member(context, node, settings);
+          spawn(context, standby.poller(member), "poller");
+          var router = spawn(context, standby.router(member), "router");
+          var keepers = standby.contacts(node.discovery().peers(StateKeeper.key(name)));
+          node.discovery().announce(key(name), context.getSelf());
+          return StateClient.create(
+              node, form, forwarder(context, node, settings, router), keepers, settings);
+        });
+  }
+
+  private ActorRef<Command> member(
       ActorContext<?> context, NodeContext node, ReplicatedLogSettings settings) {
     var keeper = spawn(context, StateKeeper.create(node, name, empty, form), "waiting");
     Consumer<Changed<S>> observer = changed -> keeper.tell(StateKeeper.news(changed));
     var limits = empty.foundingLimits();
-    var member =
-        spawn(
-            context,
-            Replicator.create(
-                node,
-                name,
-                () -> new TypedMachine<>(this, node.trace(), observer),
-                limits.isEmpty() ? settings : settings.withLimits(limits)),
-            "member");
+    return spawn(
+        context,
+        Replicator.create(
+            node,
+            name,
+            () -> new TypedMachine<>(this, node.trace(), observer),
+            limits.isEmpty() ? settings : settings.withLimits(limits)),
+        "member");
+  }
+
+  private ActorRef<Request> forwarder(
+      ActorContext<?> context,
+      NodeContext node,
+      ReplicatedLogSettings settings,
+      ActorRef<Command> member) {
     return spawn(
         context, Forwarder.create(node, name, member, settings.waiting().patience()), "forwarder");
   }

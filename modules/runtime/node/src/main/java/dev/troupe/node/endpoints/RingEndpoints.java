@@ -40,7 +40,7 @@ public final class RingEndpoints {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   private static final String STILL_VOTING =
-      "Nodes %s were removed from the ring but are still voters of the group coordination, and the ring cannot change without a majority of its voters. Before you stop them, start another node with the role coordination, add it with PUT /groups/coordination/members/NEW, and remove the old voter with DELETE /groups/coordination/members/OLD.";
+      "Nodes %s were removed from the ring but are still voters of the group coordination, and the ring cannot change without a majority of its voters. Do not stop them yet: a node that stays in the ring and does not vote takes over each vote within seconds. If this warning remains, add a node to the ring, or remove the voter with DELETE /groups/coordination/members/NODE.";
 
   private final NodeId self;
   private final ActorClient inquiry;

@@ -1,0 +1,125 @@
+package dev.troupe.consensus.state;
+
+import dev.troupe.consensus.replicatedlog.ReplicatedLog;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.core.node.Peers;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * Tracks which members to contact from a node that can be added to a group and removed from it
+ * while it runs. That is its own member while it belongs to the group, and otherwise the current
+ * members, which it learns by polling.
+ */
+final class Standby {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+  /** A removed member is not notified. It only sees that it has no leader any more. */
+  private static final Duration MAX_WITHOUT_LEADER = Duration.ofSeconds(3);
+
+  private sealed interface Message {}
+
+  private record Poll() implements Message {}
+
+  private record Replied(Reply reply) implements Message {}
+
+  private final NodeContext node;
+  private final Peers<Command> members;
+  private final List<NodeId> candidates;
+  private volatile List<NodeId> known;
+  private volatile boolean isMember;
+  private long term;
+  private long leaderSeenAt;
+
+  /**
+   * @param initial the group's initial members
+   * @param candidates the other nodes that may have become members
+   */
+  Standby(NodeContext node, String group, Collection<NodeId> initial, List<NodeId> candidates) {
+    this.node = node;
+    this.members = node.discovery().peers(ReplicatedLog.key(group));
+    this.candidates = candidates;
+    this.known = List.copyOf(initial);
+    this.isMember = initial.contains(node.id());
+    this.leaderSeenAt = node.monotonic().nanos();
+  }
+
+  /** Returns a supplier that cycles through the actors to contact. Use it in one actor only. */
+  <M> Supplier<Optional<ActorRef<M>>> contacts(Peers<M> peers) {
+    known.forEach(peers::find); // Start the lookups before the first request.
+    return new Supplier<>() {
+      private int turn;
+
+      @Override
+      public Optional<ActorRef<M>> get() {
+        var nodes = isMember ? List.of(node.id()) : known;
+        var found = nodes.stream().flatMap(id -> peers.find(id).stream()).toList();
+        return found.isEmpty()
+            ? Optional.empty()
+            : Optional.of(found.get(Math.floorMod(turn++, found.size())));
+      }
+    };
+  }
+
+  /** Creates an actor that passes each command to a contact, or else to this node's member. */
+  Behavior<Command> router(ActorRef<Command> own) {
+    var contacts = contacts(members);
+    return Behaviors.receiveMessage(
+        command -> {
+          contacts.get().orElse(own).tell(command);
+          return Behaviors.same();
+        });
+  }
+
+  /** Creates the actor that keeps the contacts up to date. */
+  Behavior<?> poller(ActorRef<Command> own) {
+    var contacts = contacts(members);
+    var others = members.inTurn(candidates);
+    return Behaviors.<Message>setup(
+        context ->
+            Behaviors.withTimers(
+                timers -> {
+                  var request = new GetStatus(0, context.messageAdapter(Reply.class, Replied::new));
+                  timers.startTimerWithFixedDelay(new Poll(), POLL_INTERVAL);
+                  return Behaviors.receiveMessage(
+                      message -> {
+                        if (message instanceof Replied(Status status)) {
+                          learn(status);
+                        } else if (message instanceof Poll) {
+                          own.tell(request);
+                          if (!isMember) {
+                            contacts.get().ifPresent(member -> member.tell(request));
+                            others.get().ifPresent(member -> member.tell(request));
+                          }
+                        }
+                        return Behaviors.same();
+                      });
+                }));
+  }
+
+  private void learn(Status status) {
+    boolean isListed = status.members().contains(status.node());
+    if (isListed && status.leader().isPresent() && status.term() >= term) {
+      term = status.term();
+      known = List.copyOf(status.members().all());
+    }
+    if (status.node().equals(node.id())) {
+      long now = node.monotonic().nanos();
+      if (status.leader().isPresent()) {
+        leaderSeenAt = now;
+      }
+      isMember = isListed && now - leaderSeenAt < MAX_WITHOUT_LEADER.toNanos();
+    }
+  }
+}
