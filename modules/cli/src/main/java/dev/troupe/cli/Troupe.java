@@ -68,7 +68,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
     exitCodeList = {
       "0:success; for run: the pattern passed and its twin failed; for check: valid",
       "1:for run: the pattern failed; for check: invalid; for mutants: one was not "
-          + "caught; for up --at-random: the cluster did not recover",
+          + "caught; for up --chaos: the cluster did not recover",
       "2:bad input, or the command cannot run on this machine; nothing was checked",
       "3:for run: inconclusive; for check: unknown",
       "70:an internal error in Troupe; its stack trace is printed"
@@ -128,7 +128,7 @@ public final class Troupe implements Runnable {
   }
 
   public static CommandLine commandLine() {
-    return new CommandLine(new Troupe())
+    return RenamedCommands.install(new CommandLine(new Troupe()))
         .setParameterExceptionHandler(Troupe::badParameter)
         .setExecutionExceptionHandler((e, command, parsed) -> failed(e, command));
   }

@@ -158,8 +158,8 @@ class CommandLineTest {
   @Test
   void seedWithoutAtRandomIsRejected() {
     assertThat(troupe("up", "--seed", "7")).isEqualTo(2);
-    assertThat(err.toString()).startsWith("troupe: --seed and --within go with --at-random");
-    assertThat(troupe("up", "--at-random", "0s")).isEqualTo(2);
+    assertThat(err.toString()).startsWith("troupe: --seed and --recovery-timeout go with --chaos");
+    assertThat(troupe("up", "--chaos", "0s")).isEqualTo(2);
     assertThat(err.toString()).contains("give a duration above 0, as 60s or 5m, not '0s'");
   }
 

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import dev.troupe.mutants.Modules;
 import dev.troupe.mutants.ProjectCopy;
+import dev.troupe.node.api.RenamedRoutes;
 import dev.troupe.node.http.Api;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +28,37 @@ final class PublicApi {
     settings(lines);
     Api.listed().forEach(endpoint -> http(endpoint, lines));
     command(Troupe.commandLine(), lines);
+    addFormerNames(lines);
     return lines;
+  }
+
+  private static void addFormerNames(SortedSet<String> lines) {
+    for (var rename : RenamedRoutes.TABLE) {
+      String route = route(rename.route());
+      String current =
+          switch (rename.part()) {
+            case PATH -> route;
+            case PARAMETER -> route + " ?" + rename.current();
+            case FIELD -> route + " {" + rename.current() + "}";
+          };
+      addVariants(lines, current, current.replace(rename.current(), rename.former()));
+    }
+    for (var rename : RenamedCommands.TABLE.reversed()) { // flags before their command
+      String command = "command troupe " + rename.command() + " ";
+      addVariants(lines, command + rename.current(), command + rename.former());
+    }
+  }
+
+  private static void addVariants(SortedSet<String> lines, String current, String former) {
+    lines.addAll(
+        lines.stream()
+            .filter(line -> (line + " ").startsWith(current + " "))
+            .map(line -> former + line.substring(current.length()))
+            .toList());
+  }
+
+  private static String route(String listed) {
+    return "http " + listed.replaceAll("[?,{].*", "").strip().replaceAll("/[A-Z]+", "/*");
   }
 
   private static void settings(SortedSet<String> lines) {
@@ -53,7 +84,7 @@ final class PublicApi {
    * with a star for each path parameter, and then each query parameter and field.
    */
   private static void http(String listed, SortedSet<String> lines) {
-    String route = "http " + listed.replaceAll("[?,{].*", "").strip().replaceAll("/[A-Z]+", "/*");
+    String route = route(listed);
     lines.add(route);
     Pattern.compile("[?&]([\\w-]+)=|\"([\\w-]+)\"")
         .matcher(listed)

@@ -10,7 +10,10 @@ import dev.troupe.core.idempotent.SessionSettings;
 import dev.troupe.core.settings.Keys;
 import dev.troupe.core.settings.RenamedSettings;
 import dev.troupe.core.settings.SettingsException;
+import dev.troupe.harness.script.RenamedKeys;
 import dev.troupe.membership.heartbeat.HeartbeatSettings;
+import dev.troupe.node.api.RenamedRoutes;
+import dev.troupe.node.http.Api;
 import dev.troupe.resilience.ResilienceSettings;
 import dev.troupe.resilience.retry.RetrySettings;
 import dev.troupe.transactions.saga.SagaSettings;
@@ -19,14 +22,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.ParseResult;
 
 /** Checks that former names keep working, and that the upgrade page lists them. */
 class RenamesTest {
 
   private static final Config REFERENCE = ConfigFactory.defaultReferenceUnresolved();
   private static final Config DEFAULTS = REFERENCE.resolve();
+  private static final CommandLine COMMANDS = Troupe.commandLine();
 
   /** Layers the settings as {@code ConfigFactory.load} layers an {@code application.conf}. */
   private static Config application(String settings) {
@@ -137,5 +144,74 @@ class RenamesTest {
     assertThatThrownBy(() -> keys.integer("troupe.store.replication-factor", 1, 9))
         .hasMessageStartingWith(
             "troupe.store.replication-factor = 0 (String: 1, as troupe.store.copies)");
+  }
+
+  @Test
+  void upgradePageListsEveryRenamedRouteCommandAndScriptKey() throws IOException {
+    assertThat(documented("HTTP requests"))
+        .isEqualTo(
+            RenamedRoutes.TABLE.stream()
+                .map(
+                    it ->
+                        "| `%s` | %s | `%s` | `%s` |"
+                            .formatted(
+                                it.route(),
+                                it.part().name().toLowerCase(Locale.ROOT),
+                                it.former(),
+                                it.current()))
+                .toList());
+    assertThat(documented("Commands and flags"))
+        .isEqualTo(
+            RenamedCommands.TABLE.stream()
+                .map(
+                    it ->
+                        "| `%s` | `%s` | `%s` |".formatted(it.command(), it.former(), it.current()))
+                .toList());
+    assertThat(documented("Scenario scripts"))
+        .isEqualTo(
+            RenamedKeys.TABLE.stream()
+                .map(it -> "| `%s` | `%s` |".formatted(it.former(), it.current()))
+                .toList());
+  }
+
+  @Test
+  void everyRenamedRouteIsListedUnderItsCurrentNameOnly() {
+    for (var rename : RenamedRoutes.TABLE) {
+      assertThat(Api.listed())
+          .filteredOn(listed -> listed.matches(rename.route() + "([? ].*)?"))
+          .singleElement()
+          .asString()
+          .contains(rename.current())
+          .doesNotContainPattern("\\b" + rename.former() + "\\b");
+    }
+  }
+
+  /** Returns the arguments as the innermost command parsed them. */
+  private static ParseResult parsed(String line) {
+    return COMMANDS.parseArgs(line.split(" ")).asCommandLineList().getLast().getParseResult();
+  }
+
+  @Test
+  void formerCommandsAndFlagsAreAccepted() {
+    var group = parsed("group found-anew jobs --gone n2 --left http://a --left=http://b");
+    assertThat(group.commandSpec().name()).isEqualTo("force-new-cluster");
+    assertThat(group.matchedOption("--survivors").stringValues())
+        .containsExactly("http://a", "http://b");
+    var up = parsed("up --shop --moving --at-random 1m --within 5s --recovery-timeout=5s");
+    assertThat(up.matchedOptions().stream().map(option -> option.longestName()))
+        .containsExactly("--shop", "--failover", "--chaos", "--recovery-timeout");
+  }
+
+  @Test
+  void argumentsOfALockedCommandAreNotTranslated() {
+    var lock = parsed("lock acquire door --lease 3s -- renew --lease 9s");
+    assertThat(lock.matchedOption("--ttl").stringValues()).containsExactly("3s");
+    assertThat(lock.matchedPositional(1).stringValues()).containsExactly("renew", "--lease", "9s");
+  }
+
+  @Test
+  void differentValuesOfAFlagUnderBothNamesAreRejected() {
+    assertThatThrownBy(() -> parsed("lock acquire door --lease 3s --ttl=4s -- true"))
+        .hasMessage("--ttl is 4s, but its former name --lease is 3s: give only --ttl");
   }
 }

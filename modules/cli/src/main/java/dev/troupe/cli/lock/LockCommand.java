@@ -70,7 +70,7 @@ public final class LockCommand implements Runnable {
               description = "how long to wait for the lock, such as 30s. Default: indefinitely")
           Duration wait,
       @Option(
-              names = "--lease",
+              names = "--ttl",
               paramLabel = "TIME",
               converter = DurationConverter.class,
               defaultValue = "10s",

@@ -79,6 +79,7 @@ public final class LockedRun {
   }
 
   private Reply grantLease() {
+    // The former name of ttl also reaches nodes that are not upgraded yet.
     var request =
         JsonNodeFactory.instance.objectNode().put("owner", owner()).put("millis", ttl.toMillis());
     long sentAt = System.nanoTime();

@@ -45,7 +45,7 @@ public final class GroupCommand implements Runnable {
    * Uses the member with the most up-to-date log, which has every committed entry that survives.
    */
   @Command(
-      name = "found-anew",
+      name = "force-new-cluster",
       description = {
         "Makes the surviving nodes a new group, starting from the most up-to-date log among them.",
         "Use it only if the other voters' disks are permanently lost: if one of them "
@@ -61,7 +61,7 @@ public final class GroupCommand implements Runnable {
               description = "the voters whose disks are lost, such as node-2,node-3")
           List<String> gone,
       @Option(
-              names = "--left",
+              names = "--survivors",
               paramLabel = "URL",
               split = ",",
               required = true,
@@ -73,7 +73,7 @@ public final class GroupCommand implements Runnable {
           boolean yes) {
     var members = new ArrayList<Left>();
     for (URI at : left) {
-      NodeClient client = NodeOption.client(spec, "--left", at);
+      NodeClient client = NodeOption.client(spec, "--survivors", at);
       var reply = client.get("/groups/" + group);
       if (!reply.isOk()) {
         return NodeOption.told(spec, reply, JsonNode::toString);
@@ -94,6 +94,7 @@ public final class GroupCommand implements Runnable {
       say("Nothing was done. To force the new cluster, repeat the command with --yes.");
       return 0;
     }
+    // The former path also reaches nodes that are not upgraded yet.
     var body = JsonNodeFactory.instance.objectNode();
     gone.forEach(body.putArray("gone")::add);
     return NodeOption.told(

@@ -86,7 +86,7 @@ public enum DemoCluster {
       Try:    export TROUPE_NODE=%1$s
               %2$s lock acquire nightly -- sh -c 'echo "my token is $TROUPE_TOKEN"; sleep 60'
               %2$s lock show nightly     # in another window; there, acquire it too, and end the first
-              curl -N -H 'Accept: text/event-stream' '%1$s/changes?beginning=app/'
+              curl -N -H 'Accept: text/event-stream' '%1$s/changes?prefix=app/'
               curl -d '{"lease":0,"when":[],"then":[{"key":"app/colour","value":"red"}]}' %1$s/keys
               curl -d '{"payload":"mail Ada"}' %1$s/jobs/mails
               curl '%1$s/jobs/mails'

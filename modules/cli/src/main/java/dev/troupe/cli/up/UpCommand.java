@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
     name = "up",
     description = "Starts a cluster on this machine and runs until Ctrl-C.",
     footer =
-        "%nExit codes with --at-random: 0 the cluster recovered after each sequence, 1 it"
+        "%nExit codes with --chaos: 0 the cluster recovered after each sequence, 1 it"
             + " did not, 2 bad input, 70 an internal error.")
 public final class UpCommand implements Callable<Integer> {
 
@@ -60,7 +60,7 @@ public final class UpCommand implements Callable<Integer> {
   boolean shop;
 
   @Option(
-      names = "--moving",
+      names = "--failover",
       description =
           "with --shop: each service runs on any node, and fails over when that node is lost")
   boolean moving;
@@ -86,7 +86,7 @@ public final class UpCommand implements Callable<Integer> {
   Path data;
 
   @Option(
-      names = "--at-random",
+      names = "--chaos",
       paramLabel = "TIME",
       converter = DurationConverter.class,
       description =
@@ -97,15 +97,15 @@ public final class UpCommand implements Callable<Integer> {
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "with --at-random, the seed for the commands; default 1")
+      description = "with --chaos, the seed for the commands; default 1")
   Long seed;
 
   @Option(
-      names = "--within",
+      names = "--recovery-timeout",
       paramLabel = "TIME",
       converter = DurationConverter.class,
       description =
-          "with --at-random, how long the cluster may take to recover; default 60s, allow "
+          "with --chaos, how long the cluster may take to recover; default 60s, allow "
               + "more on a busy machine")
   Duration within;
 
@@ -119,7 +119,8 @@ public final class UpCommand implements Callable<Integer> {
     }
     if (atRandom == null && (seed != null || within != null)) {
       throw new ParameterException(
-          spec.commandLine(), "--seed and --within go with --at-random: nothing else is random");
+          spec.commandLine(),
+          "--seed and --recovery-timeout go with --chaos: nothing else is random");
     }
     DemoCluster play = play();
     Job job = play.job();
@@ -157,7 +158,7 @@ public final class UpCommand implements Callable<Integer> {
   private DemoCluster play() {
     var asked = new ArrayList<DemoCluster>();
     if (moving && !shop) {
-      throw new ParameterException(spec.commandLine(), "--moving goes with --shop");
+      throw new ParameterException(spec.commandLine(), "--failover goes with --shop");
     }
     if (shop) {
       asked.add(moving ? DemoCluster.MOVING_SHOP : DemoCluster.SHOP);

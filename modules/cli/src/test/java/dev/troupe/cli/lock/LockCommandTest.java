@@ -56,7 +56,7 @@ class LockCommandTest {
                   "acquire",
                   "--node",
                   node.url(),
-                  "--lease",
+                  "--ttl",
                   "6s",
                   "door",
                   "--",

@@ -36,11 +36,11 @@ class GroupCommandTest {
   private int run(String... more) {
     var words =
         new String[] {
-          "found-anew",
+          "force-new-cluster",
           "jobs",
           "--gone",
           "node-3,node-4,node-5",
-          "--left",
+          "--survivors",
           longer.url() + "," + newer.url()
         };
     var all = Arrays.copyOf(words, words.length + more.length);
@@ -69,10 +69,12 @@ class GroupCommandTest {
 
   @Test
   void survivingNodesAreRequired() {
-    assertThat(newer.runPlain("found-anew", "jobs", "--gone", "node-3")).isEqualTo(2);
-    assertThat(newer.err()).contains("--left");
-    assertThat(newer.runPlain("found-anew", "jobs", "--gone", "node-3", "--left", "node-1"))
+    assertThat(newer.runPlain("force-new-cluster", "jobs", "--gone", "node-3")).isEqualTo(2);
+    assertThat(newer.err()).contains("--survivors");
+    assertThat(
+            newer.runPlain(
+                "force-new-cluster", "jobs", "--gone", "node-3", "--survivors", "node-1"))
         .isEqualTo(2);
-    assertThat(newer.err()).contains("--left: 'node-1' has no host");
+    assertThat(newer.err()).contains("--survivors: 'node-1' has no host");
   }
 }

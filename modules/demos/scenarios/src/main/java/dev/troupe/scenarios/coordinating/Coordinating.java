@@ -31,7 +31,7 @@ public final class Coordinating {
   static final String LEASE = "lease";
 
   /** One in this many clients crashes while it holds a lock or a job; default 10. */
-  static final String DEATHS = "deaths";
+  static final String DEATHS = "crash-one-in";
 
   /** The cluster's rate limit per second; default 20. */
   static final String LIMIT = "limit";

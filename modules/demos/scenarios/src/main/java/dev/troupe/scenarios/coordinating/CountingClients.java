@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
 final class CountingClients extends FixedRateClients {
 
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-  private static final Question READ = Question.get("read", "/keys?beginning=visits");
+  private static final Question READ = Question.get("read", "/keys?prefix=visits");
 
   CountingClients(ClientContext context) {
     super(

@@ -48,7 +48,7 @@ final class LockingClients extends FixedRateClients {
         Question.post(
             "lease",
             "/leases",
-            JSON.objectNode().put("owner", caller.name()).put("millis", lease.toMillis())),
+            JSON.objectNode().put("owner", caller.name()).put("ttl", lease.toMillis())),
         Reply::found,
         granted -> {
           caller.ok();

@@ -92,7 +92,7 @@ final class WorkingClients extends FixedRateClients {
           "lease",
           JSON.objectNode(),
           Question.post(
-              "lease", "/leases", JSON.objectNode().put("owner", "worker").put("millis", 3000)),
+              "lease", "/leases", JSON.objectNode().put("owner", "worker").put("ttl", 3000)),
           reply -> orLater(worker, reply),
           granted -> {
             worker.ok();
@@ -111,7 +111,7 @@ final class WorkingClients extends FixedRateClients {
       worker.ask(
           "take",
           JSON.objectNode(),
-          Question.post("take", "/jobs/mail/attempts?time=3s&lease=" + lease),
+          Question.post("take", "/jobs/mail/attempts?timeout=3s&lease=" + lease),
           reply -> {
             if (reply.with(404, 409).isPresent() && finishing) {
               look(worker);

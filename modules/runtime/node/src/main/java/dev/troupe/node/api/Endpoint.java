@@ -1,6 +1,7 @@
 package dev.troupe.node.api;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -42,6 +43,7 @@ public final class Endpoint<D> {
   private final Optional<Class<?>> body;
   private final Reader<D> reader;
   private final IdempotencyKey key;
+  private final RenamedRoutes renames;
 
   private Endpoint(
       String method,
@@ -54,6 +56,7 @@ public final class Endpoint<D> {
     this.body = body;
     this.reader = reader;
     this.key = key;
+    this.renames = new RenamedRoutes(method + " " + path.toString().replaceFirst("\\?.*", ""));
   }
 
   private Endpoint(String method, String path, Optional<Class<?>> body, Reader<D> reader) {
@@ -177,6 +180,15 @@ public final class Endpoint<D> {
 
   PathTemplate path() {
     return path;
+  }
+
+  RenamedRoutes renames() {
+    return renames;
+  }
+
+  /** Returns the path parameters by name, if the path matches. */
+  Optional<Map<String, String>> match(Target target) {
+    return path.match(renames.path(target.path()));
   }
 
   /** Returns whether {@code Idempotency-Key} stands for fields of the body. */

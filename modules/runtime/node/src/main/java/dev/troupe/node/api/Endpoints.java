@@ -2,6 +2,7 @@ package dev.troupe.node.api;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -54,12 +55,11 @@ public final class Endpoints {
 
     private Optional<Call> call(Target target) {
       return endpoint
-          .path()
-          .match(target.path())
+          .match(target)
           .map(
               parts -> {
-                checkQuery(target);
-                var asked = new Asked(parts, target.query());
+                var asked = new Asked(parts, endpoint.renames().query(target.query()));
+                checkQuery(asked.query());
                 return new Call() {
                   @Override
                   public BodyLimit limit() {
@@ -74,9 +74,9 @@ public final class Endpoints {
               });
     }
 
-    private void checkQuery(Target target) {
+    private void checkQuery(Map<String, String> query) {
       var known = endpoint.path().query().keySet();
-      for (String name : target.query().keySet()) {
+      for (String name : query.keySet()) {
         if (!known.contains(name)) {
           throw new BadRequest(
               "%s: there is no such parameter here%s"
@@ -90,7 +90,8 @@ public final class Endpoints {
     private CompletionStage<Answer> answer(Asked asked, byte[] body, Optional<String> key) {
       try {
         var said = endpoint.isKeyed() ? key : Optional.<String>empty();
-        return inFlight.answer(said, () -> endpoint.answer(desk, asked, body, key));
+        byte[] json = endpoint.renames().body(body);
+        return inFlight.answer(said, () -> endpoint.answer(desk, asked, json, key));
       } catch (BadRequest e) {
         return CompletableFuture.completedFuture(e.answer());
       }
@@ -150,7 +151,7 @@ public final class Endpoints {
   private List<String> methods(Target target) {
     return rows.stream()
         .map(Row::endpoint)
-        .filter(endpoint -> endpoint.path().match(target.path()).isPresent())
+        .filter(endpoint -> endpoint.match(target).isPresent())
         .map(Endpoint::method)
         .distinct()
         .sorted()

@@ -143,6 +143,24 @@ public final class Json {
     return object.toString().getBytes(StandardCharsets.UTF_8);
   }
 
+  /**
+   * Moves a field of a body from its former name to its current one.
+   *
+   * @throws BadRequest if the body has both, with different values
+   */
+  static byte[] renamed(byte[] body, RenamedRoutes.Rename rename) {
+    if (!(tree(body) instanceof ObjectNode object) || !object.has(rename.former())) {
+      return body;
+    }
+    checkTexts("", object); // Encoding the body again would replace an unpaired surrogate.
+    JsonNode value = object.remove(rename.former());
+    JsonNode other = object.putIfAbsent(rename.current(), value);
+    if (other != null && !other.equals(value)) {
+      throw rename.conflict(shown(value), shown(other));
+    }
+    return object.toString().getBytes(StandardCharsets.UTF_8);
+  }
+
   private static JsonNode tree(byte[] body) {
     try {
       return MAPPER.readTree(Utf8.decode(body));

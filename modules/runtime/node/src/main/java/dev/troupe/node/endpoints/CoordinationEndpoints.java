@@ -51,7 +51,7 @@ public final class CoordinationEndpoints {
                   "/leases",
                   NewLease.class,
                   (desk, asked, form) ->
-                      desk.group.change(asked, new Lease.Grant(form.owner(), form.millis())))),
+                      desk.group.change(asked, new Lease.Grant(form.owner(), form.ttl())))),
           Endpoint.get(
               "/leases?after=0&limit=100",
               (desk, asked) -> desk.group.ask(new Lease.Browse(after(asked), limit(asked)))),
@@ -71,7 +71,7 @@ public final class CoordinationEndpoints {
                   desk.look(new Lock.Browse(asked.part("name"), after(asked), limit(asked)))),
           Endpoint.deduplicated(
               Endpoint.put(
-                  "/locks/{name}?wait=5s&places=1&delay=0s&stay=false&ticket=7&reentrant=true",
+                  "/locks/{name}?wait=5s&permits=1&delay=0s&stay=false&ticket=7&reentrant=true",
                   Claim.class,
                   (desk, asked, form) -> new LockAcquisition(desk.group, asked, form).run())),
           Endpoint.deduplicated(
@@ -81,11 +81,11 @@ public final class CoordinationEndpoints {
                       desk.group.change(
                           asked, new Lock.Release(asked.part("name"), positive(asked, "lease"))))),
           Endpoint.get(
-              "/keys?beginning=app/&after=app/b&limit=100",
+              "/keys?prefix=app/&after=app/b&limit=100",
               (desk, asked) ->
                   desk.group.ask(
                       new Key.Browse(
-                          asked.query("beginning").orElse(""),
+                          asked.query("prefix").orElse(""),
                           asked.query("after").orElse(""),
                           limit(asked)))),
           Endpoint.get(
@@ -93,11 +93,10 @@ public final class CoordinationEndpoints {
           Endpoint.deduplicated(
               Endpoint.post("/keys", Writes.class, (desk, asked, form) -> desk.write(asked, form))),
           Endpoint.get(
-              "/changes?beginning=app/&after=0&limit=100",
+              "/changes?prefix=app/&after=0&limit=100",
               (desk, asked) ->
                   desk.changes(
-                      new Key.Watch(
-                          asked.query("beginning").orElse(""), after(asked), limit(asked)))),
+                      new Key.Watch(asked.query("prefix").orElse(""), after(asked), limit(asked)))),
           Endpoint.deduplicated(
               Endpoint.post(
                   "/jobs/{queue}?priority=5&delay=0s&attempts=3",
@@ -119,7 +118,7 @@ public final class CoordinationEndpoints {
                           asked.part("queue"), asked.flag("dead"), after(asked), limit(asked)))),
           Endpoint.deduplicated(
               Endpoint.post(
-                  "/jobs/{queue}/attempts?lease=1&time=30s",
+                  "/jobs/{queue}/attempts?lease=1&timeout=30s",
                   (desk, asked) ->
                       desk.group.change(
                           asked,
@@ -127,7 +126,7 @@ public final class CoordinationEndpoints {
                               asked.part("queue"), positive(asked, "lease"), claimMillis(asked))))),
           Endpoint.idempotent(
               Endpoint.put(
-                  "/attempts/{token}?job=1&time=30s",
+                  "/attempts/{token}?job=1&timeout=30s",
                   (desk, asked) ->
                       desk.group.ask(
                           new Job.Extend(
@@ -148,7 +147,7 @@ public final class CoordinationEndpoints {
                           new Job.Fail(
                               positive(asked, "job"),
                               asked.number("token"),
-                              form.why(),
+                              form.reason(),
                               asked.duration("delay", Duration.ofSeconds(1)).toMillis())))),
           Endpoint.deduplicated(
               Endpoint.delete(
@@ -156,7 +155,7 @@ public final class CoordinationEndpoints {
                   (desk, asked) -> desk.changeJob(asked, new Job.Discard(asked.number("job"))))),
           Endpoint.deduplicated(
               Endpoint.post(
-                  "/jobs/{queue}/{job}/revival",
+                  "/jobs/{queue}/{job}/redrive",
                   (desk, asked) -> desk.changeJob(asked, new Job.Revive(asked.number("job"))))),
           Endpoint.notIdempotent(
               Endpoint.post(
@@ -211,7 +210,7 @@ public final class CoordinationEndpoints {
   }
 
   private static long claimMillis(Asked asked) {
-    return asked.duration("time", CLAIM_TIME).toMillis();
+    return asked.duration("timeout", CLAIM_TIME).toMillis();
   }
 
   private CompletionStage<Answer> write(Asked asked, Writes form) {

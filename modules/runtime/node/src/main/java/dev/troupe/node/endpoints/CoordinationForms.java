@@ -13,8 +13,9 @@ public final class CoordinationForms {
    * A request for a lease.
    *
    * @param owner describes the holder to operators
+   * @param ttl in milliseconds
    */
-  public record NewLease(String owner, long millis) {
+  public record NewLease(String owner, long ttl) {
     public NewLease {
       requireString("owner", owner);
     }
@@ -44,9 +45,9 @@ public final class CoordinationForms {
     }
   }
 
-  public record Failure(String why) {
+  public record Failure(String reason) {
     public Failure {
-      requireString("why", why);
+      requireString("reason", reason);
     }
   }
 

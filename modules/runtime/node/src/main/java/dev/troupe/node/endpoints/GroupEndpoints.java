@@ -46,10 +46,13 @@ public final class GroupEndpoints {
                   (desk, asked, heir) -> desk.transfer(asked.part("name"), id("to", heir.to())))),
           Endpoint.idempotent(
               Endpoint.put(
-                  "/groups/{name}/members/{node}?as=voter|learner&unheard=false",
+                  "/groups/{name}/members/{node}?as=voter|learner&allow_unknown=false",
                   (desk, asked) ->
                       desk.add(
-                          asked.part("name"), member(asked), as(asked), asked.flag("unheard")))),
+                          asked.part("name"),
+                          member(asked),
+                          as(asked),
+                          asked.flag("allow_unknown")))),
           Endpoint.idempotent(
               Endpoint.delete(
                   "/groups/{name}/members/{node}",
@@ -61,7 +64,7 @@ public final class GroupEndpoints {
                   (desk, asked, rules) -> desk.rules(asked.part("name"), rules))),
           Endpoint.idempotent(
               Endpoint.post(
-                  "/groups/{name}/founding",
+                  "/groups/{name}/force-new-cluster",
                   Founding.class,
                   (desk, asked, founding) -> desk.foundAnew(asked.part("name"), founding.ids()))));
 
@@ -73,7 +76,7 @@ public final class GroupEndpoints {
   record Heir(String to) {}
 
   /**
-   * The body of {@code POST /groups/NAME/founding}.
+   * The body of {@code POST /groups/NAME/force-new-cluster}.
    *
    * @param gone voters whose disks never come back
    */
@@ -212,7 +215,7 @@ public final class GroupEndpoints {
   private static Answer neverHeardOf(String group, NodeId member) {
     return Answer.error(
         409,
-        "no node '%s' was heard of that hosts %s: check its name, or start it first; to add it all the same, say ?unheard=true"
+        "no node '%s' was heard of that hosts %s: check its name, or start it first; to add it all the same, say ?allow_unknown=true"
             .formatted(member, group));
   }
 

@@ -52,7 +52,7 @@ final class LockAcquisition {
             asked.part("name"),
             form.lease(),
             form.note(),
-            (int) asked.number("places", 1, 1_000_000, 1),
+            (int) asked.number("permits", 1, 1_000_000, 1),
             wait.isPositive() || staysInQueue,
             asked.duration("delay", Duration.ZERO).toMillis());
   }

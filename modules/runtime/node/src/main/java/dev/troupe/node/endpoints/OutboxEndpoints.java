@@ -23,10 +23,10 @@ public record OutboxEndpoints(ActorSystem<?> system) {
           Endpoint.get("/outboxes", (desk, asked) -> desk.list()),
           Endpoint.get("/outboxes/{name}", (desk, asked) -> desk.standing(asked)),
           Endpoint.get(LETTERS, (desk, asked) -> desk.deadLetters(asked)),
-          Endpoint.post(LETTERS + "/{key}/revival", (desk, asked) -> desk.revive(asked)),
+          Endpoint.post(LETTERS + "/{key}/redrive", (desk, asked) -> desk.revive(asked)),
           Endpoint.post("/outboxes/{name}/redrive", (desk, asked) -> desk.redriveAll(asked)),
           Endpoint.post("/outboxes/{name}/reset", (desk, asked) -> desk.resetOffset(asked)),
-          Endpoint.delete(LETTERS + "/{key}?why=refunded", (desk, asked) -> desk.drop(asked)));
+          Endpoint.delete(LETTERS + "/{key}?reason=refunded", (desk, asked) -> desk.drop(asked)));
 
   private CompletionStage<Answer> list() {
     return CompletableFuture.completedFuture(
@@ -104,9 +104,10 @@ public record OutboxEndpoints(ActorSystem<?> system) {
   private CompletionStage<Answer> drop(Asked asked) {
     String why =
         asked
-            .query("why")
+            .query("reason")
             .filter(reason -> !reason.isBlank())
-            .orElseThrow(() -> new BadRequest("why: give a reason for dropping the dead letter"));
+            .orElseThrow(
+                () -> new BadRequest("reason: give a reason for dropping the dead letter"));
     return decided(asked, outbox(asked).drop(asked.part("key"), why), "it is dropped");
   }
 

@@ -29,7 +29,7 @@ import java.util.TreeSet;
 public record RulesForm(
     JsonNode quorum,
     @JsonProperty("max_sessions") int sessions,
-    @JsonProperty("answers_per_session") int answersEach,
+    @JsonProperty("responses_per_session") int answersEach,
     SortedMap<String, Long> limits) {
 
   private static final ConfigParseOptions IN_THE_BODY =

@@ -143,7 +143,7 @@ class GroupEndpointsTest {
     member(N1, Optional.of(N1), Members.of(List.of(N1)));
     var answer = hear(desk.add("jobs", new NodeId("N2"), As.LEARNER, false));
     assertThat(answer.status()).isEqualTo(409);
-    assertThat((String) answer.fields().get("error")).contains("'N2'", "unheard=true");
+    assertThat((String) answer.fields().get("error")).contains("'N2'", "allow_unknown=true");
     assertThat(done).isEmpty();
     member(N2, Optional.of(N1), Members.of(List.of(N1)));
     assertThat(hear(desk.add("jobs", N2, As.LEARNER, false)).status()).isEqualTo(200);

@@ -120,7 +120,7 @@ class OutboxEndpointsTest {
       await("/outboxes/till/dead-letters", "\"payload\":\"17\"");
       assertThat(ask("POST", "/outboxes/till/redrive")).isEqualTo("200 {\"redriven\":1}");
       await("/outboxes/till/dead-letters", "\"payload\":\"17\"");
-      assertThat(ask("DELETE", letter)).startsWith("400").contains("why");
+      assertThat(ask("DELETE", letter)).startsWith("400").contains("reason");
       assertThat(ask("DELETE", letter + "?why=refunded")).startsWith("200");
       await("/outboxes/till/dead-letters", "\"payload\":\"18\"");
       assertThat(ask("DELETE", letter + "?why=refunded")).startsWith("200");

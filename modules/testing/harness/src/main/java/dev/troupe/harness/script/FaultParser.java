@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 /** Reads one element of {@code faults}. */
 final class FaultParser {
   private static final List<String> TRIGGERS = List.of("at", "when");
-  private static final List<String> LINKS = List.of("cut", "drop", "refuse", "slow", "reset-once");
+  private static final List<String> LINKS =
+      List.of("partition", "drop", "refuse", "slow", "reset-once");
   private static final List<String> ACTIONS =
       List.of(
           "pause",
@@ -32,7 +33,7 @@ final class FaultParser {
           "power-cut",
           "leave",
           "roll",
-          "cut",
+          "partition",
           "drop",
           "refuse",
           "slow",
@@ -280,7 +281,7 @@ final class FaultParser {
 
   private static LinkRule rule(String key) {
     return switch (key) {
-      case "cut" -> new LinkRule.Stall();
+      case "partition" -> new LinkRule.Stall();
       case "drop" -> new LinkRule.Drop();
       case "refuse" -> new LinkRule.Refuse();
       case "reset-once" -> new LinkRule.Reset();

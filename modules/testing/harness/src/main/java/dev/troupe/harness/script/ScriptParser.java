@@ -28,7 +28,7 @@ public final class ScriptParser {
       List.of(
           "name",
           "pattern",
-          "story",
+          "description",
           "nodes",
           "workload",
           "faults",
@@ -61,7 +61,7 @@ public final class ScriptParser {
     Section root = new Section("the script", config.root(), problems).allow(KEYS);
     Optional<String> name = kebab(root, "name");
     List<String> patterns = root.names("pattern", "pattern", Optional.empty(), 1);
-    Optional<String> story = root.text("story", "a description in a few sentences");
+    Optional<String> story = root.text("description", "a description in a few sentences");
     Optional<Integer> nodes = root.count("nodes");
     Optional<Workload> workload = root.section("workload").flatMap(this::workload);
     var words = vocabulary.of(workload.map(Workload::kind));

@@ -40,7 +40,7 @@ public final class ScriptWriter {
     var text = new StringBuilder();
     line(text, "name", script.name());
     line(text, "pattern", names(script.patterns()));
-    line(text, "story", ConfigUtil.quoteString(script.story()));
+    line(text, "description", ConfigUtil.quoteString(script.story()));
     line(text, "nodes", Integer.toString(script.nodes()));
     line(text, "workload", workload(script.workload()));
     line(
@@ -128,7 +128,7 @@ public final class ScriptWriter {
 
   private static String key(LinkRule rule) {
     return switch (rule) {
-      case LinkRule.Stall stall -> "cut";
+      case LinkRule.Stall stall -> "partition";
       case LinkRule.Drop drop -> "drop";
       case LinkRule.Refuse refuse -> "refuse";
       case LinkRule.Slow slow -> "slow";

@@ -28,7 +28,7 @@ final class Section {
 
   Section(String name, ConfigObject values, Problems problems) {
     this.name = name;
-    this.values = values;
+    this.values = RenamedKeys.apply(values, problems);
     this.problems = problems;
   }
 

@@ -11,12 +11,12 @@
  * <pre>
  * name     = zombie-leader
  * pattern  = [fencing, generation]
- * story    = "A leader pauses past its lease, and wakes."
+ * description = "A leader pauses past its lease, and wakes."
  * nodes    = 3                                            # node-1 to node-3
  * workload { kind = invoicing, rate = 40/s }
  * faults   = [                                            # default []
  *   { when = batch-half-sent, pause = leader, for = 5s }  # at its first, or nth = 2, occurrence
- *   { at = 14s, cut = { from = leader, to = followers }, for = 4s }
+ *   { at = 14s, partition = { from = leader, to = followers }, for = 4s }
  *   { at = 20s, slow = { from = all, to = node-3, latency = 80ms, jitter = 20ms }, for = 2s }
  *   { at = 25s, crash = node-2, for = 1s }                # restarts after 1 s
  *   { at = 30s, reset-once = { from = leader, to = node-3 } }

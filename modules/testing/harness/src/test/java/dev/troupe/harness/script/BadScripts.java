@@ -9,12 +9,12 @@ final class BadScripts {
       # A comment, so that line numbers are not trivial.
       name     = zombie-leader
       pattern  = [fencing, generation, lease]
-      story    = "A leader pauses past its lease."
+      description = "A leader pauses past its lease."
       nodes    = 3
       workload { kind = invoicing, rate = 40/s, batch = 20, pause = 500ms }
       faults   = [
         { when = batch-half-sent, nth = 2, pause = leader, for = 5s }
-        { at = 14s, cut = { from = leader, to = followers }, for = 4s }
+        { at = 14s, partition = { from = leader, to = followers }, for = 4s }
         { at = 15s, slow = { from = all, to = ledger, latency = 80ms, jitter = 20ms }, for = 2s }
         { at = 0s, crash = node-2, for = 1500ms }
         { at = 20s, reset-once = { from = leader, to = ledger } }
@@ -98,7 +98,7 @@ final class BadScripts {
             "from = leader, to = followers",
             "form = leader, to = followers",
             9,
-            "key in 'cut' 'form'",
+            "key in 'partition' 'form'",
             "did you mean 'from'?"),
         new Bad(
             "[ every-invoice-once,",
@@ -150,7 +150,11 @@ final class BadScripts {
             "'name' must be a name in kebab case",
             "but is '../etc/passwd'"),
         new Bad(
-            "\"A leader pauses past its lease.\"", "{}", 4, "'story' must be", "but is an object"),
+            "\"A leader pauses past its lease.\"",
+            "{}",
+            4,
+            "'description' must be",
+            "but is an object"),
         new Bad(
             "[fencing, generation, lease]",
             "fencing",
@@ -169,10 +173,10 @@ final class BadScripts {
             "'faults' must be a list of objects",
             "but has 'crash'"),
         new Bad(
-            "cut = { from = leader, to = followers }",
-            "cut = leader",
+            "partition = { from = leader, to = followers }",
+            "partition = leader",
             9,
-            "'cut' must be an object in braces, but is 'leader'"),
+            "'partition' must be an object in braces, but is 'leader'"),
         new Bad(
             "pause = leader",
             "pause = { from = leader }",
@@ -219,7 +223,7 @@ final class BadScripts {
             "to = followers",
             "to = leader",
             9,
-            "'cut' needs two different ends, but both are 'leader'"),
+            "'partition' needs two different ends, but both are 'leader'"),
         new Bad("to = followers", "to = leader ", 9, "two different ends"),
         new Bad(
             "[ every-invoice-once, one-writer-per-generation ]",
@@ -240,10 +244,10 @@ final class BadScripts {
         new Bad("nodes    = 3", "nodes    = 1", 9, "target 'followers' does not exist: nodes = 1"),
         // Missing and contradictory parts.
         new Bad(
-            "story    = \"A leader pauses past its lease.\"",
+            "description = \"A leader pauses past its lease.\"",
             "",
             1,
-            "the script needs 'story', a description in a few sentences"),
+            "the script needs 'description', a description in a few sentences"),
         new Bad("kind = invoicing, ", "", 6, "'workload' needs 'kind', one of invoicing, counting"),
         new Bad(", for = 5s", "", 8, "a fault needs 'for', a duration"),
         new Bad(", for = 1500ms", "", 11, "a fault needs 'for'"),
@@ -262,7 +266,7 @@ final class BadScripts {
             "pause = leader,",
             "",
             8,
-            "exactly one of pause, crash, power-cut, leave, roll, cut",
+            "exactly one of pause, crash, power-cut, leave, roll, partition",
             "but has none"),
         new Bad("{ at = 14s,", "{", 9, "exactly one of at, when, but has none"),
         new Bad("{ at = 14s,", "{ at = 14s, when = batch-half-sent,", 9, "but has at and when"),
@@ -272,7 +276,7 @@ final class BadScripts {
             "from = leader, to = followers",
             "from = leader",
             9,
-            "'cut' needs 'to', a target: leader"),
+            "'partition' needs 'to', a target: leader"),
         new Bad("of = fencing, ", "", 17, "'twin' needs 'of', one of fencing"),
         // Clocks.
         new Bad(CRASH, "jump = node-2", 11, "a fault needs 'by', a duration such as 30s, or -30s"),

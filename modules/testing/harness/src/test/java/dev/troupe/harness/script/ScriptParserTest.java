@@ -172,9 +172,9 @@ class ScriptParserTest {
 
   @Test
   void dropAndRefuseAreTheirRules() throws Exception {
-    assertThat(parse(GOOD.replace("cut =", "drop =")).faults().get(1).action())
+    assertThat(parse(GOOD.replace("partition =", "drop =")).faults().get(1).action())
         .isEqualTo(link("leader", "followers", new LinkRule.Drop()));
-    assertThat(parse(GOOD.replace("cut =", "refuse =")).faults().get(1).action())
+    assertThat(parse(GOOD.replace("partition =", "refuse =")).faults().get(1).action())
         .isEqualTo(link("leader", "followers", new LinkRule.Refuse()));
     assertThat(parse(GOOD.replace(", jitter = 20ms", "")).faults().get(2).action())
         .isEqualTo(link("all", "ledger", new LinkRule.Slow(Duration.ofMillis(80), Duration.ZERO)));
@@ -291,5 +291,15 @@ class ScriptParserTest {
         List.of("fencing"),
         List.of("leader", "followers", "ledger", "all", "there"),
         List.of("idle", "callback-throws", "restart-actor"));
+  }
+
+  @Test
+  void formerKeysMeanTheSameUnlessBothNamesHaveDifferentValues() {
+    var former = parse(GOOD.replace("description =", "story =").replace("partition =", "cut ="));
+
+    assertThat(former.story()).isEqualTo(parse(GOOD).story());
+    assertThat(former.faults()).isEqualTo(parse(GOOD).faults());
+    assertThatThrownBy(() -> parse(GOOD + "\nstory = another"))
+        .hasMessageContaining("'story' is the former name of 'description'");
   }
 }
