@@ -1,6 +1,5 @@
 package dev.troupe.resilience.breaker;
 
-import dev.troupe.resilience.breaker.CircuitBreaker.State;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -9,6 +8,15 @@ import java.util.Optional;
  * it was granted, so the outcome of a call from an earlier state is ignored.
  */
 final class BreakerState {
+
+  /** The states under the names of the public enum, on which this class must not depend. */
+  enum Phase {
+    CLOSED,
+    OPEN,
+    HALF_OPEN,
+    FORCED_OPEN,
+    DISABLED
+  }
 
   /**
    * A change of state.
@@ -19,15 +27,15 @@ final class BreakerState {
    * @param refused the calls rejected in the previous state
    */
   record Transition(
-      State from,
-      State to,
+      Phase from,
+      Phase to,
       double failureRate,
       double slowCallRate,
       Duration atLeast,
       long refused) {}
 
   private final BreakerSettings settings;
-  private State state = State.CLOSED;
+  private Phase state = Phase.CLOSED;
   private SlidingWindow window;
   private long number = 1;
   private long until;
@@ -44,7 +52,7 @@ final class BreakerState {
     return new SlidingWindow(settings.timed(), settings.slidingWindowSize());
   }
 
-  State state() {
+  Phase state() {
     return state;
   }
 
@@ -54,19 +62,19 @@ final class BreakerState {
 
   /** Returns the permission that every call has, or 0 if each must acquire one. */
   long general() {
-    return state == State.CLOSED || state == State.DISABLED ? number : 0;
+    return state == Phase.CLOSED || state == Phase.DISABLED ? number : 0;
   }
 
   /** Returns the duration in nanoseconds up to which a successful call changes nothing, or -1. */
   long unnoticed() {
-    return state == State.CLOSED && window.isFullOfSuccess()
+    return state == Phase.CLOSED && window.isFullOfSuccess()
         ? settings.slowCallDurationThreshold().toNanos()
         : -1;
   }
 
   /** Returns how long the circuit stays open. */
   Duration closedFor(long now) {
-    return state == State.OPEN ? Duration.ofNanos(Math.max(0, until - now)) : Duration.ZERO;
+    return state == Phase.OPEN ? Duration.ofNanos(Math.max(0, until - now)) : Duration.ZERO;
   }
 
   /**
@@ -74,18 +82,18 @@ final class BreakerState {
    */
   Optional<Transition> look(long now) {
     boolean due = now >= until; // When half-open, this counts from the last permit.
-    if (state == State.OPEN && due) {
+    if (state == Phase.OPEN && due) {
       return Optional.of(halfOpen());
     }
     boolean hasLimit = !settings.maxWaitDurationInHalfOpenState().isZero();
-    return state == State.HALF_OPEN && due && permits == 0 && hasLimit
+    return state == Phase.HALF_OPEN && due && permits == 0 && hasLimit
         ? Optional.of(open(now))
         : Optional.empty();
   }
 
   /** Returns a permission, or 0. */
   long acquire(long now) {
-    if (state == State.HALF_OPEN && permits > 0) {
+    if (state == Phase.HALF_OPEN && permits > 0) {
       permits--;
       until = now + settings.maxWaitDurationInHalfOpenState().toNanos();
       return number;
@@ -98,17 +106,17 @@ final class BreakerState {
 
   /** Returns a permission whose call was not made. */
   void release(long permission) {
-    if (permission == number && state == State.HALF_OPEN) {
+    if (permission == number && state == Phase.HALF_OPEN) {
       permits++;
     }
   }
 
   Optional<Transition> record(long permission, long now, long took, boolean hasFailed) {
-    if (permission != number || state == State.DISABLED) {
+    if (permission != number || state == Phase.DISABLED) {
       return Optional.empty();
     }
     window.record(now, hasFailed, took > settings.slowCallDurationThreshold().toNanos());
-    boolean trial = state == State.HALF_OPEN;
+    boolean trial = state == Phase.HALF_OPEN;
     int enough = trial ? settings.permittedNumberOfCallsInHalfOpenState() : settings.enough();
     if (window.calls() < enough) {
       return Optional.empty();
@@ -117,11 +125,11 @@ final class BreakerState {
         || window.slowCallRate() >= settings.slowCallRateThreshold()) {
       return Optional.of(open(now));
     }
-    return trial ? Optional.of(to(State.CLOSED, 0, window())) : Optional.empty();
+    return trial ? Optional.of(to(Phase.CLOSED, 0, window())) : Optional.empty();
   }
 
   /** Changes the state regardless of the recorded calls. */
-  Optional<Transition> force(State other, long now) {
+  Optional<Transition> force(Phase other, long now) {
     return other == state
         ? Optional.empty()
         : Optional.of(
@@ -136,15 +144,15 @@ final class BreakerState {
     opened++;
     Duration wait = settings.wait(opened);
     until = now + wait.toNanos();
-    return to(State.OPEN, wait.toNanos(), window());
+    return to(Phase.OPEN, wait.toNanos(), window());
   }
 
   private Transition halfOpen() {
     permits = settings.permittedNumberOfCallsInHalfOpenState();
-    return to(State.HALF_OPEN, 0, new SlidingWindow(false, permits));
+    return to(Phase.HALF_OPEN, 0, new SlidingWindow(false, permits));
   }
 
-  private Transition to(State next, long wait, SlidingWindow fresh) {
+  private Transition to(Phase next, long wait, SlidingWindow fresh) {
     var change =
         new Transition(
             state,
@@ -157,7 +165,7 @@ final class BreakerState {
     window = fresh;
     number++;
     refused = 0;
-    if (next == State.CLOSED) {
+    if (next == Phase.CLOSED) {
       opened = 0;
     }
     return change;

@@ -6,6 +6,7 @@ import dev.troupe.resilience.CallNotPermittedException;
 import dev.troupe.resilience.CallNotPermittedException.By;
 import dev.troupe.resilience.Guard;
 import dev.troupe.resilience.Guard.Call;
+import dev.troupe.resilience.breaker.BreakerState.Phase;
 import dev.troupe.resilience.breaker.BreakerState.Transition;
 import dev.troupe.resilience.deadline.Deadline;
 import java.time.Duration;
@@ -195,7 +196,7 @@ public final class CircuitBreaker implements Guard {
 
   public State state() {
     synchronized (state) {
-      return state.state();
+      return State.valueOf(state.state().name());
     }
   }
 
@@ -219,7 +220,7 @@ public final class CircuitBreaker implements Guard {
   public void transitionTo(State other) {
     Optional<Transition> change;
     synchronized (state) {
-      change = state.force(other, clock.nanos());
+      change = state.force(Phase.valueOf(other.name()), clock.nanos());
       publish();
     }
     change.ifPresent(this::tell);
