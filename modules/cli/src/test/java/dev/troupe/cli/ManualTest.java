@@ -35,6 +35,8 @@ class ManualTest {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```$");
   private static final Pattern TYPED =
       Pattern.compile("(?:^(?:\\$ )?|`|\\| )scripts/troupe ([^`|&#\\n]+)", Pattern.MULTILINE);
+  private static final Pattern IMPORT =
+      Pattern.compile("(?m)^import (dev\\.troupe\\.(?:[a-z]\\w*\\.)+)([A-Z][\\w.]*);");
   private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
 
   private static final Pattern CODE_OR_LINK_TARGET = Pattern.compile("`[^`]*`|]\\([^)]*\\)");
@@ -205,6 +207,47 @@ class ManualTest {
           }
         });
     assertThat(strange).as("code that is not in any test package named 'example'").isEmpty();
+  }
+
+  @Test
+  void noJavaExampleUsesAnInternalType() {
+    var internal = new ArrayList<String>();
+    texts(
+        HOME.resolve("modules"),
+        ".java",
+        (file, source) -> {
+          if (file.toString().matches(".*/src/test/java/.*/example/.*")) {
+            blocks(
+                "java",
+                (page, code) ->
+                    internal.addAll(
+                        contains(source, code) ? internalTypes(source, code) : List.of()));
+          }
+        });
+    assertThat(internal).as("use public API in the manual, or make these types public").isEmpty();
+  }
+
+  @Test
+  void internalTypeIsFoundOnlyWhereTheExampleNamesIt() {
+    String imports = "import dev.troupe.core.settings.Keys;\nimport dev.troupe.core.Bytes;\n";
+    assertThat(internalTypes(imports, "new Keys(config); Bytes.of(text);"))
+        .containsExactly("dev.troupe.core.settings.Keys");
+    assertThat(internalTypes(imports, "Bytes.of(text);")).isEmpty();
+  }
+
+  /** Returns the imports of the source that are not public API and that the code names. */
+  private static List<String> internalTypes(String source, String code) {
+    return IMPORT
+        .matcher(source)
+        .results()
+        .filter(
+            it ->
+                Pattern.compile("\\b" + it.group(2).replaceFirst(".*\\.", "") + "\\b")
+                    .matcher(code)
+                    .find())
+        .map(it -> it.group(1) + it.group(2).replace('.', '$'))
+        .filter(name -> !Signatures.isOffered(Signatures.load(name)))
+        .toList();
   }
 
   /** The code may be indented less in the page than in the source. */

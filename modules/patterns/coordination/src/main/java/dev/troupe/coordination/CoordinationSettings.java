@@ -53,4 +53,9 @@ public record CoordinationSettings(
   Quota quota() {
     return new Quota(maxEntries, Optional.of(maxBytes), historyBytes, Optional.empty());
   }
+
+  /** Returns {@link #patience()} under its standard name. */
+  public Duration timeout() {
+    return patience;
+  }
 }

@@ -69,4 +69,9 @@ public record Nemesis(
   public Nemesis mostDown(int nodes) {
     return new Nemesis(kinds, interval, lasting, until, nodes);
   }
+
+  /** Returns a nemesis that keeps at most this many nodes down at once. */
+  public Nemesis maxDown(int nodes) {
+    return mostDown(nodes);
+  }
 }

@@ -69,4 +69,9 @@ public record PaxosSettings(
     voters.addAll(quorum.second().voters());
     return Collections.unmodifiableSortedSet(voters);
   }
+
+  /** Returns {@link #patience()} under its standard name. */
+  public Duration timeout() {
+    return patience;
+  }
 }

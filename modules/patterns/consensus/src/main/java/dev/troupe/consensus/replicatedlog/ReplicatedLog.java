@@ -155,7 +155,13 @@ public final class ReplicatedLog {
    * example, the leader stepped down or timed out after it appended the entry. In a session, retry
    * with the same id.
    */
-  public record Unknown(long id, String why) implements Reply {}
+  public record Unknown(long id, String why) implements Reply {
+
+    /** Returns {@link #why()} under its standard name. */
+    public String reason() {
+      return why;
+    }
+  }
 
   /**
    * The request was rejected and not applied.
@@ -173,6 +179,11 @@ public final class ReplicatedLog {
     /** Creates a temporary rejection: a retry may succeed. */
     public Refused(long id, String why) {
       this(id, why, false);
+    }
+
+    /** Returns {@link #why()} under its standard name. */
+    public String reason() {
+      return why;
     }
   }
 

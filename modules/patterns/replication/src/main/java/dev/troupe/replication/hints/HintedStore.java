@@ -17,13 +17,11 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apiguardian.api.API;
 
 /**
  * Starts a node's store, hinted handoff and anti-entropy, and connects them to each other and to
  * the failure detector.
  */
-@API(status = API.Status.INTERNAL)
 public final class HintedStore {
 
   private HintedStore() {}
@@ -44,6 +42,8 @@ public final class HintedStore {
 
   /**
    * Creates a store with a fixed ring, and reads the anti-entropy settings from the configuration.
+   *
+   * @param health whether this node runs heartbeats
    */
   public static Behavior<Store.Command> create(
       NodeContext node, StoreSettings store, HintsSettings hints, boolean health) {

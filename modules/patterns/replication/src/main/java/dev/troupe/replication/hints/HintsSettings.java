@@ -59,4 +59,9 @@ public record HintsSettings(
     }
     return settings;
   }
+
+  /** Returns {@link #patience()} under its standard name. */
+  public Duration timeout() {
+    return patience;
+  }
 }

@@ -65,4 +65,9 @@ public final class HashRing {
     }
     return homes;
   }
+
+  /** Returns {@link #homes(String, int)} under its standard name. */
+  public List<NodeId> replicas(String key, int replicationFactor) {
+    return homes(key, replicationFactor);
+  }
 }

@@ -19,7 +19,13 @@ public final class KeyRanges {
    * @param from the lower bound, inclusive
    * @param to the upper bound, exclusive; empty for the last range
    */
-  public record Range(String from, Optional<String> to, List<NodeId> homes) {}
+  public record Range(String from, Optional<String> to, List<NodeId> homes) {
+
+    /** Returns {@link #homes()} under its standard name. */
+    public List<NodeId> replicas() {
+      return homes;
+    }
+  }
 
   /** The number of recent keys from which the median is taken. */
   private static final int SAMPLES = 100;

@@ -83,4 +83,14 @@ public record Ring(List<NodeId> nodes, int partitions, int copies) {
   public List<Integer> partitionsOf(NodeId node) {
     return IntStream.range(0, partitions).filter(p -> homes(p).contains(node)).boxed().toList();
   }
+
+  /** Returns {@link #copies()} under its standard name. */
+  public int replicationFactor() {
+    return copies;
+  }
+
+  /** Returns {@link #homes(int)} under its standard name. */
+  public List<NodeId> replicas(int partition) {
+    return homes(partition);
+  }
 }

@@ -247,5 +247,11 @@ public final class Store {
    *
    * @param why names the limit and the remedy
    */
-  public record Refused(String why) implements GetReply, PutReply {}
+  public record Refused(String why) implements GetReply, PutReply {
+
+    /** Returns {@link #why()} under its standard name. */
+    public String reason() {
+      return why;
+    }
+  }
 }

@@ -201,4 +201,9 @@ public record StoreSettings(
       throw keys.refuse("troupe.store.nodes", e.getMessage());
     }
   }
+
+  /** Returns {@link #patience()} under its standard name. */
+  public Duration timeout() {
+    return patience;
+  }
 }

@@ -278,4 +278,9 @@ public final class Ensemble {
   long snapshotEvery() {
     return settings.snapshotEvery();
   }
+
+  /** Creates the actor of an owner node: {@link #home} under its standard name. */
+  public Behavior<Void> owner(NodeContext node) {
+    return home(node);
+  }
 }

@@ -69,7 +69,13 @@ public final class Outbox {
    * @param at when it became a dead letter
    * @param behind the number of messages of the same key that wait for it
    */
-  public record DeadLetter(Message message, String why, int attempts, Instant at, int behind) {}
+  public record DeadLetter(Message message, String why, int attempts, Instant at, int behind) {
+
+    /** Returns {@link #why()} under its standard name. */
+    public String reason() {
+      return why;
+    }
+  }
 
   /** The outboxes of an actor system. */
   private record Registry(ConcurrentNavigableMap<String, Outbox> byName) implements Extension {

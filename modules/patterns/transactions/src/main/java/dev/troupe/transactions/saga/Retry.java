@@ -74,4 +74,9 @@ public record Retry(Duration patience, int attempts, Duration first, double fact
       throw new IllegalArgumentException("retry: %s = %s: use %s".formatted(name, value, remedy));
     }
   }
+
+  /** Returns {@link #patience()} under its standard name. */
+  public Duration timeout() {
+    return patience;
+  }
 }

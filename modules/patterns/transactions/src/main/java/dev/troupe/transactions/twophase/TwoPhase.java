@@ -91,6 +91,11 @@ public final class TwoPhase {
     public boolean isNameTaken() {
       return equals(NAME_TAKEN);
     }
+
+    /** Returns {@link #why()} under its standard name. */
+    public String reason() {
+      return why;
+    }
   }
 
   /**
@@ -106,6 +111,11 @@ public final class TwoPhase {
     /** Returns whether the ticket has expired, so that no retry can find out the outcome. */
     public boolean isExpired() {
       return equals(EXPIRED);
+    }
+
+    /** Returns {@link #why()} under its standard name. */
+    public String reason() {
+      return why;
     }
   }
 

@@ -41,4 +41,9 @@ public record TwoPhaseSettings(
         keys.integer(PATH + "max-decisions", 1, 100_000_000),
         keys.integer(PATH + "snapshot-every", 10, 1_000_000));
   }
+
+  /** Returns {@link #patience()} under its standard name. */
+  public Duration timeout() {
+    return patience;
+  }
 }

@@ -39,6 +39,6 @@ final class PlayedOrders {
   }
 
   static void home(NodeContext node, ActorContext<?> context) {
-    context.watch(context.spawn(ensemble(context).home(node), "orders"));
+    context.watch(context.spawn(ensemble(context).owner(node), "orders"));
   }
 }
