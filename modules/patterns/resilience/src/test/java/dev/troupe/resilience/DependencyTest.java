@@ -44,7 +44,7 @@ class DependencyTest {
           (charge, deadline, replyTo) -> new Charge(charge.cents(), deadline, replyTo),
           (charge, why) -> "not charged: " + why.getMessage());
 
-  /** Answers nothing when there is nothing to charge. */
+  /** Does not reply if there is nothing to charge. */
   private static final Behavior<Charge> BANK =
       Behaviors.receiveMessage(
           charge -> {
@@ -54,7 +54,7 @@ class DependencyTest {
             return Behaviors.same();
           });
 
-  /** A retry is another call of the breaker, and no retry of what the breaker refuses. */
+  /** Each retry passes through the breaker, and a call that the breaker rejects is not retried. */
   @Test
   void guardsAreNestedInOrder() {
     try (var host =
@@ -81,7 +81,7 @@ class DependencyTest {
     }
   }
 
-  /** They give up after 20 ms, and others are to be served all the same. */
+  /** Callers with a deadline of 20 ms must not open the circuit for others. */
   @Test
   void veryShortDeadlinesDoNotOpenTheCircuit() {
     try (var host = new SimulatedHost("troupe.resilience.\"a.bank\".retry.max-attempts = 1")) {
@@ -98,7 +98,7 @@ class DependencyTest {
     }
   }
 
-  /** An attempt was given up: its message is not to be worked on beside that of the next. */
+  /** The request of an abandoned attempt must not be processed alongside its retry. */
   @Test
   void calleeReceivesTheAttemptsDeadline() {
     try (var host =
@@ -135,7 +135,7 @@ class DependencyTest {
     assertThat(open).failsWithin(Duration.ofSeconds(10));
   }
 
-  /** Somebody stands before the bank, and whoever asks knows of nothing. */
+  /** Callers use the proxy exactly as they would use the bank. */
   @Test
   void proxyGuardsAnActor() {
     try (var host = new SimulatedHost("troupe.resilience.bank.retry.max-attempts = 1")) {
@@ -163,7 +163,7 @@ class DependencyTest {
     }
   }
 
-  /** The headers came, and the rest never will. */
+  /** The headers arrive, but the body never does. */
   @Test
   void stalledHttpBodyHoldsNoPermit() throws IOException {
     var kit = ActorTestKit.create();

@@ -21,7 +21,7 @@ public final class SimulatedHost implements AutoCloseable {
     simulation = Simulation.seeded(1).config(config).nodes(1, node -> Behaviors.empty()).start();
   }
 
-  /** What this makes there. */
+  /** Evaluates the function on the node. */
   public <T> T there(Function<ActorSystem<?>, T> made) {
     var box = new CompletableFuture<T>();
     node().call("test", system -> box.complete(made.apply(system)));
@@ -45,12 +45,12 @@ public final class SimulatedHost implements AutoCloseable {
     return Deadline.in(node().monotonic(), time);
   }
 
-  /** An answer that takes so long. */
+  /** Returns a result that arrives after this delay. */
   public static <T> CompletionStage<T> after(ActorSystem<?> system, Duration time, T answer) {
     return Patterns.after(time, system, () -> CompletableFuture.completedFuture(answer));
   }
 
-  /** How often this was traced. */
+  /** Returns how often this event was traced. */
   public long traced(String event) {
     return simulation.events().stream().filter(it -> it.what().equals(event)).count();
   }

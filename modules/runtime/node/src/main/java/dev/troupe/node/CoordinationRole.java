@@ -8,8 +8,8 @@ import dev.troupe.coordination.Coordination;
 import dev.troupe.coordination.CoordinationSettings;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.core.settings.Keys;
 import dev.troupe.node.Roles.Starter;
-import dev.troupe.replication.store.StoreSettings;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.apache.pekko.actor.typed.Behavior;
@@ -35,7 +35,9 @@ public record CoordinationRole(BiFunction<NodeContext, CoordinationSettings, Sta
     var settings = CoordinationSettings.from(config);
     var log = ReplicatedLogSettings.from(config, Coordination.GROUP);
     List<NodeId> ring =
-        StoreRole.isAgreed(config) ? StoreSettings.from(config).ring().nodes() : List.of();
+        StoreRole.isAgreed(config)
+            ? new Keys(config).texts("troupe.store.nodes").stream().map(NodeId::new).toList()
+            : List.of();
     return (node, spawner) -> {
       StateGroup<?> definition = group.apply(node, settings);
       var client =

@@ -41,7 +41,7 @@ public final class AntiEntropyKeeper {
     /** The rate limit allows the next request. */
     PAID,
     /** A request has timed out. */
-    SILENCE
+    TIMEOUT
   }
 
   /** A partition and one of its other replicas. */
@@ -54,9 +54,9 @@ public final class AntiEntropyKeeper {
 
   private final NodeContext node;
   private final AntiEntropySettings settings;
-  private final Duration patience;
+  private final Duration timeout;
   private final Directory directory;
-  private final Peers<Replica.Command> homes;
+  private final Peers<Replica.Command> replicaActors;
   private final ActorRef<Object> self;
   private final TimerScheduler<Object> timers;
 
@@ -83,25 +83,25 @@ public final class AntiEntropyKeeper {
   private Optional<MarkedRepair> markedRepair = Optional.empty();
 
   private Progress progress = new Progress(0, 0, 0, 0, List.of());
-  private RequestSequence dialogue;
-  private boolean isAskedFor;
+  private RequestSequence step;
+  private boolean isRequested;
   private long request;
   private long paidUntil;
 
   /**
    * Creates the actor, which registers under {@link AntiEntropy#KEY}.
    *
-   * @param patience the timeout for a replica's reply
+   * @param timeout the timeout for a replica's reply
    */
   public static Behavior<AntiEntropy.Command> create(
-      NodeContext node, Directory directory, AntiEntropySettings settings, Duration patience) {
+      NodeContext node, Directory directory, AntiEntropySettings settings, Duration timeout) {
     return Behaviors.<Object>setup(
             context ->
                 Behaviors.withTimers(
                     timers -> {
                       var keeper =
                           new AntiEntropyKeeper(
-                              node, directory, settings, patience, context, timers);
+                              node, directory, settings, timeout, context, timers);
                       return Behaviors.receiveMessage(keeper::receive);
                     }))
         .narrow();
@@ -111,13 +111,13 @@ public final class AntiEntropyKeeper {
       NodeContext node,
       Directory directory,
       AntiEntropySettings settings,
-      Duration patience,
+      Duration timeout,
       ActorContext<Object> context,
       TimerScheduler<Object> timers) {
     this.node = node;
     this.settings = settings;
-    this.patience = patience;
-    this.homes = node.discovery().peers(Replica.KEY);
+    this.timeout = timeout;
+    this.replicaActors = node.discovery().peers(Replica.KEY);
     this.self = context.getSelf();
     this.timers = timers;
     this.directory = directory;
@@ -129,7 +129,7 @@ public final class AntiEntropyKeeper {
     switch (message) {
       case Repair(var replyTo) -> {
         schedule();
-        if (repair.isEmpty() && !(isAskedFor && dialogue != null)) {
+        if (repair.isEmpty() && !(isRequested && step != null)) {
           progress = new Progress(all.size(), 0, 0, 0, List.of());
           repair.addAll(all);
           begin();
@@ -139,14 +139,14 @@ public final class AntiEntropyKeeper {
       case GetProgress(var replyTo) -> replyTo.tell(progress);
       case MarkedRepair request -> marked.put(request.target(), request);
       case Timer.SCHEDULED -> {
-        if (dialogue == null && !marked.isEmpty()) {
+        if (step == null && !marked.isEmpty()) {
           beginMarked(marked.pollFirstEntry().getValue());
         } else {
           begin();
         }
       }
       case Timer.PAID -> ask();
-      case Timer.SILENCE -> end(true);
+      case Timer.TIMEOUT -> end(true);
       case Hashes answer when answer.request() == request ->
           hear(answer, answer.below().size() * BRANCH_BYTES);
       case Settled answer when answer.request() == request ->
@@ -193,7 +193,7 @@ public final class AntiEntropyKeeper {
 
   private void beginMarked(MarkedRepair request) {
     markedRepair = Optional.of(request);
-    isAskedFor = false;
+    isRequested = false;
     for (int partition : request.partitions()) {
       var replicas = directory.isKnown() ? directory.homes(partition).all() : List.<NodeId>of();
       if (replicas.contains(request.target())) {
@@ -208,7 +208,7 @@ public final class AntiEntropyKeeper {
   /** The scheduled step follows a marked repair, so that failing ones cannot stall the schedule. */
   private void continueMarked(boolean hasFailed) {
     if (!hasFailed && !markedSteps.isEmpty()) {
-      dialogue = markedSteps.remove();
+      step = markedSteps.remove();
       ask();
       return;
     }
@@ -226,29 +226,29 @@ public final class AntiEntropyKeeper {
 
   /** Starts the next step, unless one is in progress. */
   private void begin() {
-    if (dialogue != null) {
+    if (step != null) {
       return;
     }
     schedule();
     if (schedule.isEmpty() && repair.isEmpty()) {
       return;
     }
-    isAskedFor = !repair.isEmpty();
-    if (isAskedFor) {
-      dialogue = exchange(repair.remove());
+    isRequested = !repair.isEmpty();
+    if (isRequested) {
+      step = exchange(repair.remove());
     } else {
       var next = schedule.remove();
       schedule.add(next);
-      dialogue = next.get();
+      step = next.get();
     }
     ask();
   }
 
   /** Handles a reply, and continues as soon as the rate limit allows. */
   private void hear(Replica.Reply answer, long bytes) {
-    timers.cancel(Timer.SILENCE);
+    timers.cancel(Timer.TIMEOUT);
     request++;
-    dialogue.hear(answer);
+    step.hear(answer);
     long now = node.monotonic().nanos();
     paidUntil = Math.max(paidUntil, now) + bytes * 1_000_000_000L / settings.bytesPerSecond();
     if (paidUntil - now < SHORTEST_PAUSE) {
@@ -259,26 +259,26 @@ public final class AntiEntropyKeeper {
   }
 
   private void ask() {
-    var question = dialogue.question();
+    var question = step.question();
     if (question.isPresent()) {
-      homes.tell(question.get().to(), question.get().words().with(request, self.narrow()));
-      timers.startSingleTimer(Timer.SILENCE, patience);
+      replicaActors.tell(question.get().to(), question.get().words().with(request, self.narrow()));
+      timers.startSingleTimer(Timer.TIMEOUT, timeout);
     } else {
       end(false);
     }
   }
 
-  private void end(boolean isSilent) {
+  private void end(boolean hasTimedOut) {
     request++;
-    var ended = dialogue;
-    dialogue = null;
+    var ended = step;
+    step = null;
     switch (ended) {
       case Exchange exchange -> {
         if (exchange.moved() > 0) {
           trace(exchange);
         }
-        if (isAskedFor) {
-          count(exchange, isSilent);
+        if (isRequested) {
+          count(exchange, hasTimedOut);
         }
       }
       case TombstoneCollection collection -> {
@@ -294,11 +294,11 @@ public final class AntiEntropyKeeper {
       }
     }
     if (markedRepair.isPresent()) {
-      continueMarked(isSilent);
+      continueMarked(hasTimedOut);
     } else if (ended instanceof TombstoneCollection page
         && page.forgotten() > 0
         && directory.table() == scheduled) {
-      dialogue = collection(page.partition); // There may be more than one page of tombstones.
+      step = collection(page.partition); // There may be more than one page of tombstones.
       ask();
     } else if (!repair.isEmpty()) {
       begin();
@@ -322,10 +322,10 @@ public final class AntiEntropyKeeper {
   }
 
   /** A replica that timed out is skipped for the remaining partitions. */
-  private void count(Exchange exchange, boolean isSilent) {
+  private void count(Exchange exchange, boolean hasTimedOut) {
     var silent = new TreeSet<>(progress.silent());
     int left = repair.size();
-    if (isSilent) {
+    if (hasTimedOut) {
       silent.add(exchange.there());
       repair.removeIf(next -> next.other().equals(exchange.there()));
     }

@@ -13,20 +13,20 @@ import java.util.List;
  */
 final class TombstoneCollection extends RequestSequence {
 
-  private final List<NodeId> homes;
+  private final List<NodeId> replicas;
   private long forgotten;
 
   /**
-   * @param homes all of the partition, this one first
+   * @param replicas all replicas of the partition, this node first
    * @param now in milliseconds of the node's monotonic clock
-   * @param kept so many of them a tombstone is kept at least
+   * @param gracePeriod in milliseconds
    */
-  TombstoneCollection(int partition, List<NodeId> homes, long now, long kept) {
+  TombstoneCollection(int partition, List<NodeId> replicas, long now, long gracePeriod) {
     super(partition);
-    this.homes = homes;
+    this.replicas = replicas;
     ask(
-        homes.getFirst(),
-        (request, replyTo) -> new FetchTombstones(request, partition, now, kept, replyTo),
+        replicas.getFirst(),
+        (request, replyTo) -> new FetchTombstones(request, partition, now, gracePeriod, replyTo),
         Settled.class,
         old -> {
           if (!old.beyond().isEmpty()) {
@@ -40,23 +40,23 @@ final class TombstoneCollection extends RequestSequence {
     return forgotten;
   }
 
-  private void tell(int home, List<Stored> tombstones) {
-    if (home < homes.size()) {
-      settle(homes.get(home), List.of(), tombstones, knows -> tell(home + 1, tombstones));
+  private void tell(int index, List<Stored> tombstones) {
+    if (index < replicas.size()) {
+      settle(replicas.get(index), List.of(), tombstones, knows -> tell(index + 1, tombstones));
     } else {
-      forget(homes.size() - 1, tombstones);
+      forget(replicas.size() - 1, tombstones);
     }
   }
 
   /** This node is last, so that it repeats a collection that was interrupted. */
-  private void forget(int home, List<Stored> tombstones) {
+  private void forget(int index, List<Stored> tombstones) {
     ask(
-        homes.get(home),
+        replicas.get(index),
         (request, replyTo) -> new Forget(request, partition, tombstones, replyTo),
         Settled.class,
         done -> {
-          if (home > 0) {
-            forget(home - 1, tombstones);
+          if (index > 0) {
+            forget(index - 1, tombstones);
           } else {
             forgotten = done.learnt();
           }

@@ -41,18 +41,18 @@ final class Delivery {
   /** Starts handing the hints over. */
   void leave(Target.HandOver order) {
     order
-        .heirs()
+        .candidates()
         .forEach(hints::find); // Start the lookups now, so that the first hint is not lost.
     leaving = Optional.of(new Handover(order));
   }
 
   /** Returns the node that takes the hints over; empty if they are replayed to the target. */
-  private Optional<NodeId> heir() {
-    return leaving.flatMap(Handover::heir).filter(heir -> !heir.equals(target));
+  private Optional<NodeId> recipient() {
+    return leaving.flatMap(Handover::recipient).filter(recipient -> !recipient.equals(target));
   }
 
-  boolean isToHeir() {
-    return heir().isPresent();
+  boolean isToOtherNode() {
+    return recipient().isPresent();
   }
 
   /**
@@ -60,9 +60,9 @@ final class Delivery {
    *
    * @return whether a handover is in progress, so that the next recipient can be tried at once
    */
-  boolean nextHeir() {
+  boolean nextRecipient() {
     leaving.ifPresent(Handover::next);
-    return leaving.flatMap(Handover::heir).isPresent();
+    return leaving.flatMap(Handover::recipient).isPresent();
   }
 
   /**
@@ -70,18 +70,18 @@ final class Delivery {
    *
    * @param hints counts the hints that remain
    */
-  void tell(boolean empty, LongSupplier hints) {
+  void reportIfDone(boolean empty, LongSupplier hints) {
     leaving
-        .filter(here -> empty || here.heir().isEmpty())
-        .ifPresent(here -> here.tell(new Target.Left(target, hints.getAsLong())));
+        .filter(handover -> empty || handover.recipient().isEmpty())
+        .ifPresent(handover -> handover.report(new Target.Left(target, hints.getAsLong())));
   }
 
   void send(Replay.Send send) {
     long request = send.request();
     Hint hint = send.hint();
-    Optional<NodeId> heir = heir();
-    if (heir.isPresent()) {
-      hints.tell(heir.get(), new Hints.Take(request, target, hint, kept));
+    Optional<NodeId> recipient = recipient();
+    if (recipient.isPresent()) {
+      hints.tell(recipient.get(), new Hints.Take(request, target, hint, kept));
     } else {
       int partition = ring.partition(hint.key());
       replicas.tell(

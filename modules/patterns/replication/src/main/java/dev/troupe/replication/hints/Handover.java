@@ -9,31 +9,31 @@ import org.apache.pekko.actor.typed.ActorRef;
 /** The handover of one target's hints. It tries the candidates in turn until one responds. */
 final class Handover {
 
-  private final Deque<NodeId> heirs;
+  private final Deque<NodeId> candidates;
   private final ActorRef<Target.Left> done;
-  private boolean told;
+  private boolean isReported;
 
   Handover(Target.HandOver order) {
-    this.heirs = new ArrayDeque<>(order.heirs());
+    this.candidates = new ArrayDeque<>(order.candidates());
     this.done = order.done();
   }
 
   /** Returns the current candidate. */
-  Optional<NodeId> heir() {
-    return Optional.ofNullable(heirs.peekFirst());
+  Optional<NodeId> recipient() {
+    return Optional.ofNullable(candidates.peekFirst());
   }
 
   /** Moves the current candidate to the end, after a timeout or a failed health check. */
   void next() {
-    if (!heirs.isEmpty()) {
-      heirs.addLast(heirs.removeFirst());
+    if (!candidates.isEmpty()) {
+      candidates.addLast(candidates.removeFirst());
     }
   }
 
   /** Reports the result, unless that was done before. */
-  void tell(Target.Left left) {
-    if (!told) {
-      told = true;
+  void report(Target.Left left) {
+    if (!isReported) {
+      isReported = true;
       done.tell(left);
     }
   }

@@ -89,7 +89,7 @@ public final class HintedStore {
           ActorRef<MarkedRepair> repairs =
               context
                   .spawn(
-                      AntiEntropyKeeper.create(node, directory, antiEntropy, store.patience()),
+                      AntiEntropyKeeper.create(node, directory, antiEntropy, store.timeout()),
                       "anti-entropy")
                   .unsafeUpcast();
           var handoff =

@@ -35,7 +35,7 @@ public final class Hints {
    *
    * @param kept runs when the stand-in has persisted the hint; never if it is down or has no space
    */
-  record StandIn(NodeId keeper, NodeId target, String key, Siblings<Content> state, Runnable kept)
+  record StandIn(NodeId standIn, NodeId target, String key, Siblings<Content> state, Runnable kept)
       implements Command {}
 
   /** A stand-in has persisted its hint. */

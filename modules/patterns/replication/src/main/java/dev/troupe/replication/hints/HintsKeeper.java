@@ -42,7 +42,7 @@ public final class HintsKeeper {
   private final Ring ring;
   private final Directory directory;
   private final Consumer<MarkedRepair> antiEntropy;
-  private final HandoverCandidates heirs;
+  private final HandoverCandidates candidates;
   private SortedMap<Integer, Homes> seen;
   private SortedSet<NodeId> departed = new TreeSet<>();
   private final Peers<Command> others;
@@ -88,7 +88,7 @@ public final class HintsKeeper {
                 timers -> {
                   var keeper =
                       new HintsKeeper(node, settings, ring, directory, antiEntropy, context);
-                  keeper.look();
+                  keeper.checkRingIfChanged();
                   timers.startTimerWithFixedDelay(new Hints.CheckRing(), CHECK_RING);
                   node.discovery().announce(Hints.KEY, context.getSelf());
                   return Behaviors.receiveMessage(keeper::receive);
@@ -107,19 +107,19 @@ public final class HintsKeeper {
     this.ring = ring;
     this.directory = directory;
     this.antiEntropy = antiEntropy;
-    this.heirs = new HandoverCandidates(node.id(), directory);
+    this.candidates = new HandoverCandidates(node.id(), directory);
     this.context = context;
     this.others = node.discovery().peers(Hints.KEY);
     this.standIns = context.messageAdapter(Kept.class, kept -> new Hints.StandsIn(kept.request()));
   }
 
-  private void look() {
+  private void checkRingIfChanged() {
     if (directory.table() != seen) {
       checkRing();
     }
   }
 
-  /** Nodes that have left get a keeper too, which deletes the hints that remain for them. */
+  /** Nodes that have left get a child too, which deletes the hints that remain for them. */
   private void checkRing() {
     seen = directory.table();
     var before = departed;
@@ -128,11 +128,11 @@ public final class HintsKeeper {
     all.addAll(departed);
     for (NodeId target : all) {
       if (!target.equals(node.id()) && !targets.containsKey(target)) {
-        var keeper =
+        var child =
             context.spawn(
-                TargetKeeper.create(node, target, settings, ring, antiEntropy), target.name());
-        context.watch(keeper);
-        targets.put(target, keeper);
+                TargetActor.create(node, target, settings, ring, antiEntropy), target.name());
+        context.watch(child);
+        targets.put(target, child);
       }
     }
     for (NodeId target : targets.keySet()) {
@@ -143,17 +143,17 @@ public final class HintsKeeper {
   }
 
   private Behavior<Command> receive(Command command) {
-    look();
+    checkRingIfChanged();
     switch (command) {
       case Hints.Keep(var target, var key, var state, var kept) ->
           tell(target, new Target.Keep(new Hint(key, state, node.wall().now()), kept, kept));
-      case Hints.StandIn(var keeper, var target, var key, var state, var kept) -> {
+      case Hints.StandIn(var standIn, var target, var key, var state, var kept) -> {
         awaited.put(++requests, kept);
         if (awaited.size() > MAX_AWAITED) {
           awaited.pollFirstEntry();
         }
         var hint = new Hint(key, state, node.wall().now());
-        others.tell(keeper, new Hints.Take(requests, target, hint, standIns));
+        others.tell(standIn, new Hints.Take(requests, target, hint, standIns));
       }
       case Hints.CheckRing check -> checkRing();
       case Hints.StandsIn(var request) -> {
@@ -165,11 +165,11 @@ public final class HintsKeeper {
       case Hints.Take(var request, var target, var hint, var replyTo) ->
           tell(target, new Target.Keep(hint, () -> replyTo.tell(new Kept(request)), () -> {}));
       case Hints.Away(var peer) -> {
-        heirs.away(peer);
+        candidates.away(peer);
         tell(peer, new Target.Away());
       }
       case Hints.Back(var peer) -> {
-        heirs.back(peer);
+        candidates.back(peer);
         tell(peer, new Target.Back());
       }
       case Hints.GetLeftOver(var target, var replyTo) when !targets.containsKey(target) ->
@@ -183,7 +183,7 @@ public final class HintsKeeper {
               all -> replyTo.tell(new Figures(node.id(), all)));
       case Hints.HandOver(var replyTo) ->
           this.<Target.Left>gather(
-              (target, answer) -> new Target.HandOver(heirs.of(target), answer),
+              (target, answer) -> new Target.HandOver(candidates.of(target), answer),
               Target.Left::target,
               all -> replyTo.tell(new HandedOver(node.id(), left(all))));
     }
@@ -196,15 +196,15 @@ public final class HintsKeeper {
 
   /** Drops the command if the target is this node or not in the ring. */
   private void tell(NodeId target, Target.Command command) {
-    var keeper = targets.get(target);
-    if (keeper != null) {
-      keeper.tell(command);
+    var child = targets.get(target);
+    if (child != null) {
+      child.tell(command);
     }
   }
 
   /** Asks all children, and passes on their replies in the order of the targets. */
   private <A> void gather(
-      BiFunction<NodeId, ActorRef<A>, Target.Command> question,
+      BiFunction<NodeId, ActorRef<A>, Target.Command> request,
       Function<A, NodeId> from,
       Consumer<List<A>> then) {
     SortedMap<NodeId, A> answers = new TreeMap<>();
@@ -226,6 +226,6 @@ public final class HintsKeeper {
     ActorRef<A> answer =
         context.spawnAnonymous(
             Behaviors.supervise(gathering).onFailure(SupervisorStrategy.resume()));
-    targets.forEach((target, keeper) -> keeper.tell(question.apply(target, answer)));
+    targets.forEach((target, child) -> child.tell(request.apply(target, answer)));
   }
 }

@@ -19,7 +19,7 @@ final class Intake {
   private static final int MARKS_AT_ONCE = 100;
 
   private final HintsSettings settings;
-  private final HintBatcher gathering = new HintBatcher();
+  private final HintBatcher batcher = new HintBatcher();
   private final SortedMap<String, List<Runnable>> withoutSpace = new TreeMap<>();
   private Optional<OpenPage> open = Optional.empty();
 
@@ -34,38 +34,38 @@ final class Intake {
    */
   void take(Target.Keep keep, long sealedBytes) {
     long bytes = keep.hint().bytes();
-    if (gathering.bytes() + bytes > settings.gatherBytes()
-        || sealedBytes + openBytes() + gathering.bytes() + bytes > settings.maxBytes()) {
+    if (batcher.bytes() + bytes > settings.gatherBytes()
+        || sealedBytes + openBytes() + batcher.bytes() + bytes > settings.maxBytes()) {
       withoutSpace
           .computeIfAbsent(keep.hint().key(), key -> new ArrayList<>())
           .add(keep.leftOver());
     } else {
-      gathering.add(keep);
+      batcher.add(keep);
     }
   }
 
   /** The open page has persisted the last batch. */
   void appended() {
-    open.orElseThrow().added(gathering.written());
+    open.orElseThrow().added(batcher.written());
   }
 
-  void opened(int slot, ActorRef<PageKeeper.Command> keeper) {
-    open = Optional.of(new OpenPage(slot, keeper));
+  void opened(int slot, ActorRef<PageActor.Command> actor) {
+    open = Optional.of(new OpenPage(slot, actor));
   }
 
   /** Stops the actor of the open page if that is the one that was sealed. */
   void sealed(int slot) {
     if (isOpen(slot)) {
-      open.orElseThrow().keeper.tell(new PageKeeper.Close());
+      open.orElseThrow().actor.tell(new PageActor.Close());
       open = Optional.empty();
     }
   }
 
   void marked(List<String> keys) {
     for (String key : keys) {
-      var told = withoutSpace.remove(key);
-      if (told != null) { // Otherwise the key was marked because its hint expired.
-        told.forEach(Runnable::run);
+      var callbacks = withoutSpace.remove(key);
+      if (callbacks != null) { // Otherwise the key was marked because its hint expired.
+        callbacks.forEach(Runnable::run);
       }
     }
   }
@@ -75,32 +75,32 @@ final class Intake {
    *
    * @param tick whether this is the periodic tick, which flushes marks and seals partly filled
    *     pages
-   * @param wanted whether the open page could be replayed now if it were sealed
+   * @param isReplayable whether the open page could be replayed now if it were sealed
    */
-  Optional<Event> next(TargetState state, boolean tick, boolean wanted, Instant wall) {
+  Optional<Event> next(TargetState state, boolean tick, boolean isReplayable, Instant wall) {
     if (withoutSpace.size() >= MARKS_AT_ONCE || tick && !withoutSpace.isEmpty()) {
       return Optional.of(new KeysLeftOver(List.copyOf(withoutSpace.keySet())));
     }
-    if (gathering.isWriting()) {
+    if (batcher.isWriting()) {
       return Optional.empty();
     }
-    if (open.filter(page -> isDone(page, state, tick, wanted, wall)).isPresent()) {
+    if (open.filter(page -> isDone(page, state, tick, isReplayable, wall)).isPresent()) {
       return open.map(OpenPage::sealed);
     }
-    if (gathering.isWaiting()) {
+    if (batcher.isWaiting()) {
       if (open.isEmpty()) {
         return Optional.of(new PageOpened(state.freeSlot()));
       }
-      open.get().keeper.tell(new PageKeeper.Append(gathering.next(settings.pageBytes())));
+      open.get().actor.tell(new PageActor.Append(batcher.next(settings.pageBytes())));
     }
     return Optional.empty();
   }
 
   private boolean isDone(
-      OpenPage page, TargetState state, boolean tick, boolean wanted, Instant wall) {
+      OpenPage page, TargetState state, boolean tick, boolean isReplayable, Instant wall) {
     boolean oldest = state.pages().getFirst().slot() == page.slot;
     return page.isFull(settings)
-        || tick && page.hints() > 0 && (wanted && oldest || page.isExpired(wall, settings));
+        || tick && page.hints() > 0 && (isReplayable && oldest || page.isExpired(wall, settings));
   }
 
   boolean isOpen(int slot) {
@@ -109,7 +109,7 @@ final class Intake {
 
   /** Returns whether all accepted hints are persisted. */
   boolean isIdle() {
-    return !gathering.isWaiting() && !gathering.isWriting();
+    return !batcher.isWaiting() && !batcher.isWriting();
   }
 
   int openHints() {

@@ -9,14 +9,14 @@ import org.apache.pekko.actor.typed.ActorRef;
 final class OpenPage {
 
   final int slot;
-  final ActorRef<PageKeeper.Command> keeper;
+  final ActorRef<PageActor.Command> actor;
   private int hints;
   private long bytes;
   private Instant newest = Instant.EPOCH;
 
-  OpenPage(int slot, ActorRef<PageKeeper.Command> keeper) {
+  OpenPage(int slot, ActorRef<PageActor.Command> actor) {
     this.slot = slot;
-    this.keeper = keeper;
+    this.actor = actor;
   }
 
   void added(List<Hint> more) {

@@ -11,21 +11,25 @@ import org.apache.pekko.actor.typed.ActorRef;
 final class PageReading {
 
   final int slot;
-  private final ActorRef<PageKeeper.Command> keeper;
+  private final ActorRef<PageActor.Command> actor;
   private Optional<Replay> replay = Optional.empty();
   private List<Hint> hints = List.of();
-  private boolean leftOver;
+  private boolean areExpiredMarked;
   private boolean erasing;
   private boolean erased;
 
-  PageReading(int slot, ActorRef<PageKeeper.Command> keeper) {
+  PageReading(int slot, ActorRef<PageActor.Command> actor) {
     this.slot = slot;
-    this.keeper = keeper;
+    this.actor = actor;
   }
 
-  void loaded(List<Hint> inIt, HintsSettings settings, ReplayRateLimiter pace, long firstRequest) {
-    hints = inIt;
-    replay = Optional.of(new Replay(inIt, settings, pace, firstRequest));
+  void loaded(
+      List<Hint> content,
+      HintsSettings settings,
+      ReplayRateLimiter rateLimiter,
+      long firstRequest) {
+    hints = content;
+    replay = Optional.of(new Replay(content, settings, rateLimiter, firstRequest));
   }
 
   void erased() {
@@ -43,7 +47,7 @@ final class PageReading {
 
   /** Stops the page's actor, and leaves its content on disk. */
   void release() {
-    keeper.tell(new PageKeeper.Close());
+    actor.tell(new PageActor.Close());
   }
 
   /**
@@ -52,8 +56,8 @@ final class PageReading {
    */
   Optional<Event> close() {
     Replay done = replay.orElseThrow();
-    if (!leftOver && !done.expired().isEmpty()) {
-      leftOver = true;
+    if (!areExpiredMarked && !done.expired().isEmpty()) {
+      areExpiredMarked = true;
       return Optional.of(new KeysLeftOver(done.expired()));
     }
     if (erased || hints.isEmpty()) { // A page that was never written needs no deletion.
@@ -62,7 +66,7 @@ final class PageReading {
     }
     if (!erasing) {
       erasing = true;
-      keeper.tell(new PageKeeper.Erase());
+      actor.tell(new PageActor.Erase());
     }
     return Optional.empty();
   }

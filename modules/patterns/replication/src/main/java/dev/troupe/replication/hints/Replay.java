@@ -19,23 +19,24 @@ final class Replay {
 
   private final List<Hint> hints;
   private final HintsSettings settings;
-  private final ReplayRateLimiter pace;
+  private final ReplayRateLimiter rateLimiter;
   private final BitSet settled = new BitSet();
   private final SortedMap<Long, Integer> sent = new TreeMap<>();
   private final List<String> expired = new ArrayList<>();
   private int next;
   private int window;
-  private long heardAt;
+  private long lastReplyAt;
   private long requests;
 
   /**
-   * @param pace shared by all pages of the target
+   * @param rateLimiter shared by all pages of the target
    * @param firstRequest higher than all request ids of earlier pages
    */
-  Replay(List<Hint> hints, HintsSettings settings, ReplayRateLimiter pace, long firstRequest) {
+  Replay(
+      List<Hint> hints, HintsSettings settings, ReplayRateLimiter rateLimiter, long firstRequest) {
     this.hints = hints;
     this.settings = settings;
-    this.pace = pace;
+    this.rateLimiter = rateLimiter;
     this.requests = firstRequest;
     this.window = 1; // One hint probes the target; the first acknowledgement opens the window.
   }
@@ -43,17 +44,17 @@ final class Replay {
   /** Returns the hints that may be sent now. */
   List<Send> send(long now, Instant wall) {
     var sends = new ArrayList<Send>();
-    while (next < hints.size() && underWay() < window && pace.allows(now)) {
+    while (next < hints.size() && inFlight() < window && rateLimiter.allows(now)) {
       Hint hint = hints.get(next);
       if (isExpired(hint, wall)) {
-        leaveOut(next);
+        drop(next);
       } else if (!settled.get(next)) {
-        if (underWay() == 0) {
-          heardAt = now;
+        if (inFlight() == 0) {
+          lastReplyAt = now;
         }
         sent.put(requests, next);
         sends.add(new Send(requests++, hint));
-        pace.used(hint.bytes(), now);
+        rateLimiter.used(hint.bytes(), now);
       }
       next++;
     }
@@ -64,7 +65,7 @@ final class Replay {
   void expire(Instant wall) {
     for (int i = 0; i < hints.size(); i++) {
       if (isExpired(hints.get(i), wall)) {
-        leaveOut(i);
+        drop(i);
       }
     }
   }
@@ -73,36 +74,36 @@ final class Replay {
     return Hint.isExpired(hint.at(), wall, settings.window());
   }
 
-  private void leaveOut(int place) {
-    if (!settled.get(place)) {
-      settled.set(place);
-      expired.add(hints.get(place).key());
+  private void drop(int index) {
+    if (!settled.get(index)) {
+      settled.set(index);
+      expired.add(hints.get(index).key());
     }
   }
 
   /** Settles the hint with this request id. Ignores duplicates and ids of other pages. */
   void acknowledged(long request, long now) {
-    Integer place = sent.remove(request);
-    if (place != null && !settled.get(place)) {
-      settled.set(place);
+    Integer index = sent.remove(request);
+    if (index != null && !settled.get(index)) {
+      settled.set(index);
       window = settings.outstanding();
-      heardAt = now;
+      lastReplyAt = now;
     }
   }
 
   /** Returns whether hints are in flight and the acknowledgement timeout has passed. */
-  boolean isSilent(long now) {
-    return underWay() > 0 && now - heardAt > settings.patience().toNanos();
+  boolean hasTimedOut(long now) {
+    return inFlight() > 0 && now - lastReplyAt > settings.timeout().toNanos();
   }
 
   /** Treats the hints in flight as lost, and restarts with the oldest of them alone. */
-  void again() {
+  void restart() {
     window = 1;
     next = settled.nextClearBit(0);
   }
 
   /** Every hint before {@code next} is either settled or in flight. */
-  private int underWay() {
+  private int inFlight() {
     return next - settled.get(0, next).cardinality();
   }
 

@@ -7,7 +7,7 @@ import dev.troupe.replication.hints.Hints.TargetFigures;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** The node-local protocol of {@link TargetKeeper}. */
+/** The node-local protocol of {@link TargetActor}. */
 final class Target {
 
   private Target() {}
@@ -38,10 +38,10 @@ final class Target {
   record MarksCleared() implements Wire {}
 
   /**
-   * @param heirs the nodes that may take the hints over, best first; may include the target
+   * @param candidates the nodes that may take the hints over, best first; may include the target
    * @param done is notified when no hints remain, or if there is no such node
    */
-  record HandOver(List<NodeId> heirs, ActorRef<Left> done) implements Command {}
+  record HandOver(List<NodeId> candidates, ActorRef<Left> done) implements Command {}
 
   /**
    * @param hints the number that remain on this node
@@ -68,5 +68,5 @@ final class Target {
   record Tick() implements Command {}
 
   /** The last event is persisted, so the next step can be taken. */
-  record Go() implements Command {}
+  record Continue() implements Command {}
 }

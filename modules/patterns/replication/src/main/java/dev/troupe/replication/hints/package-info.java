@@ -21,8 +21,8 @@
  * scheduled step, and the marks are cleared. Hints for a node that has left the ring are deleted.
  *
  * <p><b>Handover.</b> A node that leaves the cluster gracefully sends its hints to their targets
- * or, failing that, to other nodes (<i>heirs</i> in the code), trying one after the other. The
- * handover has a timeout. What remains stays on disk and is replayed if the node returns.
+ * or, failing that, to other nodes, trying one after the other. The handover has a timeout. What
+ * remains stays on disk and is replayed if the node returns.
  *
  * <p><b>Not guaranteed.</b> A write that was not acknowledged may have no hints, since its
  * coordinator may crash first. A hint's age is measured by wall clocks, so a wrong clock leaves
@@ -31,17 +31,28 @@
  *
  * <p><b>Storage.</b> A million hints fit neither in memory nor in a snapshot, so they are stored in
  * <i>pages</i>: small event-sourced actors that run only while they are written or read. {@code
- * HintsKeeper} has one {@code TargetKeeper} per target, which persists only the list of pages and
+ * HintsKeeper} has one {@code TargetActor} per target, which persists only the list of pages and
  * the marks. Hints that arrive during one write to disk are batched into the next, so they share an
  * event and an fsync. A replayed page is deleted from disk before its slot is reused, so {@code
  * max-megabytes} reflects real disk use.
  *
+ * <p><b>The path of a hint.</b> {@code Intake} accepts it, {@code HintBatcher} batches it, and the
+ * {@code PageActor} of the <i>open</i> page persists it. A page is <i>sealed</i> when it is full,
+ * or as soon as it could be replayed. {@code PageReading} loads the oldest sealed page, {@code
+ * Replay} decides which hints to send, and {@code Delivery} sends them. When each hint is
+ * acknowledged or has expired, the page is deleted and then <i>closed</i>, which frees its
+ * <i>slot</i>: the number in its persistence id.
+ *
+ * <p><b>Names in the protocol.</b> <i>Kept</i> means persisted, <i>left over</i> means marked for
+ * anti-entropy, <i>away</i> and <i>back</i> mean unhealthy and healthy again, and <i>figures</i>
+ * are metrics.
+ *
  * <p><b>Protocol.</b> {@link dev.troupe.replication.hints.Hints}: {@code Keep} from the
  * coordinator; {@code Away} and {@code Back} from the failure detector; {@code GetFigures}, {@code
  * GetLeftOver} and {@code HandOver} from anywhere. Between nodes: {@code Replica.Merge} to the
- * target, and {@code Take} to a stand-in or heir. {@link dev.troupe.replication.hints.HintedStore}
- * connects all parts. Without a failure detector, a target is probed with one hint every {@code
- * retry}.
+ * target, and {@code Take} to a stand-in or to a node that takes hints over. {@link
+ * dev.troupe.replication.hints.HintedStore} connects all parts. Without a failure detector, a
+ * target is probed with one hint every {@code retry-interval}.
  *
  * <p><b>Trace.</b> {@code hints-replayed}, {@code hints-left-over}, and the node's {@code
  * hints-handed-over}.

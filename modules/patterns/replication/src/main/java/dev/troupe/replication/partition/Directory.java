@@ -74,7 +74,7 @@ public final class Directory {
     return departed;
   }
 
-  /** Sets the nodes that were told to leave or declared gone. */
+  /** Sets the nodes that are leaving or were declared gone. */
   void leaving(SortedSet<NodeId> nodes) {
     leaving = new TreeSet<>(nodes);
   }

@@ -165,7 +165,7 @@ final class CoordinatorState {
     pending.put(id, write);
     unhinted.add(write);
     if (written.isPresent()) {
-      searches.add(new Search(write, now + settings.patience().toNanos() / 2));
+      searches.add(new Search(write, now + settings.timeout().toNanos() / 2));
     }
     return List.of(update);
   }
@@ -264,7 +264,7 @@ final class CoordinatorState {
   }
 
   private long deadline(long now) {
-    return now + settings.patience().toNanos();
+    return now + settings.timeout().toNanos();
   }
 
   void unhealthy(NodeId node) {

@@ -29,9 +29,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  */
 final class Copier {
 
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(250);
+  private static final Duration RETRY_INTERVAL = Duration.ofMillis(250);
 
-  private enum Look {
+  private enum Retry {
     AGAIN
   }
 
@@ -41,10 +41,10 @@ final class Copier {
   private final NodeContext node;
   private final Directory directory;
   private final int partition;
-  private final long patience;
+  private final long timeout;
   private final SortedMap<NodeId, String> copied;
   private final SortedMap<NodeId, Asked> asked = new TreeMap<>();
-  private final Peers<Command> homes;
+  private final Peers<Command> replicaActors;
   private final ActorRef<Command> here;
   private final ActorRef<Object> self;
   private long requests;
@@ -64,7 +64,7 @@ final class Copier {
         context ->
             Behaviors.withTimers(
                 timers -> {
-                  timers.startTimerWithFixedDelay(Look.AGAIN, LOOK_AGAIN);
+                  timers.startTimerWithFixedDelay(Retry.AGAIN, RETRY_INTERVAL);
                   var copier =
                       new Copier(node, settings, directory, partition, copied, here, context);
                   copier.ask();
@@ -83,9 +83,9 @@ final class Copier {
     this.node = node;
     this.directory = directory;
     this.partition = partition;
-    this.patience = settings.patience().toNanos();
+    this.timeout = settings.timeout().toNanos();
     this.copied = copied;
-    this.homes = node.discovery().peers(Replica.KEY);
+    this.replicaActors = node.discovery().peers(Replica.KEY);
     this.here = here;
     this.self = context.getSelf();
   }
@@ -153,11 +153,11 @@ final class Copier {
     long now = node.monotonic().nanos();
     for (NodeId home : List.copyOf(copied.keySet())) {
       var last = asked.get(home);
-      if ((last == null || last.until() <= now) && homes.find(home).isPresent()) {
+      if ((last == null || last.until() <= now) && replicaActors.find(home).isPresent()) {
         long request =
             last == null ? ++requests : last.request(); // The first reply may still come.
-        asked.put(home, new Asked(request, now + patience));
-        homes.tell(home, page(request, home));
+        asked.put(home, new Asked(request, now + timeout));
+        replicaActors.tell(home, page(request, home));
       }
     }
   }

@@ -27,8 +27,8 @@ final class DotRecovery {
 
   private final NodeContext node;
   private final int partition;
-  private final long patience;
-  private final Peers<Command> homes;
+  private final long timeout;
+  private final Peers<Command> replicaActors;
   private final ActorRef<Reply> answers;
   private final SortedSet<NodeId> silent = new TreeSet<>();
   private long askAgain;
@@ -39,14 +39,14 @@ final class DotRecovery {
       NodeContext node, StoreSettings settings, int partition, ActorContext<Command> context) {
     this.node = node;
     this.partition = partition;
-    this.patience = settings.patience().toNanos();
-    this.homes = node.discovery().peers(Replica.KEY);
+    this.timeout = settings.timeout().toNanos();
+    this.replicaActors = node.discovery().peers(Replica.KEY);
     this.answers =
         context.messageAdapter(Reply.class, page -> new Recalled(partition, (Page) page));
   }
 
   void begin(Directory directory, Dot forgotten) {
-    until = node.monotonic().nanos() + patience;
+    until = node.monotonic().nanos() + timeout;
     silent.addAll(directory.homes(partition).all());
     silent.remove(node.id());
     ask(forgotten);
@@ -54,7 +54,8 @@ final class DotRecovery {
 
   private void ask(Dot forgotten) {
     askAgain = node.monotonic().nanos() + AGAIN;
-    silent.forEach(home -> homes.tell(home, new FetchGiven(0, partition, forgotten, answers)));
+    silent.forEach(
+        home -> replicaActors.tell(home, new FetchGiven(0, partition, forgotten, answers)));
   }
 
   void heard(NodeId by) {
@@ -74,7 +75,7 @@ final class DotRecovery {
     long now = node.monotonic().nanos();
     if (!isWanted) {
       isWanted = true;
-      until = Math.max(until, now + patience / 5);
+      until = Math.max(until, now + timeout / 5);
     }
     if (isOver() || now >= until) {
       return false;

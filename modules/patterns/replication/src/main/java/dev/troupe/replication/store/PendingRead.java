@@ -84,7 +84,7 @@ final class PendingRead implements CoordinatorState.Pending {
     return answered;
   }
 
-  /** Returns whether so many replicas are still copying that the level cannot be met. */
+  /** Returns whether the level cannot be met because too many replicas are still copying. */
   private boolean isHopeless() {
     return !copying.isEmpty()
         && !tally.isEnough(tally.homes().stream().filter(home -> !copying.contains(home)).toList());

@@ -42,7 +42,7 @@ final class ReplicaHost {
   private final ActorContext<Object> context;
   private final SortedMap<Integer, ActorRef<Command>> partitions = new TreeMap<>();
 
-  /** The partitions that were told to leave and may still be deleting their data. */
+  /** The partitions that have moved away and may still be deleting their data. */
   private final SortedSet<Integer> leaving = new TreeSet<>();
 
   /**
@@ -117,7 +117,7 @@ final class ReplicaHost {
     now.removeAll(directory.gone());
     var keeper =
         context.spawn(
-            ReplicaKeeper.create(
+            ReplicaActor.create(
                 node, settings, directory, partition, then, began.map(ring -> now), copying),
             "partition-" + partition);
     context.watch(keeper);

@@ -103,7 +103,7 @@ final class ReplicaState {
   private long discardedBytes;
 
   /** Whether a crash may have lost one more dot, which other replicas may know. */
-  private boolean isForgetful;
+  private boolean mayHaveLostDot;
 
   /**
    * Creates an empty replica. It cannot know whether it is new or has lost its disk.
@@ -140,12 +140,12 @@ final class ReplicaState {
 
   /** Returns the counter of the next dot; negative after an overflow. */
   private long next() {
-    return isForgetful ? counter + 2 : counter + 1;
+    return mayHaveLostDot ? counter + 2 : counter + 1;
   }
 
   /** Called after recovery. At most one dot was announced without being persisted. */
   void recovered() {
-    isForgetful = name.isPresent();
+    mayHaveLostDot = name.isPresent();
     isAgedBeforeRestart = true;
   }
 
@@ -168,15 +168,17 @@ final class ReplicaState {
 
   /** Returns the dot that a crash may have lost. */
   Optional<Dot> forgotten() {
-    return isForgetful ? Optional.of(new Dot(name.orElseThrow(), counter + 1)) : Optional.empty();
+    return mayHaveLostDot
+        ? Optional.of(new Dot(name.orElseThrow(), counter + 1))
+        : Optional.empty();
   }
 
   /**
    * Returns whether a dot may be announced before it is persisted. The first after a restart may
    * not: if it were lost too, it would be assigned again.
    */
-  boolean mayTell(Dot given) {
-    return !isForgetful && name.filter(given.replica()::equals).isPresent();
+  boolean mayAnnounce(Dot given) {
+    return !mayHaveLostDot && name.filter(given.replica()::equals).isPresent();
   }
 
   /** Returns the highest counter of this replica's name in the context. */
@@ -210,7 +212,7 @@ final class ReplicaState {
         .isPresent()) {
       return new Decision<>(List.of(), new Unaware(c.request(), self));
     }
-    var renamed = renamed(isForgetful && !isRecalled ? Long.MAX_VALUE : heard(c.seen()));
+    var renamed = renamed(mayHaveLostDot && !isRecalled ? Long.MAX_VALUE : heard(c.seen()));
     var dot =
         renamed
             .map(anew -> new Dot(anew.name(), 1))
@@ -421,11 +423,11 @@ final class ReplicaState {
       case Named(var anew) -> {
         name = Optional.of(anew);
         counter = 0;
-        isForgetful = false;
+        mayHaveLostDot = false;
       }
       case Stored(var key, var state) -> {
         if (name.isEmpty()) {
-          goOnAs(self.name());
+          continueAs(self.name());
         }
         discard(key, keys.put(key, state));
         liveBytes += new Stored(key, state).size();
@@ -436,7 +438,7 @@ final class ReplicaState {
         long known = state.context().counter(name.orElseThrow());
         if (known > counter) {
           counter = known;
-          isForgetful = false;
+          mayHaveLostDot = false;
         }
       }
       case Began(var from, var epoch) -> {
@@ -454,7 +456,7 @@ final class ReplicaState {
         name = Optional.empty();
         aged = Optional.empty();
         counter = 0;
-        isForgetful = false;
+        mayHaveLostDot = false;
       }
       case Forgotten(var gone) -> {
         changed.addAll(gone);
@@ -490,7 +492,7 @@ final class ReplicaState {
   }
 
   /** Continues with data that a complete replica stored under this name. */
-  private void goOnAs(String former) {
+  private void continueAs(String former) {
     name = Optional.of(former);
     copying.clear();
   }
@@ -507,7 +509,7 @@ final class ReplicaState {
 
   /** Fills this empty state from a snapshot. */
   ReplicaState restore(ReplicaSnapshot snapshot) {
-    goOnAs(snapshot.name().orElse(self.name()));
+    continueAs(snapshot.name().orElse(self.name()));
     if (snapshot.name().isEmpty() && snapshot.keys().isEmpty() && snapshot.counter() == 0) {
       name = Optional.empty(); // It was taken when the partition was handed over.
     }

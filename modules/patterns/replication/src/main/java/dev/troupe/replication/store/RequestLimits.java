@@ -12,7 +12,7 @@ final class RequestLimits {
   /** More entries than a ring's replicas produce, and few enough to fit a message. */
   private static final int MAX_CONTEXT_ENTRIES = 100;
 
-  /** A node id and the random suffix that identifies its disk; see {@link ReplicaKeeper}. */
+  /** A node id and the random suffix that identifies its disk; see {@link ReplicaActor}. */
   private static final Pattern HOME = Pattern.compile("[A-Za-z0-9._-]{1,64}(~[a-z0-9]{1,8})?");
 
   private RequestLimits() {}

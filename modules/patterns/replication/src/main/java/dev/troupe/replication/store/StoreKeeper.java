@@ -4,8 +4,8 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import dev.troupe.replication.partition.Directory;
-import dev.troupe.replication.partition.PartitioningKeeper;
-import dev.troupe.replication.partition.PartitioningKeeper.Whole;
+import dev.troupe.replication.partition.PartitioningActor;
+import dev.troupe.replication.partition.PartitioningActor.Whole;
 import dev.troupe.replication.partition.Sharing;
 import dev.troupe.replication.store.Store.Away;
 import dev.troupe.replication.store.Store.Back;
@@ -211,7 +211,7 @@ public final class StoreKeeper {
     if (began.isPresent()) {
       partitioning =
           context.spawn(
-              PartitioningKeeper.create(
+              PartitioningActor.create(
                   node,
                   began.get().table(),
                   settings.ring().nodes().contains(node.id()),

@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Homes that know different things, and nobody who reads or writes. */
+/** Replicas with different data, and no client traffic. */
 class AntiEntropyTest {
 
   private static final int FAST = 100_000_000;
@@ -27,7 +27,7 @@ class AntiEntropyTest {
   private static final AntiEntropySettings NEVER =
       new AntiEntropySettings(Duration.ofDays(30), FAST, Duration.ofDays(60));
 
-  /** This one home, and no other, is told of a value that another node wrote. */
+  /** Merges a value that another node wrote into this replica only. */
   private static void drift(Cluster cluster, NodeId home, String key, Content value) {
     var known = cluster.stored(home, key);
     var dot = new Dot("lost", known.context().counter("lost") + 1);
@@ -62,7 +62,7 @@ class AntiEntropyTest {
     throw new AssertionError("it does not end");
   }
 
-  /** Whichever home knows more, the one that compares or another; and siblings of two. */
+  /** Covers a newer value on the comparing replica, on the other one, and siblings on both. */
   @Test
   void unreadKeysReachAllReplicas() {
     try (var cluster = Cluster.comparing(1, SOON)) {
@@ -86,7 +86,7 @@ class AntiEntropyTest {
     }
   }
 
-  /** A home that has missed the deletion would show the key again when it is asked alone. */
+  /** A replica that missed the delete would return the key to a read at level one. */
   @Test
   void deletedStaysDeleted() {
     try (var cluster = Cluster.comparing(1, SOON)) {
@@ -100,7 +100,7 @@ class AntiEntropyTest {
     }
   }
 
-  /** A key is asked for only where it differs: homes that agree say so in a few hashes. */
+  /** Keys are fetched only where the hashes differ. */
   @Test
   void aRepairMovesWhatDiffersAndNothingElse() {
     try (var cluster = Cluster.comparing(1, NEVER)) {
@@ -131,7 +131,7 @@ class AntiEntropyTest {
     }
   }
 
-  /** More than one message holds, and more keys than are asked for at once. */
+  /** The keys exceed one message, and one round of requests. */
   @Test
   void replicaCatchesUpOnThousandsOfKeys() {
     try (var cluster = Cluster.comparing(1, NEVER)) {

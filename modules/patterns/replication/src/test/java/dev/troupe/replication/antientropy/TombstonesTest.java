@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When a deleted key may be forgotten. */
+/** When a tombstone may be collected. */
 class TombstonesTest {
 
   private static final String KEY = "cart";
@@ -72,7 +72,7 @@ class TombstonesTest {
         .containsExactly(Content.of(Bytes.of("tea")));
   }
 
-  /** It has the old value, and would bring it back to all others. */
+  /** The replica has the old value, and would restore it on the others. */
   @Test
   void noTombstoneIsCollectedWhileAReplicaIsDown() {
     cluster.node(homes.get(2)).pause();
@@ -84,7 +84,7 @@ class TombstonesTest {
     assertThat(homes).allMatch(this::isForgotten);
   }
 
-  /** Written, and not deleted, while the homes are asked. */
+  /** The key is written again while the replicas confirm its tombstone. */
   @Test
   void rewrittenKeyIsNotCollected() {
     delete();

@@ -53,7 +53,7 @@ class BalancerTest {
     assertThat(asked).isEqualTo(Map.of("n1", 100, "n2", 200, "n3", 300));
   }
 
-  /** Those who ask at once must see each other's calls. */
+  /** Concurrent callers must see each other's calls. */
   @Test
   void chosenTargetCountsAsBusyAtOnce() {
     var balancer = balancer(Policy.LEAST_CONNECTIONS, 1, 1, 1);
@@ -81,7 +81,7 @@ class BalancerTest {
     }
   }
 
-  /** A count that leaks makes somebody look busy for ever. */
+  /** A leaked count would make a target look busy permanently. */
   @Test
   void failedCallIsNoLongerInFlight() {
     var balancer = balancer(Policy.LEAST_CONNECTIONS, 1, 1);

@@ -52,14 +52,14 @@ public final class Cluster implements AutoCloseable {
     return new Cluster(seed, settings -> node -> withHeartbeat(node, settings, hintsSettings));
   }
 
-  /** Who is away is known by silence alone. */
+  /** Without heartbeats: only timeouts reveal an unavailable node. */
   static Cluster withoutHealth(long seed, String hints) {
     var hintsSettings = HintsSettingsTest.settings(hints);
     return new Cluster(
         seed, settings -> node -> HintedStore.create(node, settings, hintsSettings, false));
   }
 
-  /** Without hints, and homes compare what they have. */
+  /** With anti-entropy, and without hints. */
   public static Cluster comparing(long seed, AntiEntropySettings how) {
     return new Cluster(
         seed,
@@ -76,12 +76,12 @@ public final class Cluster implements AutoCloseable {
                     }));
   }
 
-  /** Of whatever runs on its nodes. */
+  /** With this guardian on every node. */
   public static Cluster running(long seed, Function<NodeContext, Behavior<?>> guardian) {
     return new Cluster(seed, settings -> guardian);
   }
 
-  /** The naive twin: what a home misses it misses. */
+  /** The naive twin: a replica never receives the writes that it missed. */
   static Cluster withoutHints(long seed) {
     return new Cluster(
         seed, settings -> node -> StoreKeeper.create(node, settings, Hinting.none()));
@@ -114,7 +114,7 @@ public final class Cluster implements AutoCloseable {
     return settings.ring().homes(settings.ring().partition(key));
   }
 
-  /** A node that is no home of the key. */
+  /** Returns a node that is not a replica of the key. */
   NodeId stranger(String key) {
     return settings.ring().nodes().stream()
         .filter(node -> !homes(key).contains(node))
@@ -122,7 +122,7 @@ public final class Cluster implements AutoCloseable {
         .orElseThrow();
   }
 
-  /** Asks the node's own actor, and waits for the answer. */
+  /** Sends a request to the node's own actor, and waits for the reply. */
   public <Q, R> R ask(NodeId at, ProtocolKey<Q> protocol, Function<ActorRef<R>, Q> question) {
     List<R> answers = ask(at, at, protocol, question);
     sim.eventually(Duration.ofSeconds(10), "an answer", () -> !answers.isEmpty());
@@ -161,7 +161,7 @@ public final class Cluster implements AutoCloseable {
         at, Store.KEY, to -> new Store.Delete(key, seen, level, to));
   }
 
-  /** What this home alone has. */
+  /** Returns this replica's own state of the key. */
   public Siblings<Content> stored(NodeId home, String key) {
     int partition = settings.ring().partition(key);
     var reply =
@@ -170,7 +170,7 @@ public final class Cluster implements AutoCloseable {
     return ((Replica.Fetched) reply).state();
   }
 
-  /** Whether the home has seen all that the key's other homes have. */
+  /** Returns whether the replica has all versions that the key's other replicas have. */
   boolean isUpToDate(NodeId home, String key) {
     var context = stored(home, key).context();
     return homes(key).stream()

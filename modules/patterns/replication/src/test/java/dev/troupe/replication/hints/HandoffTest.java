@@ -20,14 +20,17 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-/** The behaviours on simulated nodes: a home goes away, and others keep what it misses. */
+/**
+ * Hinted handoff on simulated nodes: a replica is unavailable, and others store the writes that it
+ * misses.
+ */
 class HandoffTest {
 
   private static final VersionVector NOTHING = VersionVector.EMPTY;
   private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
   private static final String FAST = "timeout = 1s, retry-interval = 2s, page-hints = 20";
 
-  /** Keys of one partition, all with the same homes. */
+  /** Returns keys of one partition, which have the same replicas. */
   private static List<String> keys(Cluster cluster, int count) {
     var ring = cluster.settings.ring();
     return IntStream.range(0, 1_000)
@@ -37,7 +40,7 @@ class HandoffTest {
         .toList();
   }
 
-  /** The second home is away while all keys are written; the coordinator is the first. */
+  /** Writes all keys through the first replica while the second is down. */
   private static NodeId missing(Cluster cluster, List<String> keys) {
     var homes = cluster.homes(keys.getFirst());
     cluster.node(homes.get(1)).crash();
@@ -75,7 +78,7 @@ class HandoffTest {
     }
   }
 
-  /** Nobody knows yet that the home is away; power fails in the moment of the answer. */
+  /** The replica is not suspected yet, and the power fails just as the client gets its reply. */
   @SimulationTest(seeds = 10, mustReach = "hints-replayed")
   void hintOfAcknowledgedWriteSurvivesCoordinatorCrash(long seed) {
     try (var cluster = Cluster.of(seed, FAST)) {
@@ -93,7 +96,7 @@ class HandoffTest {
     }
   }
 
-  /** All of them come while the keeper persists that it opens its first page. */
+  /** All hints arrive while the opening of the first page is being persisted. */
   @SimulationTest(seeds = 2)
   void burstLosesNoHint(long seed) {
     int burst = 5_000;
@@ -130,7 +133,7 @@ class HandoffTest {
     }
   }
 
-  /** The twin: it serves stale values at level one for ever. */
+  /** The naive twin serves stale values at level one indefinitely. */
   @SimulationTest(seeds = 3)
   void replicaStaysStaleWithoutHints(long seed) {
     try (var cluster = Cluster.withoutHints(seed)) {
@@ -142,7 +145,7 @@ class HandoffTest {
     }
   }
 
-  /** The keeper crashes again and again while it replays slowly; before that, with all on disk. */
+  /** All hints are on disk, and the coordinator then crashes repeatedly during a slow replay. */
   @SimulationTest(seeds = 4, mustReach = "hints-replayed")
   void replayResumesWithItsPageAfterACrash(long seed) {
     try (var cluster = Cluster.of(seed, FAST + ", bytes-per-second = 4000")) {
@@ -206,7 +209,10 @@ class HandoffTest {
     }
   }
 
-  /** Deleted while an old hint waits behind a cut: the hint comes late, and changes nothing. */
+  /**
+   * The key is deleted while an old hint is held back by a partition. The late hint changes
+   * nothing.
+   */
   @SimulationTest(seeds = 5, mustReach = "hints-replayed")
   void deletedDataDoesNotComeBackByAnOldHint(long seed) {
     try (var cluster = Cluster.withoutHealth(seed, FAST)) {
@@ -287,9 +293,9 @@ class HandoffTest {
       var keys = keys(cluster, 50);
       NodeId target = missing(cluster, keys);
       NodeId keeper = cluster.homes(keys.getFirst()).getFirst();
-      NodeId heir = cluster.homes(keys.getFirst()).get(2); // behind the keeper and the target
+      NodeId heir = cluster.homes(keys.getFirst()).get(2); // after the coordinator and the target
       assertThat(handOver(cluster, keeper)).isEqualTo(new HandedOver(keeper, 0));
-      cluster.node(keeper).crash(); // and never comes back
+      cluster.node(keeper).crash(); // and never returns
       cluster.node(heir).crash();
       cluster.node(heir).restart();
       cluster.sim.runFor(Duration.ofSeconds(3));
@@ -298,7 +304,9 @@ class HandoffTest {
     }
   }
 
-  /** The heir gets them late in their window, and their home is back when it is over. */
+  /**
+   * Another node takes the hints over late in their window, and the target returns after its end.
+   */
   @SimulationTest(seeds = 2, mustReach = "hints-left-over")
   void handoverKeepsTheAgeOfAHint(long seed) {
     try (var cluster = Cluster.of(seed, FAST + ", window = 20s")) {
@@ -328,7 +336,7 @@ class HandoffTest {
       var keys = keys(cluster, 50);
       NodeId target = missing(cluster, keys);
       var homes = cluster.homes(keys.getFirst());
-      cluster.node(homes.get(2)).crash(); // nobody has missed it yet
+      cluster.node(homes.get(2)).crash(); // no node suspects it yet
       assertThat(handOver(cluster, homes.getFirst())).isEqualTo(new HandedOver(homes.get(0), 0));
       cluster.node(homes.getFirst()).crash();
       cluster.node(target).restart();
@@ -354,7 +362,7 @@ class HandoffTest {
                 return () -> {};
               });
       cluster.node(target).restart();
-      cluster.sim.runFor(Duration.ofSeconds(3)); // its beats have come
+      cluster.sim.runFor(Duration.ofSeconds(3)); // its heartbeats have arrived
       assertThat(cluster.figures(keeper, target).waiting()).isBetween(1L, 99L);
       assertThat(handOver(cluster, keeper)).isEqualTo(new HandedOver(keeper, 0));
       assertThat(taken.get()).as("hints that took a way round").isZero();

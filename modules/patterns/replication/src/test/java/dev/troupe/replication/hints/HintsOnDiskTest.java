@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** What is replayed leaves the disk. */
+/** Replayed hints are deleted from disk. */
 class HintsOnDiskTest {
 
   private static final int KEYS = 40;
@@ -24,7 +24,10 @@ class HintsOnDiskTest {
           + PAGE
           + ", bytes-per-second = 20000";
 
-  /** At a write of each life, and with it at any point of replaying, erasing and closing a page. */
+  /**
+   * Each incarnation crashes at one of its writes, which covers replaying, deleting and closing a
+   * page.
+   */
   @SimulationTest(
       seeds = 4,
       mustReach = {"hints-replayed", "crash"})

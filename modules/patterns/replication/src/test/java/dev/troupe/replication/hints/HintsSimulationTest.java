@@ -11,7 +11,7 @@ import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.junit.SimulationTest;
 import java.time.Duration;
 
-/** Late, repeated and old hints among random writes: the store's promises hold with them. */
+/** The store's guarantees hold with late, duplicate and old hints among random writes. */
 class HintsSimulationTest {
 
   private static final Duration CHAOS = Duration.ofSeconds(20);

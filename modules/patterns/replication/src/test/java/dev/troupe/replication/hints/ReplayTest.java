@@ -22,7 +22,7 @@ class ReplayTest {
   private final HintsSettings settings =
       HintsSettingsTest.settings("max-in-flight = 8, timeout = 2s, window = 1h");
 
-  private final ReplayRateLimiter pace = new ReplayRateLimiter(settings.bytesPerSecond());
+  private final ReplayRateLimiter rateLimiter = new ReplayRateLimiter(settings.bytesPerSecond());
 
   static Hint hint(String key, int bytes, Instant at) {
     var value = Content.of(Bytes.of("x".repeat(bytes)));
@@ -39,7 +39,7 @@ class ReplayTest {
 
   @Test
   void oneHintProbesBeforeTheWindowOpens() {
-    var replay = new Replay(page(20), settings, pace, 100);
+    var replay = new Replay(page(20), settings, rateLimiter, 100);
     assertThat(keys(replay.send(0, NOON))).containsExactly("k0");
     assertThat(replay.send(0, NOON)).isEmpty();
     replay.acknowledged(100, 0);
@@ -51,7 +51,7 @@ class ReplayTest {
 
   @Test
   void nothingIsSettledThatWasNotAcknowledged() {
-    var replay = new Replay(page(3), settings, pace, 0);
+    var replay = new Replay(page(3), settings, rateLimiter, 0);
     replay.send(0, NOON);
     replay.acknowledged(0, 0);
     replay.send(0, NOON);
@@ -66,17 +66,17 @@ class ReplayTest {
 
   @Test
   void timeoutRestartsWithTheOldestHintAlone() {
-    var replay = new Replay(page(5), settings, pace, 0);
+    var replay = new Replay(page(5), settings, rateLimiter, 0);
     replay.send(0, NOON);
     replay.acknowledged(0, 0);
     assertThat(replay.send(0, NOON)).hasSize(4);
     replay.acknowledged(2, SECOND);
-    assertThat(replay.isSilent(3 * SECOND)).isFalse();
-    assertThat(replay.isSilent(3 * SECOND + 1)).isTrue();
-    replay.again();
-    assertThat(replay.isSilent(9 * SECOND)).as("nothing is under way").isFalse();
+    assertThat(replay.hasTimedOut(3 * SECOND)).isFalse();
+    assertThat(replay.hasTimedOut(3 * SECOND + 1)).isTrue();
+    replay.restart();
+    assertThat(replay.hasTimedOut(9 * SECOND)).as("nothing is under way").isFalse();
     assertThat(keys(replay.send(9 * SECOND, NOON))).containsExactly("k1");
-    replay.acknowledged(1, 9 * SECOND); // the answer to what was sent before
+    replay.acknowledged(1, 9 * SECOND); // the acknowledgement of an earlier attempt
     assertThat(keys(replay.send(9 * SECOND, NOON))).containsExactly("k3", "k4");
   }
 
@@ -104,7 +104,7 @@ class ReplayTest {
   @Test
   void expiredHintsAreSkippedAndReported() {
     var hints = List.of(hint("old", 1, NOON), hint("new", 1, NOON.plusSeconds(1)));
-    var replay = new Replay(hints, settings, pace, 0);
+    var replay = new Replay(hints, settings, rateLimiter, 0);
     assertThat(keys(replay.send(0, NOON.plusSeconds(3601)))).containsExactly("new");
     replay.acknowledged(0, 0);
     assertThat(replay.isDone()).isTrue();
@@ -114,14 +114,17 @@ class ReplayTest {
 
   @Test
   void hintsExpireWhileReplayIsPaused() {
-    var replay = new Replay(page(2), settings, pace, 0);
+    var replay = new Replay(page(2), settings, rateLimiter, 0);
     replay.send(0, NOON);
     replay.expire(NOON.plusSeconds(3601));
     assertThat(replay.isDone()).isTrue();
     assertThat(replay.expired()).containsExactly("k0", "k1");
   }
 
-  /** Whatever is lost, doubled and late: each is sent in order, and settled once acknowledged. */
+  /**
+   * Messages are lost, duplicated and delayed. Hints are sent in order, and settled when
+   * acknowledged.
+   */
   @Test
   void everyHintArrivesDespiteMessageLoss() {
     for (int seed = 0; seed < 300; seed++) {
@@ -146,8 +149,8 @@ class ReplayTest {
             replay.acknowledged(answer, now);
           }
         }
-        if (replay.isSilent(now)) {
-          replay.again();
+        if (replay.hasTimedOut(now)) {
+          replay.restart();
         }
         assertThat(now).as("seed " + seed).isLessThan(2_000 * SECOND);
       }
@@ -158,7 +161,8 @@ class ReplayTest {
   @Test
   void hintDatedFarIntoTheFutureIsNotReplayed() {
     var replay =
-        new Replay(List.of(hint("k", 10, NOON.plus(Duration.ofDays(365)))), settings, pace, 0);
+        new Replay(
+            List.of(hint("k", 10, NOON.plus(Duration.ofDays(365)))), settings, rateLimiter, 0);
     assertThat(replay.send(0, NOON)).isEmpty();
     assertThat(replay.expired()).containsExactly("k");
   }

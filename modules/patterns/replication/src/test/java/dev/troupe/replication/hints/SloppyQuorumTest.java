@@ -14,7 +14,7 @@ import dev.troupe.time.version.VersionVector;
 import java.time.Duration;
 import java.util.List;
 
-/** Two of a key's three homes are away. */
+/** Two of a key's three replicas are down. */
 class SloppyQuorumTest {
 
   private static final String KEY = "k";
@@ -30,7 +30,7 @@ class SloppyQuorumTest {
     return away;
   }
 
-  /** The one home that has it loses its disk for ever, so another disk must have it. */
+  /** The only replica with the write loses its disk permanently, so another disk must have it. */
   @SimulationTest(seeds = 5, mustReach = "hints-replayed")
   void sloppyWriteReachesAQuorumOfDisks(long seed) {
     try (var cluster = Cluster.of(seed, "timeout = 1s, retry-interval = 2s")) {
@@ -57,7 +57,7 @@ class SloppyQuorumTest {
     }
   }
 
-  /** The same disk does not count twice, and a home's own hints are on its own. */
+  /** A disk does not count twice, and a replica's hints are on the same disk as its data. */
   @SimulationTest(seeds = 2)
   void sloppyWriteFailsWithoutStandIns(long seed) {
     try (var cluster = Cluster.of(seed, "")) {

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** What earlier versions have persisted is still read, with the same meaning. */
+/** Data of earlier versions is read with the same meaning. */
 class StoredHintsTest {
   private static final Instant AT = Instant.parse("2026-11-21T03:00:00.123456Z");
 

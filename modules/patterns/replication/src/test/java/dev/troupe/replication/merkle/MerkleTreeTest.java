@@ -26,7 +26,7 @@ class MerkleTreeTest {
     return keys;
   }
 
-  /** Paths of single keys that differ, found by going down only where hashes do. */
+  /** Returns the paths of the keys that differ, by descending only where hashes differ. */
   private static List<String> unlike(MerkleTree one, MerkleTree other) {
     var found = new ArrayList<String>();
     var paths = new ArrayList<>(List.of(""));
@@ -44,7 +44,7 @@ class MerkleTreeTest {
     return found;
   }
 
-  /** Whatever was there in between, and in whatever order it came. */
+  /** The order of insertions, and keys that were removed again, make no difference. */
   @Test
   void equalContentGivesEqualTrees() {
     var random = new Random(7);
@@ -90,7 +90,7 @@ class MerkleTreeTest {
     }
   }
 
-  /** Of forty keys some are neighbours: where the one would be, the other is. */
+  /** Among forty keys some share a path, so one can take the other's position. */
   @Test
   void hashDependsOnWhichKeyHasAValue() {
     for (int i = 0; i < 40; i++) {
@@ -113,7 +113,7 @@ class MerkleTreeTest {
     assertThat(tree.below("")).isNotEqualTo(before);
   }
 
-  /** Of a tree that has many keys where another has one, that one is found again. */
+  /** One tree has a subtree where the other has a single key, which is still found. */
   @Test
   void treesOfDifferentDepthAreCompared() {
     assertThat(unlike(tree(keys(1)), tree(keys(1000)))).hasSize(999);

@@ -18,7 +18,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Texts that all nodes agree on, since one node has them. */
+/** An agreement for tests: a map that one node holds for all. */
 public final class Board implements Agreement {
 
   private static final ProtocolKey<Command> KEY = new ProtocolKey<>("board", Command.class);
@@ -43,10 +43,10 @@ public final class Board implements Agreement {
   }
 
   /**
-   * The node that has them, to be called {@code board}.
+   * Creates the node that holds the map; name it {@code board}.
    *
-   * @param texts which outlive it
-   * @param version one more with each write
+   * @param texts the entries, which survive the node
+   * @param version incremented by each write
    */
   public static Behavior<?> create(
       NodeContext node, SortedMap<String, String> texts, long[] version) {
@@ -74,7 +74,7 @@ public final class Board implements Agreement {
     return Optional.ofNullable(texts.get(key));
   }
 
-  /** It asks every tenth of a second. */
+  /** Polls every 100 ms. */
   @Override
   public void watch(Consumer<SortedMap<String, String>> listener) {
     system.systemActorOf(

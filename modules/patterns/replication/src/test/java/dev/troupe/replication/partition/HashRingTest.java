@@ -21,7 +21,7 @@ class HashRingTest {
     return new HashRing(places);
   }
 
-  /** A fifth of the keys, and each of those to the one who has come. */
+  /** A fifth of the keys move, all of them to the new node. */
   @Test
   void newNodeTakesOnlyItsShare() {
     HashRing four = ring(4);

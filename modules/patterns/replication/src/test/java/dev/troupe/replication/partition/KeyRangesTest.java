@@ -52,7 +52,7 @@ class KeyRangesTest {
     assertThat(ranges.split(50)).containsExactly("n");
   }
 
-  /** Who wants the keys from one to another asks those ranges, and leaves out no key. */
+  /** A range query must reach every range that has one of its keys. */
   @Test
   void rangeQueryCoversAllOverlappingRanges() {
     var random = new Random(3);

@@ -38,7 +38,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Nodes come and go while clients read and write. */
+/** Nodes join and leave while clients read and write. */
 class MovingTest {
 
   private static final StoreSettings THREE = store("n1, n2, n3");
@@ -67,7 +67,7 @@ class MovingTest {
             });
   }
 
-  /** Three homes; the others come later. */
+  /** Starts a ring of three nodes; the others join later. */
   private Simulation start(long seed) {
     var sim =
         Simulation.seeded(seed)
@@ -135,7 +135,7 @@ class MovingTest {
     throw new AssertionError(ask(sim, "n2", GetRing::new).toString());
   }
 
-  /** Whoever copies, or is copied from, or has just promised something. */
+  /** Faults hit nodes that copy, that are copied from, or that have just adopted an epoch. */
   @SimulationTest(
       seeds = 5,
       also = 44,
@@ -155,7 +155,7 @@ class MovingTest {
     }
   }
 
-  /** Somebody else wrote there, or deleted it: each home keeps to what it knew. */
+  /** Another client has overwritten or deleted an entry. Each node keeps its last valid ring. */
   @SimulationTest(seeds = 1)
   void malformedRingIsIgnored(long seed) {
     try (var sim = start(seed)) {
@@ -191,7 +191,7 @@ class MovingTest {
     }
   }
 
-  /** Nobody else reads or writes these keys, so nothing but copying brings them. */
+  /** No client reads or writes these keys, so only copying can bring them. */
   @SimulationTest(seeds = 2)
   void rejoiningNodeCopiesBeforeServingReads(long seed) {
     try (var sim = start(seed)) {

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Nodes that come and go at random, each of which plans for itself. */
+/** Nodes join and leave at random, and each plans for itself. */
 class PlanTest {
 
   private static final int PARTITIONS = 32;
@@ -32,7 +32,7 @@ class PlanTest {
     return table;
   }
 
-  /** Some moves are under way when the next is planned. */
+  /** Some moves are still in progress when the next is planned. */
   private static int settle(
       SortedMap<Integer, Homes> table, TreeSet<NodeId> staying, Random random) {
     int moves = 0;

@@ -24,7 +24,7 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** One who asks one home after the other, and another who has no session. */
+/** A client with a session that uses each replica in turn, and another client without one. */
 class SessionTest {
 
   private static final String KEY = "profile";
@@ -63,7 +63,7 @@ class SessionTest {
     return ((Found) reply).siblings().values();
   }
 
-  /** The third home does not hear of the write, and is asked next. */
+  /** The third replica misses the write, and serves the next read. */
   @Test
   void aReadShowsWhatTheSessionHasWritten() {
     cluster.sim.network().partition(homes.subList(0, 1), homes.subList(2, 3));
@@ -91,7 +91,7 @@ class SessionTest {
         .isEqualTo(new NotEnough(KEY, List.of(homes.get(2)), homes.size()));
   }
 
-  /** Nobody reads between the two. */
+  /** There is no read between the writes. */
   @Test
   void aWriteReplacesTheLastOneOfTheSession() {
     put(homes.get(0), "ada");
@@ -100,7 +100,7 @@ class SessionTest {
     assertThat(values(get(homes.get(2)))).containsExactly(value("ada lovelace"));
   }
 
-  /** And nothing else: what another wrote was never seen. */
+  /** The session never read the other client's write, so it does not replace it. */
   @Test
   void unseenWritesOfOthersRemain() {
     cluster.put(homes.get(0), KEY, "bob", VersionVector.EMPTY, Level.ALL);
@@ -111,7 +111,9 @@ class SessionTest {
     assertThat(values(get(homes.get(0)))).containsExactly(value("both"));
   }
 
-  /** All homes have answered: what they have forgotten, or lost, does not hold up its reader. */
+  /**
+   * All replicas have replied, so a version that they collected or lost does not block the read.
+   */
   @Test
   void readDoesNotWaitForVersionsThatNoReplicaHas() {
     var seen = VersionVector.EMPTY.with(new Dot("lost", 3));
@@ -139,7 +141,7 @@ class SessionTest {
     assertThat(many.toString()).contains("key-499", "key-460").doesNotContain("key-1,");
   }
 
-  /** Whatever is sent: a session, or a reason. */
+  /** Any changed text is either a valid session or rejected with a reason. */
   @Test
   void aChangedTextIsRefused() {
     String text = Session.NEW.after(new Written(KEY, new Dot("n1", 5), List.of())).text();

@@ -15,7 +15,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Reads, writes and deletes some keys at random, at nodes at random; notes it in the history. */
+/** Reads, writes and deletes random keys at random nodes, and records that in the history. */
 public final class Client {
 
   private enum Tick {

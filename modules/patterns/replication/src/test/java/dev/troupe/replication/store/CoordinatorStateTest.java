@@ -72,7 +72,7 @@ class CoordinatorStateTest {
         .containsExactly(new Written("k", new Dot(homes.getFirst().name(), 1), homes));
   }
 
-  /** A home that has forgotten a dot may hide what was written under it. */
+  /** A replica that lost a dot in a crash could hide the write that has it. */
   @Test
   void writeWaitsUntilTheFirstReplicaHasPersistedIt() {
     write(1, Level.QUORUM);
@@ -102,7 +102,7 @@ class CoordinatorStateTest {
     assertThat(answers(outside.heard(new Merged(1, homes.get(1))))).hasSize(1);
   }
 
-  /** One home is dead. Its hints are on disk, so nothing is under way any more. */
+  /** One replica is down. Once its hints are on disk, no request is in flight. */
   @Test
   void hintedWritesDoNotCountAsInFlight() {
     for (int id = 1; id <= 10; id++) {
@@ -251,7 +251,7 @@ class CoordinatorStateTest {
     assertThat(answers(write(4, Level.ONE))).containsExactly(new Overloaded(3));
     outside.wakeup(PATIENCE);
     assertThat(answers(write(5, Level.ONE))).isEmpty();
-    updated(5, homes.get(1)); // the first was silent before
+    updated(5, homes.get(1)); // the first replica timed out before
     outside.heard(new Merged(5, homes.get(0)));
     outside.heard(new Merged(5, homes.get(2)));
     assertThat(outside.wakeAt()).as("nothing is left of it").isEmpty();

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A long value is sent once, if the homes agree. */
+/** A large value is sent only once if the replicas agree. */
 class DigestReadTest {
 
   private static final Siblings<Content> OLD =
@@ -78,7 +78,7 @@ class DigestReadTest {
     assertThat(tells(0, NEW)).containsExactly(answer(NEW, 0, 2));
   }
 
-  /** What it has may be newer: its name alone does not count. */
+  /** That replica may have a newer value, so its digest alone does not count. */
   @Test
   void differingDigestTriggersAFullRead() {
     tells(0, OLD);
@@ -87,7 +87,7 @@ class DigestReadTest {
         .containsExactly(answer(NEW, 0, 1), new SendMerge(homes.get(0), 1, "k", NEW));
   }
 
-  /** The home that was to tell is away, and enough others are there. */
+  /** The replica that was asked for the value is down, and enough others are up. */
   @Test
   void readDoesNotDependOnTheReplicaAskedForTheValue() {
     assertThat(names(1, NEW)).isEmpty();

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DiskUseTest {
@@ -20,6 +21,7 @@ class DiskUseTest {
           "nodes = [n1], replication-factor = 1, partitions = 1, max-value-bytes = 4000, max-sibling-bytes = 6000");
 
   @Test
+  @Tag("slow")
   void overwrittenValuesLeaveTheDiskLongBeforeTheSnapshotInterval() {
     var replies = new ArrayList<Store.PutReply>();
     try (var sim =

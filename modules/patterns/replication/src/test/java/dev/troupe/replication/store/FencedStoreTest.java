@@ -25,7 +25,7 @@ import java.util.SplittableRandom;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.Test;
 
-/** Whoever was replaced writes nothing that is ever read, whichever home it reaches, and when. */
+/** A write of a replaced holder is never read, whichever replica it reaches, and when. */
 class FencedStoreTest {
 
   private static final String KEY = "ledger";
@@ -62,7 +62,7 @@ class FencedStoreTest {
     }
   }
 
-  /** Else who is asked next may not see the token, and take an older one. */
+  /** Otherwise the next fenced write might not see the token, and accept an older one. */
   @SimulationTest(seeds = 1)
   void aTokenNeedsALevelThatAQuorumReadMeets(long seed) {
     String near = "zones { here = [n1, n2], there = [n3, n4, n5] }";
@@ -143,7 +143,7 @@ class FencedStoreTest {
     }
   }
 
-  /** Its context names what only one home has yet. */
+  /** Its context names a write that only one replica has so far. */
   @SimulationTest(seeds = 40)
   void staleHolderCannotHideItsSuccessorsWrite(long seed) {
     var random = new SplittableRandom(seed);
@@ -168,7 +168,7 @@ class FencedStoreTest {
     }
   }
 
-  /** Homes that hear the same in any order know the same. */
+  /** Replicas that receive the same writes in any order have the same state. */
   @Test
   void fencingDoesNotDependOnArrivalOrder() {
     for (long seed = 0; seed < 2_000; seed++) {

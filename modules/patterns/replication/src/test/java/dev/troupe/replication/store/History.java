@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What all clients of a run asked and were told, and what must hold of it. Values are unique, so a
- * value tells its write.
+ * The requests and replies of all clients of a run, and the checks on them. Values are unique, so a
+ * value identifies its write.
  */
 public final class History {
 
-  /** One write, whatever became of it. */
+  /** One write, whatever its outcome. */
   public static final class Write {
     final String key;
     final Content content;
@@ -52,22 +52,21 @@ public final class History {
   }
 
   /**
-   * @param isFixed whether homes are always those of the settings
+   * @param isFixed whether the ring is always that of the settings
    */
   public History(StoreSettings settings, boolean isFixed) {
     this.settings = settings;
     this.isFixed = isFixed;
   }
 
-  /**
-   * Another one each time, over all lives of all clients. Some are long: of those, homes tell the
-   * name first.
-   */
+  /** Returns a value that no client has used. Some are large enough for digest reads. */
   String newValue() {
     return "value-" + ++values + "x".repeat(values % 3 == 0 ? 1000 : 0);
   }
 
-  /** What did not hold. An actor that throws ends alone, so the run has to look here. */
+  /**
+   * Returns the violations. An exception would stop only its actor, so the test must check this.
+   */
   public List<String> broken() {
     return broken;
   }
@@ -95,12 +94,12 @@ public final class History {
     }
   }
 
-  /** The writes that a read which begins now has to know of. */
+  /** Returns the writes that a read which starts now must see. */
   public List<Write> acknowledgedUntilNow(String key) {
     return of(key).stream().filter(w -> w.acknowledged && w.level != Level.ONE).toList();
   }
 
-  /** A read at quorum has ended, which began when these were acknowledged. */
+  /** Checks a completed quorum read against the writes that were acknowledged when it started. */
   public void end(Found found, List<Write> before) {
     reads++;
     siblings = Math.max(siblings, found.siblings().versions().size());
@@ -148,7 +147,7 @@ public final class History {
     write.dot = Optional.of(dot);
   }
 
-  /** Dots are counted for each partition: only with the key they are a name. */
+  /** Dots are counted per partition, so they are unique only together with the key. */
   private Optional<Write> named(String key, Dot dot) {
     return of(key).stream().filter(write -> write.dot.equals(Optional.of(dot))).findFirst();
   }

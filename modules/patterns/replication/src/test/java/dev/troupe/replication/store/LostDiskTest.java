@@ -15,7 +15,7 @@ import dev.troupe.time.version.VersionVector;
 import java.time.Duration;
 import java.util.List;
 
-/** A home comes back with an empty disk, and nobody keeps hints. */
+/** A replica returns with an empty disk, in a store without hints. */
 class LostDiskTest {
 
   private static final VersionVector NOTHING = VersionVector.EMPTY;
@@ -54,7 +54,7 @@ class LostDiskTest {
     }
   }
 
-  /** Who could tell the first home which dots it gave is away when it writes again. */
+  /** The replicas that know the first one's former dots are down when it writes again. */
   @SimulationTest(seeds = 5)
   void newDiskNeverReusesDotsOfTheLostOne(long seed) {
     try (var sim = five(seed)) {
@@ -74,7 +74,7 @@ class LostDiskTest {
     }
   }
 
-  /** The write is on the first and the second home; the second loses it, the first is away. */
+  /** The first and second replica have the write. The second loses it, and the first is down. */
   @SimulationTest(seeds = 5)
   void replicaServesNoReadsUntilItHasCopied(long seed) {
     try (var sim = five(seed)) {
@@ -102,7 +102,7 @@ class LostDiskTest {
     }
   }
 
-  /** One after the other: the next when the home of the last counts again. */
+  /** Disks are lost one at a time, each after the previous replica has finished copying. */
   @SimulationTest(
       seeds = 10,
       mustReach = {"siblings", "pause"})
@@ -121,7 +121,7 @@ class LostDiskTest {
             long before = copied(sim, home);
             sim.runFor(Duration.ofMillis(500));
             sim.node(home.name()).restart();
-            sim.runFor(Duration.ofMillis(300 + 20 * seed)); // and in the middle of copying
+            sim.runFor(Duration.ofMillis(300 + 20 * seed)); // and again while it copies
             sim.node(home.name()).crash();
             sim.node(home.name()).restart();
             int partitions = Stores.SETTINGS.ring().partitionsOf(home).size();

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.Test;
 
-/** Who counts among which homes while a partition moves. */
+/** Quorums among the current and next replicas while a partition moves. */
 class MovingQuorumTest {
 
   private static final List<NodeId> ALL = Stream.of("a", "b", "c", "d").map(NodeId::new).toList();
@@ -69,7 +69,7 @@ class MovingQuorumTest {
     assertThat(apart(BEFORE, AFTER)).as("so there is a fence").isNotEmpty();
   }
 
-  /** Among the new homes alone nothing was written as long as one of them has still to copy. */
+  /** No write was made to the next replicas alone while one of them is still copying. */
   @Test
   void copyingNewReplicaBlocksNoRead() {
     var tally = new Tally(MOVING, Level.QUORUM);

@@ -17,7 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a read does for homes that know less than others. */
+/** How a read repairs stale replicas. */
 class ReadRepairTest {
 
   private static final Siblings<Content> NOTHING = Siblings.none();
@@ -56,7 +56,7 @@ class ReadRepairTest {
     assertThat(told(2, NOTHING)).as("it was late").containsExactly(mend(2, MILK));
   }
 
-  /** What two have written apart both get to know, siblings and all. */
+  /** Two replicas with concurrent writes both receive the siblings. */
   @Test
   void lateReplyMayTriggerFurtherRepair() {
     reading("background");
@@ -74,7 +74,7 @@ class ReadRepairTest {
     assertThat(told(2, MILK)).isEmpty();
   }
 
-  /** Or the next reader, who asks the two others, would see nothing again. */
+  /** Otherwise the next read, from the two other replicas, would miss the value. */
   @Test
   void blockingRepairPersistsTheResultOnAQuorum() {
     reading("blocking");
@@ -83,7 +83,10 @@ class ReadRepairTest {
     assertThat(state.heard(new Merged(1, homes.get(0)))).containsExactly(answer(MILK, 0, 1));
   }
 
-  /** It was sent less than is known by now: its first word says nothing of the second. */
+  /**
+   * The replica's first repair had an older state, so its acknowledgement does not cover the
+   * second.
+   */
   @Test
   void onlyTheLatestRepairCounts() {
     reading("blocking");
@@ -105,11 +108,11 @@ class ReadRepairTest {
         .containsExactly(new Answer(1, new NotEnough("k", List.of(homes.get(1)), 2)));
   }
 
-  /** Reads that are answered take no room from others, though a home is away. */
+  /** Completed reads do not count towards the limit, even while a replica is down. */
   @Test
   void repairingReadsDoNotCountAsInFlight() {
     reading("background");
-    for (int id = 2; id <= 4991; id++) { // each tenth asks all homes
+    for (int id = 2; id <= 4991; id++) { // every tenth read asks all replicas
       state.read(id, "k", Level.ONE, 0);
       assertThat(state.heard(new Fetched(id, homes.get(0), MILK))).hasSize(1);
     }

@@ -40,22 +40,23 @@ class ReplicaStateTest {
   private int names;
   private ReplicaState here = home(N1, 1_000);
 
-  /** The only home, so it is whole from the beginning. */
+  /** Returns the only replica of a partition, which has nothing to copy. */
   private ReplicaState home(NodeId self, int maxSiblingBytes, NodeId... others) {
     return new ReplicaState(self, List.of(others), maxSiblingBytes, () -> self + "~" + ++names);
   }
 
-  private <R> R carryOut(Decision<R> decision) {
+  private <R> R persistAndReply(Decision<R> decision) {
     decision.events().forEach(here::apply);
     return decision.reply();
   }
 
   private Reply put(String key, String value, VersionVector seen) {
-    return carryOut(here.update(new Update(1, 0, key, Content.of(Bytes.of(value)), seen, null)));
+    return persistAndReply(
+        here.update(new Update(1, 0, key, Content.of(Bytes.of(value)), seen, null)));
   }
 
   private Reply merge(String key, Siblings<Content> state) {
-    return carryOut(here.merge(new Merge(1, 0, key, state, null)));
+    return persistAndReply(here.merge(new Merge(1, 0, key, state, null)));
   }
 
   private Siblings<Content> stored(String key) {
@@ -74,13 +75,13 @@ class ReplicaStateTest {
   }
 
   private List<Stored> oldTombstones(long now) {
-    return ((Settled) carryOut(here.tombstones(new FetchTombstones(1, 0, now, 100, null))))
+    return ((Settled) persistAndReply(here.tombstones(new FetchTombstones(1, 0, now, 100, null))))
         .beyond();
   }
 
   private void delete(String key, long token) {
     var tombstone = new Content(Optional.empty(), token);
-    carryOut(here.update(new Update(1, 0, key, tombstone, stored(key).context(), null)));
+    persistAndReply(here.update(new Update(1, 0, key, tombstone, stored(key).context(), null)));
   }
 
   @Test
@@ -94,13 +95,13 @@ class ReplicaStateTest {
     var old = oldTombstones(1100);
     assertThat(old).extracting(Stored::key).containsExactly("a", "b");
     put("a", "3", stored("a").context());
-    assertThat(carryOut(here.forget(new Forget(1, 0, old, null))))
+    assertThat(persistAndReply(here.forget(new Forget(1, 0, old, null))))
         .isEqualTo(new Settled(1, new NodeId("n1"), List.of(), 0, 1));
     assertThat(stored("a").values()).containsExactly(Content.of(Bytes.of("3")));
     assertThat(stored("b")).isEqualTo(Siblings.none());
   }
 
-  /** Or whoever had it before would be let in again. */
+  /** Otherwise an earlier token would be accepted again. */
   @Test
   void tombstoneWithATokenIsNeverCollected() {
     put("a", "1", NOTHING);
@@ -121,12 +122,12 @@ class ReplicaStateTest {
   void anOldCopyAfterADeleteBringsNothingBack() {
     put("a", "milk", NOTHING);
     var old = stored("a");
-    carryOut(here.update(new Update(1, 0, "a", Content.TOMBSTONE, old.context(), null)));
+    persistAndReply(here.update(new Update(1, 0, "a", Content.TOMBSTONE, old.context(), null)));
     merge("a", old);
     assertThat(stored("a").values()).containsExactly(Content.TOMBSTONE);
   }
 
-  /** From before a crash that took back what was said to be on disk, or made up by a client. */
+  /** Such dots were lost by a disk that ignored an fsync, or made up by a client. */
   @Test
   void unknownOwnDotsForceANewName() {
     for (long claimed : List.of(2L, 9L, Long.MAX_VALUE)) {
@@ -152,7 +153,7 @@ class ReplicaStateTest {
     assertThat(dot(put("a", "2", NOTHING))).isEqualTo(new Dot("n1", 8));
   }
 
-  /** Written by an earlier version, which then ended its node at each further write. */
+  /** An earlier version wrote this counter, and then stopped its node at every further write. */
   @Test
   void counterOverflowForcesANewName() {
     var all = NOTHING.with(new Dot("n1", Long.MAX_VALUE));
@@ -177,7 +178,7 @@ class ReplicaStateTest {
       assertThat(
               page.keys().size() == 1 || page.keys().stream().mapToInt(Stored::size).sum() <= 1_000)
           .isTrue();
-      carryOut(here.take(new TakePage(0, page, null)));
+      persistAndReply(here.take(new TakePage(0, page, null)));
       assertThat(here.fetch(new Fetch(1, 0, "k1", null))).isInstanceOf(Copying.class);
       var after = home(N1, 1_000, N2, n3).restore(here.snapshot());
       assertThat(after.copying()).as("it goes on after a crash").isEqualTo(here.copying());
@@ -187,7 +188,7 @@ class ReplicaStateTest {
     }
     assertThat(pages).isGreaterThan(10);
     assertThat(here.copying()).containsOnlyKeys(n3);
-    carryOut(here.take(new TakePage(0, new Page(1, n3, List.of(), true), null)));
+    persistAndReply(here.take(new TakePage(0, new Page(1, n3, List.of(), true), null)));
     for (int i = 0; i < 40; i++) {
       assertThat(stored("k" + i).values()).containsAll(source.stored("k" + i).values());
     }
@@ -206,7 +207,7 @@ class ReplicaStateTest {
     assertThat(stored("a").values()).containsExactly(Content.of(Bytes.of("merged")));
   }
 
-  /** Homes add no more than their limit each, whoever merges what with whom. */
+  /** Each replica adds at most its limit, in any order of merges. */
   @Test
   void siblingsStayWithinTheLimitTimesTheReplicas() {
     for (int seed = 0; seed < 200; seed++) {
@@ -227,7 +228,7 @@ class ReplicaStateTest {
     }
   }
 
-  /** A snapshot taken anywhere changes nothing that is decided later, and no dot comes again. */
+  /** A snapshot at any point changes no later decision, and no dot is reused. */
   @Test
   void aPartitionRestoredFromASnapshotDecidesAlikeAndGivesNoDotAgain() {
     for (int seed = 0; seed < 50; seed++) {
@@ -248,25 +249,25 @@ class ReplicaStateTest {
     }
   }
 
-  /** One day tombstones are forgotten; then only the snapshot knows how far the counter was. */
+  /** Once tombstones are collected, only the snapshot has the counter. */
   @Test
   void theCounterDoesNotFallWithTheKeys() {
     here = home(N1, 1_000).restore(new ReplicaSnapshot(41, List.of()));
     assertThat(dot(put("a", "1", NOTHING))).isEqualTo(new Dot("n1", 42));
   }
 
-  /** Also when the copy comes first. */
+  /** The same holds if the merge arrives first. */
   @Test
   void lateMergeRestoresNoFencedWrite() {
     var old = new Content(Optional.of(Bytes.of("old")), 1);
     var young = new Content(Optional.of(Bytes.of("new")), 2);
     var copy = Siblings.<Content>none().update(NOTHING, old, "n2");
     merge("a", copy);
-    carryOut(here.update(new Update(1, 0, "a", young, NOTHING, null)));
+    persistAndReply(here.update(new Update(1, 0, "a", young, NOTHING, null)));
     assertThat(stored("a").values()).containsExactly(young);
     merge("a", Siblings.<Content>none().update(NOTHING, old, "n3"));
     assertThat(stored("a").values()).containsExactly(young);
-    assertThat(carryOut(here.update(new Update(1, 0, "a", old, NOTHING, null))))
+    assertThat(persistAndReply(here.update(new Update(1, 0, "a", old, NOTHING, null))))
         .isInstanceOf(Rejected.class);
   }
 

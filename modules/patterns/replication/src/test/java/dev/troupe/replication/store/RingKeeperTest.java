@@ -32,7 +32,7 @@ class RingKeeperTest {
     return new Ring(List.of(nodes).stream().map(NodeId::new).toList(), partitions, 3);
   }
 
-  /** Whether keys may be looked for by this ring, or why not. */
+  /** Returns whether the node accepts this ring, or the reason why not. */
   private Object start(Ring ring) {
     var told = kit.createTestProbe(Object.class);
     var parent =

@@ -52,7 +52,7 @@ class RingTest {
     }
   }
 
-  /** Written down once: another hash, or another sign, would leave all data where nobody looks. */
+  /** These values are fixed: with another hash or sign, stored keys would no longer be found. */
   @Test
   void placementOfKeysIsStable() {
     var ring = new Ring(nodes(5), 64, 3);

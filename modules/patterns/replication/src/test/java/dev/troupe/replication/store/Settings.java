@@ -7,7 +7,7 @@ public final class Settings {
 
   private Settings() {}
 
-  /** Those shipped, for nodes n1 to n5, with these on top. */
+  /** Returns the defaults for nodes n1 to n5, with these overrides. */
   public static StoreSettings store(String overrides) {
     return StoreSettings.from(
         ConfigFactory.parseString(

@@ -17,7 +17,7 @@ import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.Test;
 
-/** The behaviours on simulated nodes, journals and disks: crashes, pauses, cuts. */
+/** The store on simulated nodes, journals and disks, under crashes, pauses and partitions. */
 class StoreSimulationTest {
 
   private static final Duration CHAOS = Duration.ofSeconds(20);
@@ -46,8 +46,8 @@ class StoreSimulationTest {
   }
 
   /**
-   * For every step between a put and its answer, a crash of one node in that step: of the
-   * coordinator, of the home that gives the dot, of another home.
+   * Crashes one node at each step between a put and its reply: the coordinator, the replica that
+   * assigns the dot, or another replica.
    */
   @Test
   void aCrashAtAnyStepOfAPutLeavesItWholeOrNotAtAll() {
@@ -74,7 +74,7 @@ class StoreSimulationTest {
           long at = sim.steps() + step;
           sim.runUntil(Duration.ofSeconds(5), () -> sim.steps() >= at || !told.isEmpty());
           if (!told.isEmpty()) {
-            last = step; // the answer is out
+            last = step; // the reply has been sent
           }
           SimulatedNode crashed = sim.node(victim.name());
           crashed.crash();
@@ -100,7 +100,7 @@ class StoreSimulationTest {
     assertThat(unknown).isPositive();
   }
 
-  /** A level is met by disks, not by who can be seen: on both sides of a cut a quorum is three. */
+  /** A quorum is counted among all replicas, not among the reachable ones. */
   @SimulationTest(seeds = 10)
   void minoritySideOfAPartitionHasNoQuorum(long seed) {
     String key = "cart";

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What earlier versions have persisted is still read, with the same meaning. */
+/** Data of earlier versions is read with the same meaning. */
 class StoredFormTest {
 
   @Test
@@ -87,7 +87,7 @@ class StoredFormTest {
     assertThat(StoredForms.read(getClass(), "version-5.txt", expected)).isEqualTo(expected);
   }
 
-  /** Names and numbers, and nothing for each client. */
+  /** It has a name and a counter per replica, and nothing per client. */
   @Test
   void theClockOfFiveReplicasTakesAFewDozenBytes() throws IOException {
     var clock = VersionVector.EMPTY;

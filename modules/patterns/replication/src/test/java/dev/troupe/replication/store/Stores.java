@@ -19,7 +19,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Nodes n1 to n5 that store, without hints, and who asks them. */
+/** Store nodes n1 to n5 without hints, and their clients. */
 final class Stores {
 
   static final StoreSettings SETTINGS =
@@ -36,7 +36,7 @@ final class Stores {
     return SETTINGS.ring().homes(SETTINGS.ring().partition(key));
   }
 
-  /** What a client at this node is told. */
+  /** Returns the reply that a client on this node gets. */
   static <R> List<R> ask(Simulation sim, NodeId at, Function<ActorRef<R>, Store.Command> question) {
     List<R> answers = new ArrayList<>();
     sim.node(at.name())
@@ -73,10 +73,7 @@ final class Stores {
     return told(sim, at, to -> new Store.Get(key, level, to));
   }
 
-  /**
-   * Clients read and write meanwhile. Fails when a read breaks a promise, and when a dot is given
-   * twice.
-   */
+  /** Adds clients that read and write. Fails if a read violates a guarantee or a dot is reused. */
   static void withClients(long seed, Consumer<Simulation> story) {
     var history = new History(SETTINGS);
     var given = new TreeSet<String>();

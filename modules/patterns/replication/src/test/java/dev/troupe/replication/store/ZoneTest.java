@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Two homes are near the node that is asked, and one is far. */
+/** Two replicas are in the coordinator's zone, and one is in another. */
 class ZoneTest {
 
   private static final long LATE = Duration.ofMillis(100).toNanos();
@@ -57,7 +57,7 @@ class ZoneTest {
     assertThat(asked(state.wakeup(LATE))).isEmpty();
   }
 
-  /** The far home does not count, though it was told. */
+  /** The replica in the other zone receives the write, but does not count. */
   @Test
   void levelZoneNeedsAMajorityOfTheZone() {
     assertThat(asked(state.read(1, "k", Level.ZONE, 0))).doesNotContain(homes.get(1));

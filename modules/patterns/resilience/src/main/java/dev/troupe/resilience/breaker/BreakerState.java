@@ -61,26 +61,26 @@ final class BreakerState {
   }
 
   /** Returns the permission that every call has, or 0 if each must acquire one. */
-  long general() {
+  long sharedPermission() {
     return state == Phase.CLOSED || state == Phase.DISABLED ? number : 0;
   }
 
   /** Returns the duration in nanoseconds up to which a successful call changes nothing, or -1. */
-  long unnoticed() {
+  long ignoredUpTo() {
     return state == Phase.CLOSED && window.isFullOfSuccess()
         ? settings.slowCallDurationThreshold().toNanos()
         : -1;
   }
 
   /** Returns how long the circuit stays open. */
-  Duration closedFor(long now) {
+  Duration openFor(long now) {
     return state == Phase.OPEN ? Duration.ofNanos(Math.max(0, until - now)) : Duration.ZERO;
   }
 
   /**
    * Applies timeouts: an open circuit becomes half-open, and opens again if its trial calls hang.
    */
-  Optional<Transition> look(long now) {
+  Optional<Transition> applyTimeouts(long now) {
     boolean due = now >= until; // When half-open, this counts from the last permit.
     if (state == Phase.OPEN && due) {
       return Optional.of(halfOpen());
@@ -98,10 +98,10 @@ final class BreakerState {
       until = now + settings.maxWaitDurationInHalfOpenState().toNanos();
       return number;
     }
-    if (general() == 0) {
+    if (sharedPermission() == 0) {
       refused++;
     }
-    return general();
+    return sharedPermission();
   }
 
   /** Returns a permission whose call was not made. */

@@ -45,8 +45,8 @@ public final class CircuitBreaker implements Guard {
   private final Duration leastPatience;
   private final BreakerState state;
   // Copies of the state, so that most calls need no lock.
-  private volatile long general;
-  private volatile long unnoticed = -1;
+  private volatile long sharedPermission;
+  private volatile long ignoredUpTo = -1;
 
   /**
    * Creates a closed circuit breaker.
@@ -60,7 +60,7 @@ public final class CircuitBreaker implements Guard {
     this.trace = trace;
     this.leastPatience = settings.leastPatience();
     this.state = new BreakerState(settings);
-    this.general = state.general();
+    this.sharedPermission = state.sharedPermission();
   }
 
   /**
@@ -70,7 +70,7 @@ public final class CircuitBreaker implements Guard {
    * @return the permission, or {@link #NOT_PERMITTED}
    */
   public long tryAcquirePermission() {
-    long permission = general;
+    long permission = sharedPermission;
     return permission == NOT_PERMITTED ? acquire() : permission;
   }
 
@@ -79,16 +79,16 @@ public final class CircuitBreaker implements Guard {
     long permission;
     synchronized (state) {
       long now = clock.nanos();
-      change = state.look(now);
+      change = state.applyTimeouts(now);
       permission = state.acquire(now);
     }
-    change.ifPresent(this::tell);
+    change.ifPresent(this::emit);
     return permission;
   }
 
   private void publish() {
-    general = state.general();
-    unnoticed = state.unnoticed();
+    sharedPermission = state.sharedPermission();
+    ignoredUpTo = state.ignoredUpTo();
   }
 
   /** Returns a permission whose call was not made. */
@@ -118,7 +118,7 @@ public final class CircuitBreaker implements Guard {
 
   private void record(long permission, long begun, boolean hasFailed) {
     long now = clock.nanos();
-    if (!hasFailed && now - begun <= unnoticed) {
+    if (!hasFailed && now - begun <= ignoredUpTo) {
       return;
     }
     Optional<Transition> change;
@@ -127,7 +127,7 @@ public final class CircuitBreaker implements Guard {
       publish();
     }
     if (change.isPresent()) {
-      tell(change.get());
+      emit(change.get());
     }
   }
 
@@ -145,7 +145,7 @@ public final class CircuitBreaker implements Guard {
             (answer, failure) -> {
               if (failure == null) {
                 onSuccess(permission, begun);
-              } else if (saysNothing(Guard.cause(failure), isHurried)) {
+              } else if (isInconclusive(Guard.cause(failure), isHurried)) {
                 releasePermission(permission);
               } else {
                 onError(permission, begun);
@@ -155,7 +155,7 @@ public final class CircuitBreaker implements Guard {
   }
 
   /** The call was not made, or had too little time to succeed. */
-  private static boolean saysNothing(Throwable failure, boolean isHurried) {
+  private static boolean isInconclusive(Throwable failure, boolean isHurried) {
     return failure instanceof CallNotPermittedException
         || isHurried && failure instanceof TimeoutException;
   }
@@ -188,7 +188,7 @@ public final class CircuitBreaker implements Guard {
   private CallNotPermittedException refusal() {
     Duration wait;
     synchronized (state) {
-      wait = state.closedFor(clock.nanos());
+      wait = state.openFor(clock.nanos());
     }
     return new CallNotPermittedException(
         By.CIRCUIT_BREAKER, wait, "Call to %s rejected: its circuit is open".formatted(name));
@@ -223,10 +223,10 @@ public final class CircuitBreaker implements Guard {
       change = state.force(Phase.valueOf(other.name()), clock.nanos());
       publish();
     }
-    change.ifPresent(this::tell);
+    change.ifPresent(this::emit);
   }
 
-  private void tell(Transition change) {
+  private void emit(Transition change) {
     trace.emit(
         "circuit-" + change.to().name().toLowerCase(Locale.ROOT).replace('_', '-'),
         "dependency",

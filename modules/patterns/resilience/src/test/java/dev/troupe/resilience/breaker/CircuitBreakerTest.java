@@ -88,7 +88,7 @@ class CircuitBreakerTest {
     assertThat(events).containsExactly("circuit-open");
   }
 
-  /** All of them at once would kill again what has just come back. */
+  /** All calls at once would overload a dependency that has just recovered. */
   @Test
   void halfOpenCircuitPermitsTrialCalls() {
     failTimes(4);
@@ -120,10 +120,10 @@ class CircuitBreakerTest {
     succeed(breaker);
     failTimes(4);
     pass(Duration.ofSeconds(5));
-    succeed(breaker); // it was closed: it begins anew
+    succeed(breaker); // closing it resets the wait
   }
 
-  /** They began when it was closed, and time out when it is tried whether it is back. */
+  /** The calls start while it is closed, and time out while it is half-open. */
   @Test
   void callsFromAnEarlierStateAreIgnored() {
     List<Long> old = new ArrayList<>();
@@ -140,7 +140,7 @@ class CircuitBreakerTest {
     assertThat(breaker.state()).isEqualTo(State.CLOSED);
   }
 
-  /** Whoever was to try has died, or still waits. */
+  /** The caller of a trial has crashed, or is still waiting. */
   @Test
   void hangingTrialCallReopensTheCircuit() {
     failTimes(4);
@@ -156,7 +156,7 @@ class CircuitBreakerTest {
     assertThat(breaker.state()).isEqualTo(State.CLOSED);
   }
 
-  /** There is a call a minute. */
+  /** There is one call per minute. */
   @Test
   void infrequentTrialCallsCloseTheCircuit() {
     failTimes(4);
@@ -164,12 +164,12 @@ class CircuitBreakerTest {
     succeed(breaker);
     pass(Duration.ofMinutes(1));
     long last = breaker.tryAcquirePermission();
-    assertThat(breaker.tryAcquirePermission()).isZero(); // while the last is under way
+    assertThat(breaker.tryAcquirePermission()).isZero(); // while the last trial is in flight
     breaker.onSuccess(last, now);
     assertThat(breaker.state()).isEqualTo(State.CLOSED);
   }
 
-  /** The bulkhead behind it was full. */
+  /** The bulkhead inside the breaker was full. */
   @Test
   void aCallThatWasNotMadeGivesItsPermissionBack() {
     failTimes(4);
@@ -195,7 +195,7 @@ class CircuitBreakerTest {
     assertThat(breaker.state()).isEqualTo(State.OPEN);
   }
 
-  /** After many successes, which change nothing any more, the next failures count as before. */
+  /** After many successes that the fast path skips, failures count as usual. */
   @Test
   void fastPathSkipsNoRelevantSuccess() {
     for (int i = 0; i < 1000; i++) {
@@ -237,7 +237,7 @@ class CircuitBreakerTest {
     assertThat(breaker.state()).isEqualTo(State.OPEN);
   }
 
-  /** What counts is what one would count by hand. */
+  /** Compares the windows with a direct count. */
   @Test
   void windowsCountTheLatest() {
     record Call(long at, boolean failed, boolean slow) {}

@@ -77,7 +77,7 @@ class BulkheadTest {
     assertThat(begun).isEqualTo(2);
   }
 
-  /** A permission that is not given back is lost for good. */
+  /** A permit that is not released is lost permanently. */
   @Test
   void everyOutcomeReleasesThePermit() {
     var random = new SplittableRandom(5);

@@ -47,7 +47,7 @@ class DeadlineTest {
         });
   }
 
-  /** Each node counts by its own clock, from when it was told. */
+  /** Each node measures the remaining time on its own clock, from the message's arrival. */
   @Test
   void deadlinePropagatesAndLateMessagesAreDropped() {
     try (var sim = Simulation.seeded(4).nodes(2, this::working).start()) {

@@ -71,7 +71,7 @@ class RetryTest {
     assertThatThrownBy(() -> other.getNow("waits")).hasMessageContaining("down");
   }
 
-  /** As of something that only says when it is done. */
+  /** A {@code CompletionStage<Void>} completes with null. */
   @Test
   void anAnswerMayBeNull() {
     var calls = new AtomicInteger();
@@ -106,7 +106,7 @@ class RetryTest {
     assertThat(made).hasValue(2);
   }
 
-  /** Everything fails: a thousand calls are not to become four thousand. */
+  /** When everything fails, a thousand calls must not become four thousand. */
   @Test
   void allCallersShareOneBudget() {
     for (int i = 0; i < 1000; i++) {
@@ -116,7 +116,7 @@ class RetryTest {
     assertThat(made.get()).isBetween(1050, 1106);
   }
 
-  /** Those who failed together do not come back together. */
+  /** Calls that failed together are not retried together. */
   @Test
   void delaysGrowWithJitter() {
     var backoff = new Backoff(Duration.ofMillis(100), 2, Duration.ofSeconds(1), 0.5);

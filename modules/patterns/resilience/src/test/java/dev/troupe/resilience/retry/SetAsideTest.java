@@ -32,7 +32,7 @@ class SetAsideTest {
         });
   }
 
-  /** It comes again and again, as whoever sent it has no answer. */
+  /** The sender gets no reply, so it keeps retrying. */
   @Test
   void poisonMessageIsDiverted() {
     try (var sim =

@@ -40,8 +40,8 @@ import org.apache.pekko.persistence.testkit.javadsl.PersistenceTestKit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The body: what it answered is still true after a crash. */
-class ReplicaKeeperTest {
+/** The replica's actor: whatever it has acknowledged survives a crash. */
+class ReplicaActorTest {
   private static final VersionVector NOTHING = VersionVector.EMPTY;
 
   private final ActorTestKit kit =
@@ -60,11 +60,11 @@ class ReplicaKeeperTest {
   private EventSourcedBehaviorTestKit<Command, Event, ReplicaState> replica(String settings) {
     return EventSourcedBehaviorTestKit.create(
         kit.system(),
-        ReplicaKeeper.create(node, Settings.store(settings), 7, from -> {}),
+        ReplicaActor.create(node, Settings.store(settings), 7, from -> {}),
         EventSourcedBehaviorTestKit.enabledSerializationSettings().withVerifyState(false));
   }
 
-  /** New, and told by both other homes that they have nothing. */
+  /** Starts a new replica that has finished copying from two empty ones. */
   private EventSourcedBehaviorTestKit<Command, Event, ReplicaState> whole(String settings) {
     var replica = replica(settings);
     for (NodeId other : Settings.store(settings).ring().homes(7)) {
@@ -76,7 +76,7 @@ class ReplicaKeeperTest {
     return replica;
   }
 
-  /** The other homes answer whoever was started again: one of them has this, the others nothing. */
+  /** Replies for the other replicas after a restart: one has this state, and the others nothing. */
   private void others(Stored... known) {
     var pages = new ArrayDeque<>(List.of(List.of(known)));
     for (NodeId other : Settings.store("").ring().homes(7)) {
@@ -98,7 +98,7 @@ class ReplicaKeeperTest {
     }
   }
 
-  /** A home that was started again refuses writes until it has heard from the others. */
+  /** A restarted replica rejects writes until the others have replied. */
   private static Dot dot(Supplier<Reply> put) {
     return Stream.generate(put)
         .flatMap(reply -> reply instanceof Updated updated ? Stream.of(updated.dot()) : null)
@@ -154,13 +154,13 @@ class ReplicaKeeperTest {
     assertThat(found.state().values()).containsExactly(text("milk"), text("eggs"), text("rice"));
   }
 
-  /** So nothing is hidden that they may show one day. */
+  /** With a new name it cannot hide a write that the others may have. */
   @Test
   void restartedReplicaTakesANewNameIfOthersDoNotReply() {
     var first = ((Updated) put(whole(""), "a", text("milk"))).dot();
     var settings = Settings.store("timeout = 200ms, hint-after = 100ms");
     var again = new TestNode("n1", nodes, 2);
-    var replica = kit.spawn(ReplicaKeeper.create(again, settings, 7, from -> {}));
+    var replica = kit.spawn(ReplicaActor.create(again, settings, 7, from -> {}));
     var answers = kit.createTestProbe(Reply.class);
     var replies =
         Stream.generate(
@@ -173,7 +173,7 @@ class ReplicaKeeperTest {
 
   @Test
   void dotIsAnnouncedEarlyButAcknowledgedOnlyWhenPersisted() {
-    var replica = kit.spawn(ReplicaKeeper.create(node, Settings.store(""), 7, from -> {}));
+    var replica = kit.spawn(ReplicaActor.create(node, Settings.store(""), 7, from -> {}));
     var answers = kit.createTestProbe(Reply.class);
     var to = answers.ref();
     replica.tell(new Update(1, 7, "a", text("milk"), NOTHING, to, Optional.empty(), 0, true));
@@ -189,7 +189,7 @@ class ReplicaKeeperTest {
 
   @Test
   void unpersistedWriteIsNeverAcknowledged() {
-    var replica = kit.spawn(ReplicaKeeper.create(node, Settings.store(""), 7, from -> {}));
+    var replica = kit.spawn(ReplicaActor.create(node, Settings.store(""), 7, from -> {}));
     var answers = kit.createTestProbe(Reply.class);
     PersistenceTestKit.create(kit.system()).failNextPersisted("store|n1/7");
     replica.tell(new Update(1, 7, "a", text("milk"), NOTHING, answers.getRef()));
@@ -200,7 +200,7 @@ class ReplicaKeeperTest {
 
   @Test
   void unpersistedMergeIsNeverAcknowledged() {
-    var replica = kit.spawn(ReplicaKeeper.create(node, Settings.store(""), 7, from -> {}));
+    var replica = kit.spawn(ReplicaActor.create(node, Settings.store(""), 7, from -> {}));
     var answers = kit.createTestProbe(Reply.class);
     PersistenceTestKit.create(kit.system()).failNextPersisted("store|n1/7");
     var state = Siblings.<Content>none().update(NOTHING, text("milk"), "n2");
@@ -210,8 +210,8 @@ class ReplicaKeeperTest {
   }
 
   /**
-   * It left, and crashed before it had cleared up; now the partition comes back. What it has is
-   * old, and looks like all.
+   * The node handed the partition over and crashed before deleting it. When the partition moves
+   * back, its data looks complete but is stale.
    */
   @Test
   void newReplicaDiscardsOldDataAndCopies() {
@@ -222,7 +222,7 @@ class ReplicaKeeperTest {
     var from = kit.createTestProbe(Store.CopiesFrom.class);
     var back =
         kit.spawn(
-            ReplicaKeeper.create(
+            ReplicaActor.create(
                 node,
                 Settings.store(""),
                 directory,

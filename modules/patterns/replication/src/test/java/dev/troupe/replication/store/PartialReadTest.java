@@ -15,8 +15,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A read asks two of three homes, and the third when those are not enough. */
-class FewHomesReadTest {
+/** A read asks two of three replicas, and the third if those are not enough. */
+class PartialReadTest {
 
   private static final Siblings<Content> MILK =
       Siblings.<Content>none().update(VersionVector.EMPTY, Content.of(Bytes.of("milk")), "n1");
@@ -25,7 +25,7 @@ class FewHomesReadTest {
   private CoordinatorState state;
   private List<NodeId> homes;
 
-  /** The first read asks all. */
+  /** The first read asks all replicas. */
   @BeforeEach
   void readOnce() {
     var settings = Settings.store("");
@@ -72,7 +72,7 @@ class FewHomesReadTest {
     assertThat(read(3, VersionVector.EMPTY)).containsExactly(homes.get(0), homes.get(2));
   }
 
-  /** Nobody waits twice for the same silence. */
+  /** Later reads do not wait for a replica that has timed out. */
   @Test
   void slowReplicaIsReplacedAndThenAvoided() {
     var two = read(2, VersionVector.EMPTY);
@@ -92,7 +92,7 @@ class FewHomesReadTest {
         .doesNotContainAnyElementsOf(two);
   }
 
-  /** Its homes are others now: those who were asked before are not missed. */
+  /** The partition has other replicas now, so the read does not wait for the former ones. */
   @Test
   void retriedReadIgnoresItsEarlierAttempt() {
     var two = read(2, VersionVector.EMPTY);

@@ -47,7 +47,7 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
 
 /** One replica of one partition. It stops if its disk fails. */
-final class ReplicaKeeper extends PersistentActor<Command, Event, ReplicaState> {
+final class ReplicaActor extends PersistentActor<Command, Event, ReplicaState> {
 
   /** How long the actor stays after leaving, to finish deleting its data. */
   private static final Duration DELETION_TIME = Duration.ofSeconds(5);
@@ -99,11 +99,10 @@ final class ReplicaKeeper extends PersistentActor<Command, Event, ReplicaState> 
       Consumer<CopiesFrom> copying) {
     return Behaviors.setup(
         context ->
-            new ReplicaKeeper(
-                node, settings, directory, partition, others, from, copying, context));
+            new ReplicaActor(node, settings, directory, partition, others, from, copying, context));
   }
 
-  private ReplicaKeeper(
+  private ReplicaActor(
       NodeContext node,
       StoreSettings settings,
       Directory directory,
@@ -154,13 +153,13 @@ final class ReplicaKeeper extends PersistentActor<Command, Event, ReplicaState> 
     state.recovered();
     var replicas = directory.homes(partition);
     if (from.isPresent() && !replicas.all().contains(node.id())) {
-      return; // It was opened only to be told to leave.
+      return; // It was opened only to delete its data.
     }
     state.forgotten().ifPresent(dot -> dotRecovery.begin(directory, dot));
-    boolean beginsAnew = replicas.isNew(node.id()) && state.beganAt() != replicas.epoch();
-    isOpening = from.isPresent() && (beginsAnew || state.isBlank());
+    boolean startsOver = replicas.isNew(node.id()) && state.beganAt() != replicas.epoch();
+    isOpening = from.isPresent() && (startsOver || state.isBlank());
     if (isOpening) {
-      context.getSelf().tell(new Begin(partition, from.get(), beginsAnew));
+      context.getSelf().tell(new Begin(partition, from.get(), startsOver));
     } else {
       copy(state);
     }
@@ -208,16 +207,16 @@ final class ReplicaKeeper extends PersistentActor<Command, Event, ReplicaState> 
             dotRecovery.heard(c.page().by());
             yield Effect().persist(state.learnt(c.page().keys()));
           }
-          case Merge c -> carryOut(state.merge(c), c.replyTo());
+          case Merge c -> persistAndReply(state.merge(c), c.replyTo());
 
           case Fetch c -> Effect().none().thenReply(c.replyTo(), s -> s.fetch(c));
           case FetchPage c -> Effect().none().thenReply(c.replyTo(), s -> s.page(c));
-          case TakePage c -> carryOut(state.take(c), c.replyTo());
+          case TakePage c -> persistAndReply(state.take(c), c.replyTo());
 
           case FetchHashes c -> Effect().none().thenReply(c.replyTo(), s -> s.hashes(c));
-          case Settle c -> carryOut(state.settle(c), c.replyTo());
-          case FetchTombstones c -> carryOut(state.tombstones(c), c.replyTo());
-          case Forget c -> carryOut(state.forget(c), c.replyTo());
+          case Settle c -> persistAndReply(state.settle(c), c.replyTo());
+          case FetchTombstones c -> persistAndReply(state.tombstones(c), c.replyTo());
+          case Forget c -> persistAndReply(state.forget(c), c.replyTo());
         };
   }
 
@@ -240,7 +239,8 @@ final class ReplicaKeeper extends PersistentActor<Command, Event, ReplicaState> 
   }
 
   /** Persists the events, and only then replies. */
-  private <R> Effect<Event, ReplicaState> carryOut(Decision<R> decision, ActorRef<R> replyTo) {
+  private <R> Effect<Event, ReplicaState> persistAndReply(
+      Decision<R> decision, ActorRef<R> replyTo) {
     return Effect()
         .persist(decision.events())
         .thenRun(
@@ -263,8 +263,8 @@ final class ReplicaKeeper extends PersistentActor<Command, Event, ReplicaState> 
     var decision = state.update(c, dotRecovery.isOver());
     if (!c.early()
         || !(decision.reply() instanceof Updated(var request, var by, var dot, var next))
-        || !state.mayTell(dot)) {
-      return carryOut(decision, c.replyTo());
+        || !state.mayAnnounce(dot)) {
+      return persistAndReply(decision, c.replyTo());
     }
     trace(state, decision.reply());
     c.replyTo().tell(new Given(request, by, dot, next));

@@ -24,7 +24,7 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
  * One page of hints. The actor runs only while the page is written or read. It takes no snapshots,
  * because a page is deleted as a whole.
  */
-final class PageKeeper extends PersistentActor<PageKeeper.Command, PageEvent, PageContent> {
+final class PageActor extends PersistentActor<PageActor.Command, PageEvent, PageContent> {
 
   sealed interface Command {}
 
@@ -44,14 +44,14 @@ final class PageKeeper extends PersistentActor<PageKeeper.Command, PageEvent, Pa
   private final Consumer<PageContent> loaded;
 
   static Behavior<Command> writing(String id, int slot, ActorRef<Target.Command> owner) {
-    return Behaviors.setup(c -> new PageKeeper(id, slot, c, owner, page -> {}));
+    return Behaviors.setup(c -> new PageActor(id, slot, c, owner, page -> {}));
   }
 
   /** Creates an actor that sends its owner the page's content, as {@link Target.Loaded}. */
   static Behavior<Command> reading(String id, int slot, ActorRef<Target.Command> owner) {
     return Behaviors.setup(
         c ->
-            new PageKeeper(
+            new PageActor(
                 id,
                 slot,
                 c,
@@ -59,7 +59,7 @@ final class PageKeeper extends PersistentActor<PageKeeper.Command, PageEvent, Pa
                 page -> owner.tell(new Target.Loaded(slot, List.copyOf(page.hints())))));
   }
 
-  private PageKeeper(
+  private PageActor(
       String id,
       int slot,
       ActorContext<Command> context,

@@ -28,7 +28,7 @@ import org.apiguardian.api.API;
  * partitions, completes a move once the copy is done, and rolls back moves to nodes that left.
  */
 @API(status = API.Status.INTERNAL)
-public final class PartitioningKeeper {
+public final class PartitioningActor {
 
   /** This node has finished copying a partition. */
   public record Whole(int partition) {}
@@ -59,11 +59,11 @@ public final class PartitioningKeeper {
 
   private final NodeContext node;
   private final NodeId self;
-  private final SortedMap<Integer, List<NodeId>> founding;
+  private final SortedMap<Integer, List<NodeId>> initial;
   private final boolean joins;
   private final Agreement agreement;
   private final Directory directory;
-  private final Partitioning.Home home;
+  private final Partitioning.Home replicaHost;
   private final Plan plan;
   private final ActorContext<Object> context;
   private final ActorRef<Object> here;
@@ -76,23 +76,23 @@ public final class PartitioningKeeper {
    * Creates the actor, which registers under {@link Partitioning#KEY}. Send it {@link Whole} for
    * each partition that this node has copied.
    *
-   * @param founding the placement with which the first of its nodes bootstraps the ring
+   * @param initial the placement with which the first of its nodes bootstraps the ring
    * @param joins whether this node joins by itself, without a {@link Join}
    * @param sharing must have an agreement
    */
   public static Behavior<Object> create(
       NodeContext node,
-      SortedMap<Integer, List<NodeId>> founding,
+      SortedMap<Integer, List<NodeId>> initial,
       boolean joins,
       Sharing sharing,
-      Partitioning.Home home) {
+      Partitioning.Home replicaHost) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers -> {
                   var here = context.getSelf();
                   var keeper =
-                      new PartitioningKeeper(node, founding, joins, sharing, home, context);
+                      new PartitioningActor(node, initial, joins, sharing, replicaHost, context);
                   keeper.agreement.watch(texts -> here.tell(new Texts(texts)));
                   timers.startTimerWithFixedDelay(Done.TICK, TICK);
                   node.discovery().announce(Partitioning.KEY, here.narrow());
@@ -100,21 +100,21 @@ public final class PartitioningKeeper {
                 }));
   }
 
-  private PartitioningKeeper(
+  private PartitioningActor(
       NodeContext node,
-      SortedMap<Integer, List<NodeId>> founding,
+      SortedMap<Integer, List<NodeId>> initial,
       boolean joins,
       Sharing sharing,
-      Partitioning.Home home,
+      Partitioning.Home replicaHost,
       ActorContext<Object> context) {
     this.node = node;
     this.self = node.id();
-    this.founding = founding;
+    this.initial = initial;
     this.joins = joins;
     this.agreement = sharing.agreement().orElseThrow();
     this.directory = sharing.directory();
     this.plan = sharing.plan();
-    this.home = home;
+    this.replicaHost = replicaHost;
     this.context = context;
     this.here = context.getSelf();
   }
@@ -126,10 +126,10 @@ public final class PartitioningKeeper {
       case Done.ADOPTED -> isAdopting = false;
       case Done tick -> {}
       case GetRing(var replyTo) -> replyTo.tell(ring());
-      case Join(var other, var replyTo) -> wish(other, Part.IN, replyTo);
+      case Join(var other, var replyTo) -> requestStatus(other, Part.IN, replyTo);
       case Leave(var other, var gone, var replyTo) ->
-          wish(other, gone ? Part.GONE : Part.LEAVING, replyTo);
-      default -> throw new IllegalStateException("nobody says " + message);
+          requestStatus(other, gone ? Part.GONE : Part.LEAVING, replyTo);
+      default -> throw new IllegalStateException("unexpected message: " + message);
     }
     if (!isAdopting && !adopt()) {
       act();
@@ -137,22 +137,22 @@ public final class PartitioningKeeper {
     return Behaviors.same();
   }
 
-  private void wish(NodeId other, Part part, ActorRef<Ring> replyTo) {
+  private void requestStatus(NodeId other, Part part, ActorRef<Ring> replyTo) {
     statusChanges.add(
         new StatusChange(
             other, part, replyTo, node.monotonic().nanos() + CHANGE_TIMEOUT.toNanos()));
   }
 
   /** Replies to the requests that are fulfilled, and retries the oldest remaining one. */
-  private boolean fulfil(SortedMap<NodeId, Part> parts) {
+  private boolean pursueStatusChanges(SortedMap<NodeId, Part> parts) {
     long now = node.monotonic().nanos();
     statusChanges.removeIf(
-        wish -> {
-          boolean isDone = parts.get(wish.node()) == wish.part();
+        change -> {
+          boolean isDone = parts.get(change.node()) == change.part();
           if (isDone) {
-            wish.replyTo().tell(ring());
+            change.replyTo().tell(ring());
           }
-          return isDone || wish.until() <= now;
+          return isDone || change.until() <= now;
         });
     if (statusChanges.isEmpty()) {
       return false;
@@ -203,7 +203,7 @@ public final class PartitioningKeeper {
     // A copy counts only for the move that it was made for.
     whole.removeIf(
         it -> changed.containsKey(it) && !(isMine(known.get(it)) && isMine(changed.get(it))));
-    home.adopt(changed, () -> here.tell(Done.ADOPTED));
+    replicaHost.adopt(changed, () -> here.tell(Done.ADOPTED));
     return true;
   }
 
@@ -219,11 +219,11 @@ public final class PartitioningKeeper {
   private void act() {
     var table = agreed.table();
     if (table.isEmpty()) {
-      found();
+      bootstrap();
       return;
     }
     var parts = agreed.parts();
-    if (fulfil(parts)) {
+    if (pursueStatusChanges(parts)) {
       return;
     }
     if (!parts.containsKey(self)) {
@@ -270,14 +270,14 @@ public final class PartitioningKeeper {
   }
 
   /** The node with the lowest id bootstraps the ring, unless it has known one before. */
-  private void found() {
+  private void bootstrap() {
     var nodes = new TreeSet<NodeId>();
-    founding.values().forEach(nodes::addAll);
+    initial.values().forEach(nodes::addAll);
     if (directory.isKnown() || nodes.isEmpty() || !nodes.first().equals(self)) {
       return;
     }
     var all = new TreeMap<String, String>();
-    founding.forEach(
+    initial.forEach(
         (partition, homes) -> all.put(Agreed.key(partition), Homes.of(1, homes).text()));
     nodes.forEach(node -> all.put(Agreed.key(node), Agreed.text(Part.IN)));
     var absent = new TreeMap<String, Optional<String>>();

@@ -37,7 +37,7 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
  * is replayed. This actor persists only the list of pages and the marks, which takes three events
  * per page.
  */
-final class TargetKeeper extends PersistentActor<Command, Wire, TargetState> {
+final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
 
   private static final Duration TICK = Duration.ofMillis(100);
   private static final int SNAPSHOT_EVERY = 200;
@@ -52,7 +52,7 @@ final class TargetKeeper extends PersistentActor<Command, Wire, TargetState> {
   private final String id;
   private final Delivery delivery;
   private final Intake intake;
-  private final ReplayRateLimiter pace;
+  private final ReplayRateLimiter rateLimiter;
   private Optional<PageReading> reading = Optional.empty();
   private boolean away;
   private boolean departed;
@@ -72,12 +72,12 @@ final class TargetKeeper extends PersistentActor<Command, Wire, TargetState> {
             Behaviors.withTimers(
                 timers -> {
                   timers.startSingleTimer(new Target.Tick(), TICK);
-                  return new TargetKeeper(
+                  return new TargetActor(
                       node, target, settings, ring, antiEntropy, context, timers);
                 }));
   }
 
-  private TargetKeeper(
+  private TargetActor(
       NodeContext node,
       NodeId target,
       HintsSettings settings,
@@ -94,7 +94,7 @@ final class TargetKeeper extends PersistentActor<Command, Wire, TargetState> {
     this.context = context;
     this.timers = timers;
     this.intake = new Intake(settings);
-    this.pace = new ReplayRateLimiter(settings.bytesPerSecond());
+    this.rateLimiter = new ReplayRateLimiter(settings.bytesPerSecond());
     this.id = node.id() + "/" + target;
     this.delivery = new Delivery(node, target, ring, context);
   }
@@ -131,15 +131,15 @@ final class TargetKeeper extends PersistentActor<Command, Wire, TargetState> {
       case Target.Keep keep -> intake.take(keep, state.sealedBytes());
       case Target.Appended appended -> intake.appended();
       case Target.Loaded(var slot, var hints) ->
-          reading.orElseThrow().loaded(hints, settings, pace, requests);
+          reading.orElseThrow().loaded(hints, settings, rateLimiter, requests);
       case Target.Erased erased -> reading.orElseThrow().erased();
       case Target.Acknowledged(var request) ->
           replay().ifPresent(replay -> replay.acknowledged(request, now()));
       case Target.Away gone -> {
         away = true;
-        replay().ifPresent(Replay::again);
-        if (!delivery.isToHeir()) {
-          delivery.nextHeir();
+        replay().ifPresent(Replay::restart);
+        if (!delivery.isToOtherNode()) {
+          delivery.nextRecipient();
         }
       }
       case Target.Back back -> {
@@ -164,9 +164,10 @@ final class TargetKeeper extends PersistentActor<Command, Wire, TargetState> {
         }
       }
       case Target.Tick tick -> requestRepair(state);
-      case Target.Go go -> {}
+      case Target.Continue next -> {}
     }
-    delivery.tell(state.pages().isEmpty() && intake.isIdle(), () -> figures(state).waiting());
+    delivery.reportIfDone(
+        state.pages().isEmpty() && intake.isIdle(), () -> figures(state).waiting());
     tickWhileBusy(state);
     return next(state, command instanceof Target.Tick);
   }
@@ -202,31 +203,33 @@ final class TargetKeeper extends PersistentActor<Command, Wire, TargetState> {
     }
   }
 
-  /** Takes the next step. After persisting an event, the actor sends itself {@link Target.Go}. */
+  /**
+   * Takes the next step. After persisting an event, the actor sends itself {@link Target.Continue}.
+   */
   private Effect<Wire, TargetState> next(TargetState state, boolean tick) {
-    boolean wanted = canSend() && reading.isEmpty();
-    var event = intake.next(state, tick, wanted, node.wall().now()).or(() -> read(state));
+    boolean isReplayable = canSend() && reading.isEmpty();
+    var event = intake.next(state, tick, isReplayable, node.wall().now()).or(() -> read(state));
     if (event.isEmpty()) {
       return Effect().none();
     }
-    return Effect().persist(event.get()).thenRun(after -> carryOut(event.get()));
+    return Effect().persist(event.get()).thenRun(after -> afterPersist(event.get()));
   }
 
-  private void carryOut(Event event) {
+  private void afterPersist(Event event) {
     switch (event) {
       case KeysLeftOver(var keys) -> {
         intake.marked(keys);
         node.trace().emit("hints-left-over", "target", target.name(), "keys", keys.size());
       }
       case PageOpened(var slot) ->
-          intake.opened(slot, spawn(PageKeeper.writing(id, slot, context.getSelf())));
+          intake.opened(slot, spawn(PageActor.writing(id, slot, context.getSelf())));
       case PageSealed(var slot, var hints, var bytes, var newest) -> intake.sealed(slot);
       case PageClosed(var slot, var replayed) -> {
         reading = Optional.empty();
         node.trace().emit("hints-replayed", "target", target.name(), "hints", replayed);
       }
     }
-    context.getSelf().tell(new Target.Go());
+    context.getSelf().tell(new Target.Continue());
   }
 
   /** Continues with the page that is being replayed, or loads the next one. */
@@ -266,7 +269,7 @@ final class TargetKeeper extends PersistentActor<Command, Wire, TargetState> {
   }
 
   private PageReading reading(int slot) {
-    return new PageReading(slot, spawn(PageKeeper.reading(id, slot, context.getSelf())));
+    return new PageReading(slot, spawn(PageActor.reading(id, slot, context.getSelf())));
   }
 
   private void replay(Replay replay) {
@@ -276,14 +279,14 @@ final class TargetKeeper extends PersistentActor<Command, Wire, TargetState> {
     } else {
       replay.expire(node.wall().now());
     }
-    if (replay.isSilent(now())) {
-      replay.again();
-      notBefore = delivery.nextHeir() ? now() : now() + settings.retry().toNanos();
+    if (replay.hasTimedOut(now())) {
+      replay.restart();
+      notBefore = delivery.nextRecipient() ? now() : now() + settings.retry().toNanos();
     }
   }
 
   private boolean canSend() {
-    return departed || (delivery.isToHeir() || !away) && now() >= notBefore;
+    return departed || (delivery.isToOtherNode() || !away) && now() >= notBefore;
   }
 
   private Optional<Replay> replay() {
@@ -301,10 +304,10 @@ final class TargetKeeper extends PersistentActor<Command, Wire, TargetState> {
         state.marks().size());
   }
 
-  private ActorRef<PageKeeper.Command> spawn(Behavior<PageKeeper.Command> page) {
-    var keeper = context.spawn(page, "page-" + ++children);
-    context.watch(keeper);
-    return keeper;
+  private ActorRef<PageActor.Command> spawn(Behavior<PageActor.Command> page) {
+    var actor = context.spawn(page, "page-" + ++children);
+    context.watch(actor);
+    return actor;
   }
 
   private long now() {
