@@ -294,7 +294,7 @@ class ScriptParserTest {
   }
 
   @Test
-  void formerKeysMeanTheSameUnlessBothNamesHaveDifferentValues() {
+  void formerKeysMeanTheSameUnlessBothNamesHaveDifferentValues() throws IOException {
     var former = parse(GOOD.replace("description =", "story =").replace("partition =", "cut ="));
 
     assertThat(former.story()).isEqualTo(parse(GOOD).story());
