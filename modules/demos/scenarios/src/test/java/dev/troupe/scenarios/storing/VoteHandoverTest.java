@@ -68,7 +68,15 @@ class VoteHandoverTest {
     return Behaviors.setup(
         context -> {
           var config = context.getSystem().settings().config();
-          Roles.Spawner spawner = context::spawn;
+          var spawner =
+              new Roles.Spawner() {
+                @Override
+                public <M> ActorRef<M> spawn(Behavior<M> behavior, String name) {
+                  ActorRef<M> child = context.spawn(behavior, name);
+                  context.watch(child);
+                  return child;
+                }
+              };
           Roles.standard()
               .starters(node.id(), List.of("store"), config)
               .forEach(starter -> starter.start(node, spawner));

@@ -71,7 +71,7 @@ class ChangeStreamTest {
     List<Endpoint<String>> rows =
         List.of(
             Endpoint.get(
-                "/changes?beginning=a&after=0&limit=100",
+                "/changes?prefix=a&after=0&limit=100",
                 (desk, asked) -> watch(asked.number("after", 0, Long.MAX_VALUE, 0))),
             Endpoint.get(
                 "/health", (desk, asked) -> CompletableFuture.completedFuture(Answer.of(200))));
