@@ -147,8 +147,8 @@ public final class AccountEndpoints {
         new Decision.Find(id),
         reply ->
             switch (reply) {
-              case Decision.Decided(var same, var attempt, var why) when attempt.isEmpty() ->
-                  Answer.of(200, "transfer", id, "state", "aborted", "why", why);
+              case Decision.Decided decided when decided.aborted() ->
+                  Answer.of(200, "transfer", id, "state", "aborted", "why", decided.reason());
               case Decision.Decided decided -> done(id);
               default ->
                   Answer.error(

@@ -41,10 +41,10 @@ final class Memory {
   @SuppressWarnings("unchecked") // only decisions arrive here
   private static void answer(Asked<?> asked, Map<String, Decided> decided) {
     ((ActorRef<Outcome<Decision.Reply>>) (ActorRef<?>) asked.replyTo())
-        .tell(new Outcome.Answered<>(reply((Decision.Order) asked.ask(), decided)));
+        .tell(new Outcome.Answered<>(reply((Decision.Request) asked.ask(), decided)));
   }
 
-  private static Decision.Reply reply(Decision.Order order, Map<String, Decided> decided) {
+  private static Decision.Reply reply(Decision.Request order, Map<String, Decided> decided) {
     return switch (order) {
       case Decision.Find find -> new Decision.Undecided(0, 0);
       case Decision.Commit(var name, var attempt, var participants, var count) ->

@@ -8,7 +8,7 @@ import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import dev.troupe.core.node.ProtocolKey;
 import dev.troupe.journal.query.LogReadJournal;
-import dev.troupe.transactions.choreography.Happened.Publishable;
+import dev.troupe.transactions.choreography.DomainEvent.Publishable;
 import dev.troupe.transactions.outbox.Outbox;
 import dev.troupe.transactions.outbox.Receipt;
 import dev.troupe.transactions.outbox.Receipt.Refused;
@@ -240,7 +240,7 @@ public final class Ensemble {
     others.remove(publisher);
     SortedMap<String, Long> acknowledged = new ConcurrentSkipListMap<>();
     return (message, deadline) -> {
-      Happened event = Happened.parse(message.payload()).orElseThrow();
+      DomainEvent event = DomainEvent.parse(message.payload()).orElseThrow();
       List<String> participants =
           versions.of(event).map(Choreography::participants).orElseGet(versions::participants);
       var receipts = new ArrayList<CompletableFuture<Receipt>>();

@@ -19,8 +19,8 @@ record EventDelivery(Message message, ActorRef<Receipt> replyTo) implements Keye
     return new EventDelivery(delivery.message(), delivery.replyTo());
   }
 
-  Optional<Happened> event() {
-    return Happened.parse(message.payload());
+  Optional<DomainEvent> event() {
+    return DomainEvent.parse(message.payload());
   }
 
   @Override

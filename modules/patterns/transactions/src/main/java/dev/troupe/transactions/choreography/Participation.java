@@ -4,7 +4,7 @@ import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.text.Texts;
 import dev.troupe.transactions.choreography.Choreography.Reaction;
-import dev.troupe.transactions.choreography.Happened.Publishable;
+import dev.troupe.transactions.choreography.DomainEvent.Publishable;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Participant.Done;
 import dev.troupe.transactions.saga.Participant.Refused;
@@ -33,10 +33,10 @@ final class Participation {
    * @param epoch see {@link Publishable#epoch}
    * @param failure why the request could not be built, if so; it then counts as refused
    */
-  record Begun(
+  record PendingRequest(
       long number, RequestKey saga, String what, Facts facts, String epoch, String failure) {
 
-    Begun {
+    PendingRequest {
       epoch = Objects.requireNonNullElse(epoch, "");
       failure = Objects.requireNonNullElse(failure, "");
     }
@@ -46,7 +46,7 @@ final class Participation {
     RequestKey saga();
 
     /** The requests to send. */
-    List<Begun> begun();
+    List<PendingRequest> begun();
 
     /** Whether the saga has finished, so that it is removed. */
     boolean finished();
@@ -58,7 +58,12 @@ final class Participation {
    * @param answered the number of the request whose reply produced it; 0 if it was received
    */
   record Noted(
-      Happened event, long answered, List<Begun> begun, int lane, String epoch, boolean finished)
+      DomainEvent event,
+      long answered,
+      List<PendingRequest> begun,
+      int lane,
+      String epoch,
+      boolean finished)
       implements Event, Publishable {
 
     Noted {
@@ -75,15 +80,16 @@ final class Participation {
    * What follows from earlier events but was not recorded with them: the saga's version was unknown
    * then, or they are from before {@code finished} was stored.
    */
-  record CaughtUp(RequestKey saga, List<Begun> begun, boolean finished) implements Event {}
+  record CaughtUp(RequestKey saga, List<PendingRequest> begun, boolean finished) implements Event {}
 
-  record Snapshot(long count, List<Story> stories, List<Begun> begun) implements Wire {}
+  record Snapshot(long count, List<SagaHistory> stories, List<PendingRequest> begun)
+      implements Wire {}
 
   private final Versions versions;
   private final String participant;
   private final String epoch;
-  private final SortedMap<String, Story> stories = new TreeMap<>();
-  private final SortedMap<Long, Begun> pending = new TreeMap<>();
+  private final SortedMap<String, SagaHistory> stories = new TreeMap<>();
+  private final SortedMap<Long, PendingRequest> pending = new TreeMap<>();
 
   /** The number of the last request. */
   private long count;
@@ -95,52 +101,52 @@ final class Participation {
   }
 
   /** Decides what to do about an event from another node. */
-  Noted received(Happened event) {
+  Noted received(DomainEvent event) {
     return note(event, 0);
   }
 
   /** Decides what to do about a reply; nothing if it is a duplicate or not final. */
   Optional<Noted> answered(Reply reply, long now) {
-    Begun request = pending.get(reply.key().sequence());
+    PendingRequest request = pending.get(reply.key().sequence());
     Optional<Reaction> found = Optional.ofNullable(request).flatMap(this::reaction);
     if (found.isEmpty()) {
       return Optional.empty();
     }
     Reaction reaction = found.get();
     RequestKey saga = request.saga();
-    Choreography version = versions.of(story(saga)).orElseThrow();
-    Happened event =
+    Choreography version = versions.of(history(saga)).orElseThrow();
+    DomainEvent event =
         switch (reply) {
-          case Done done -> Happened.in(version, saga, reaction.done(), done.results(), "", now);
+          case Done done -> DomainEvent.in(version, saga, reaction.done(), done.results(), "", now);
           case Refused refused when !reaction.isCompensation() ->
-              Happened.in(version, saga, reaction.refused(), Facts.NONE, refused.reason(), now);
+              DomainEvent.in(version, saga, reaction.refused(), Facts.NONE, refused.reason(), now);
           default -> null;
         };
     return Optional.ofNullable(event).map(it -> note(it, request.number()));
   }
 
-  private Noted note(Happened event, long answered) {
-    Story story = story(event.saga()).with(event);
-    return new Noted(event, answered, requests(story), event.lane(), epoch, isFinished(story));
+  private Noted note(DomainEvent event, long answered) {
+    SagaHistory history = history(event.saga()).with(event);
+    return new Noted(event, answered, requests(history), event.lane(), epoch, isFinished(history));
   }
 
   /** Decides what is left to do for a saga after a restart. */
   Optional<CaughtUp> catchUp(RequestKey saga) {
-    Story story = story(saga);
-    return Optional.of(new CaughtUp(saga, requests(story), isFinished(story)))
+    SagaHistory history = history(saga);
+    return Optional.of(new CaughtUp(saga, requests(history), isFinished(history)))
         .filter(it -> it.finished() || !it.begun().isEmpty());
   }
 
-  private boolean isFinished(Story story) {
-    return versions.of(story).filter(it -> it.status(story.names()).ended()).isPresent();
+  private boolean isFinished(SagaHistory history) {
+    return versions.of(history).filter(it -> it.status(history.names()).ended()).isPresent();
   }
 
-  private List<Begun> requests(Story story) {
-    var requests = new ArrayList<Begun>();
-    for (Choreography version : versions.of(story).stream().toList()) {
-      for (Reaction due : version.due(story.names())) {
-        if (due.participant().equals(participant) && !story.begun().contains(due.what())) {
-          requests.add(request(count + requests.size() + 1, due, story, version));
+  private List<PendingRequest> requests(SagaHistory history) {
+    var requests = new ArrayList<PendingRequest>();
+    for (Choreography version : versions.of(history).stream().toList()) {
+      for (Reaction due : version.due(history.names())) {
+        if (due.participant().equals(participant) && !history.begun().contains(due.what())) {
+          requests.add(request(count + requests.size() + 1, due, history, version));
         }
       }
     }
@@ -148,42 +154,44 @@ final class Participation {
   }
 
   /** A compensation cannot be refused, so it is sent without data if its function fails. */
-  private Begun request(long number, Reaction reaction, Story story, Choreography version) {
+  private PendingRequest request(
+      long number, Reaction reaction, SagaHistory history, Choreography version) {
     try {
-      Facts facts = reaction.facts().apply(story.known(version));
+      Facts facts = reaction.facts().apply(history.known(version));
       Objects.requireNonNull(facts, "the request is null");
-      return new Begun(number, story.saga(), reaction.what(), facts, epoch, "");
+      return new PendingRequest(number, history.saga(), reaction.what(), facts, epoch, "");
     } catch (RuntimeException | AssertionError | LinkageError e) {
       String reason = "the request for '%s' could not be built: %s".formatted(reaction.what(), e);
       String failure = reaction.isCompensation() ? "" : Texts.cut(reason, Saga.LONGEST_REASON);
-      return new Begun(number, story.saga(), reaction.what(), Facts.NONE, epoch, failure);
+      return new PendingRequest(
+          number, history.saga(), reaction.what(), Facts.NONE, epoch, failure);
     }
   }
 
   /** Returns the reaction behind a request; empty while the saga's version is unknown. */
-  Optional<Reaction> reaction(Begun request) {
-    return versions.of(story(request.saga())).stream()
+  Optional<Reaction> reaction(PendingRequest request) {
+    return versions.of(history(request.saga())).stream()
         .flatMap(version -> version.reactions().stream())
         .filter(reaction -> reaction.what().equals(request.what()))
         .findFirst();
   }
 
-  private Story story(RequestKey saga) {
-    return stories.getOrDefault(saga.toString(), Story.empty(saga));
+  private SagaHistory history(RequestKey saga) {
+    return stories.getOrDefault(saga.toString(), SagaHistory.empty(saga));
   }
 
   Participation apply(Event event) {
-    Story story = story(event.saga());
+    SagaHistory history = history(event.saga());
     if (event instanceof Noted noted) {
-      story = story.with(noted.event());
+      history = history.with(noted.event());
       pending.remove(noted.answered());
     }
-    for (Begun request : event.begun()) {
-      story = story.withBegun(request.what());
+    for (PendingRequest request : event.begun()) {
+      history = history.withBegun(request.what());
       pending.put(request.number(), request);
       count++;
     }
-    stories.put(event.saga().toString(), story);
+    stories.put(event.saga().toString(), history);
     if (event.finished()) {
       stories.remove(event.saga().toString());
     }
@@ -191,13 +199,13 @@ final class Participation {
   }
 
   /** Returns the requests without a reply, oldest first. */
-  List<Begun> pending() {
+  List<PendingRequest> pending() {
     return List.copyOf(pending.values());
   }
 
   /** Returns the sagas that are not known to have finished. */
   List<RequestKey> unfinished() {
-    return stories.values().stream().map(Story::saga).toList();
+    return stories.values().stream().map(SagaHistory::saga).toList();
   }
 
   Snapshot snapshot() {

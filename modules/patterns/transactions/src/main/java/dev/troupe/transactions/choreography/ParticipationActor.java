@@ -3,9 +3,9 @@ package dev.troupe.transactions.choreography;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.retention.PersistentActor;
-import dev.troupe.transactions.choreography.Participation.Begun;
 import dev.troupe.transactions.choreography.Participation.Event;
 import dev.troupe.transactions.choreography.Participation.Noted;
+import dev.troupe.transactions.choreography.Participation.PendingRequest;
 import dev.troupe.transactions.choreography.Participation.Snapshot;
 import dev.troupe.transactions.outbox.Receipt.Taken;
 import dev.troupe.transactions.saga.Participant;
@@ -95,7 +95,7 @@ final class ParticipationActor extends PersistentActor<Object, Event, Participat
   }
 
   private Effect<Event, Participation> received(Participation state, EventDelivery delivery) {
-    Optional<Happened> event = delivery.event();
+    Optional<DomainEvent> event = delivery.event();
     return event.isEmpty()
         ? Effect().reply(delivery.replyTo(), EventDelivery.UNREADABLE)
         : persist(state.received(event.get())).thenReply(delivery.replyTo(), now -> new Taken());
@@ -112,7 +112,7 @@ final class ParticipationActor extends PersistentActor<Object, Event, Participat
       return Effect().none();
     }
     renewals.remove(number);
-    Happened event = noted.get().event();
+    DomainEvent event = noted.get().event();
     return Effect()
         .persist(noted.get())
         .thenRun(
@@ -124,7 +124,7 @@ final class ParticipationActor extends PersistentActor<Object, Event, Participat
   }
 
   /** Does nothing while the saga's version is unknown on this node. */
-  private void send(Participation state, Begun request) {
+  private void send(Participation state, PendingRequest request) {
     recent.add(request.number());
     int renewed = renewals.getOrDefault(request.number(), 0);
     String client =
@@ -144,12 +144,12 @@ final class ParticipationActor extends PersistentActor<Object, Event, Participat
   }
 
   private void retry(Participation state) {
-    List<Begun> late =
+    List<PendingRequest> late =
         state.pending().stream()
             .filter(it -> !recent.contains(it.number()) && state.reaction(it).isPresent())
             .toList();
     recent.clear();
-    for (Begun request : late) {
+    for (PendingRequest request : late) {
       node.trace().emit("step-retried", "saga", request.saga().toString(), "step", request.what());
       send(state, request);
     }

@@ -36,7 +36,7 @@ final class SagaIndex {
 
   private final Versions versions;
   private final int maxFinished;
-  private final NavigableMap<RequestKey, Story> stories =
+  private final NavigableMap<RequestKey, SagaHistory> stories =
       new TreeMap<>(
           Comparator.comparing(RequestKey::client).thenComparingLong(RequestKey::sequence));
 
@@ -58,7 +58,7 @@ final class SagaIndex {
         if (finished.remove(saga) != null) {
           stories.remove(saga); // its id was reused after a lower limit had evicted it
         }
-        stories.put(saga, find(saga).orElse(Story.empty(saga)).with(heard.event()));
+        stories.put(saga, find(saga).orElse(SagaHistory.empty(saga)).with(heard.event()));
       }
       case Finished end -> {
         finished.put(end.saga(), end);
@@ -77,7 +77,7 @@ final class SagaIndex {
 
   /** Loads a snapshot into this empty index. */
   SagaIndex restore(Snapshot snapshot) {
-    snapshot.stories().forEach(story -> stories.put(story.saga(), story));
+    snapshot.stories().forEach(history -> stories.put(history.saga(), history));
     snapshot.finished().forEach(this::apply);
     predatesEpochs = !snapshot.createdWithEpochs();
     return this;
@@ -88,20 +88,20 @@ final class SagaIndex {
     return predatesEpochs;
   }
 
-  Optional<Story> find(RequestKey saga) {
+  Optional<SagaHistory> find(RequestKey saga) {
     return Optional.ofNullable(stories.get(saga));
   }
 
-  Optional<Story> findUnfinished(RequestKey saga) {
-    return find(saga).filter(story -> !finished.containsKey(saga));
+  Optional<SagaHistory> findUnfinished(RequestKey saga) {
+    return find(saga).filter(history -> !finished.containsKey(saga));
   }
 
   /** Returns the sagas without a stored outcome, least recently active first. */
   List<RequestKey> unfinished() {
     return stories.values().stream()
-        .filter(story -> !finished.containsKey(story.saga()))
-        .sorted(Comparator.comparing(Story::since))
-        .map(Story::saga)
+        .filter(history -> !finished.containsKey(history.saga()))
+        .sorted(Comparator.comparing(SagaHistory::since))
+        .map(SagaHistory::saga)
         .toList();
   }
 
@@ -110,47 +110,47 @@ final class SagaIndex {
   }
 
   /** A saga is parked while this node does not know its version. */
-  SagaStatus status(Story story) {
-    return Optional.ofNullable(finished.get(story.saga()))
+  SagaStatus status(SagaHistory history) {
+    return Optional.ofNullable(finished.get(history.saga()))
         .map(Finished::outcome)
-        .or(() -> versions.of(story).map(version -> version.status(story.names())))
+        .or(() -> versions.of(history).map(version -> version.status(history.names())))
         .orElse(SagaStatus.PARKED);
   }
 
   Page list(ListSagas query) {
     var counts = new TreeMap<SagaStatus, Long>();
-    stories.values().forEach(story -> counts.merge(status(story), 1L, Long::sum));
+    stories.values().forEach(history -> counts.merge(status(history), 1L, Long::sum));
     var after = query.after().map(last -> stories.tailMap(last, false)).orElse(stories);
     int limit = Math.clamp(query.limit(), 0, Saga.MOST_PER_PAGE);
     List<Summary> page =
         after.values().stream()
-            .filter(story -> query.status().map(status(story)::equals).orElse(true))
+            .filter(history -> query.status().map(status(history)::equals).orElse(true))
             .limit(limit + 1L)
             .map(this::summary)
             .toList();
     return new Page(page.stream().limit(limit).toList(), page.size() > limit, counts);
   }
 
-  private Summary summary(Story story) {
+  private Summary summary(SagaHistory history) {
     return new Summary(
-        story.saga(),
+        history.saga(),
         versions.current().name(),
-        story.version(),
-        status(story),
-        note(story),
-        story.began(),
-        story.since(),
+        history.version(),
+        status(history),
+        note(history),
+        history.began(),
+        history.since(),
         false);
   }
 
-  private String note(Story story) {
-    return switch (status(story)) {
-      case ABANDONED -> finished.get(story.saga()).note();
+  private String note(SagaHistory history) {
+    return switch (status(history)) {
+      case ABANDONED -> finished.get(history.saga()).note();
       case PARKED ->
           "version %d of '%s' is not registered on this node, or was changed after this saga started: add the original with Ensemble.withVersions"
-              .formatted(story.version(), versions.current().name());
+              .formatted(history.version(), versions.current().name());
       default ->
-          story.events().stream()
+          history.events().stream()
               .filter(event -> !event.why().isEmpty())
               .findFirst()
               .map(event -> event.what() + ": " + event.why())
@@ -159,47 +159,47 @@ final class SagaIndex {
   }
 
   GetReply get(RequestKey saga) {
-    Story story = stories.get(saga);
-    if (story == null) {
+    SagaHistory history = stories.get(saga);
+    if (history == null) {
       return new NoSuchSaga(saga);
     }
     return new Standing(
         saga,
         versions.current().name(),
-        story.version(),
-        status(story),
-        note(story),
-        story.began(),
-        story.since(),
+        history.version(),
+        status(history),
+        note(history),
+        history.began(),
+        history.since(),
         Optional.empty(),
         false,
-        story.facts(versions.current()),
-        versions.of(story).map(version -> steps(story, version)).orElse(List.of()));
+        history.facts(versions.current()),
+        versions.of(history).map(version -> steps(history, version)).orElse(List.of()));
   }
 
-  private static List<StepStanding> steps(Story story, Choreography version) {
+  private static List<StepStanding> steps(SagaHistory history, Choreography version) {
     return version.reactions().stream()
         .filter(reaction -> !reaction.isCompensation())
-        .map(reaction -> step(story, reaction, version.due(story.names())))
+        .map(reaction -> step(history, reaction, version.due(history.names())))
         .toList();
   }
 
-  private static StepStanding step(Story story, Reaction action, List<Reaction> due) {
-    Set<String> events = story.names();
+  private static StepStanding step(SagaHistory history, Reaction action, List<Reaction> due) {
+    Set<String> events = history.names();
     var compensation =
         due.stream()
             .filter(it -> it.isCompensation() && it.step().equals(action.step()))
             .findFirst();
     StepStatus status;
-    Optional<Happened> last;
+    Optional<DomainEvent> last;
     if (compensation.isPresent()) {
-      last = story.find(compensation.get().done());
+      last = history.find(compensation.get().done());
       status = last.isPresent() ? StepStatus.COMPENSATED : StepStatus.COMPENSATING;
     } else if (events.contains(action.refused())) {
-      last = story.find(action.refused());
+      last = history.find(action.refused());
       status = StepStatus.REFUSED;
     } else {
-      last = story.find(action.done());
+      last = history.find(action.done());
       status =
           last.isPresent()
               ? StepStatus.DONE
@@ -210,8 +210,8 @@ final class SagaIndex {
         action.participant(),
         status,
         status == StepStatus.PENDING ? 0 : 1,
-        last.map(event -> Instant.ofEpochMilli(event.at())).orElse(story.since()),
-        last.map(Happened::why).orElse(""),
-        last.map(Happened::facts).orElse(Facts.NONE));
+        last.map(event -> Instant.ofEpochMilli(event.at())).orElse(history.since()),
+        last.map(DomainEvent::why).orElse(""),
+        last.map(DomainEvent::facts).orElse(Facts.NONE));
   }
 }

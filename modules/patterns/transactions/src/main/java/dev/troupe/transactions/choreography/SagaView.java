@@ -5,7 +5,7 @@ import dev.troupe.core.idempotent.Keyed;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.retention.PersistentActor;
-import dev.troupe.transactions.choreography.Happened.Publishable;
+import dev.troupe.transactions.choreography.DomainEvent.Publishable;
 import dev.troupe.transactions.outbox.Receipt.Taken;
 import dev.troupe.transactions.outbox.Sink.Delivery;
 import dev.troupe.transactions.saga.Facts;
@@ -64,7 +64,7 @@ final class SagaView extends PersistentActor<Object, SagaView.Event, SagaIndex> 
   sealed interface Event extends Wire {}
 
   /** A domain event: the first one of a saga, or one from a participant. */
-  record Heard(Happened event, int lane, String epoch) implements Event, Publishable {
+  record Heard(DomainEvent event, int lane, String epoch) implements Event, Publishable {
     Heard {
       epoch = Objects.requireNonNullElse(epoch, "");
     }
@@ -79,7 +79,7 @@ final class SagaView extends PersistentActor<Object, SagaView.Event, SagaIndex> 
    * @param finished oldest first; absent in snapshots from before outcomes were stored
    * @param createdWithEpochs see {@link SagaIndex#predatesEpochs}
    */
-  record Snapshot(List<Story> stories, List<Finished> finished, boolean createdWithEpochs)
+  record Snapshot(List<SagaHistory> stories, List<Finished> finished, boolean createdWithEpochs)
       implements Wire {
     Snapshot {
       finished = Objects.requireNonNullElse(finished, List.of());
@@ -184,7 +184,7 @@ final class SagaView extends PersistentActor<Object, SagaView.Event, SagaIndex> 
           case CatchUp(var saga) ->
               sagas
                   .findUnfinished(saga)
-                  .flatMap(story -> outcome(sagas, story))
+                  .flatMap(history -> outcome(sagas, history))
                   .map(end -> Effect().persist(end).thenRun(now -> notifyWaiters(now, saga)))
                   .orElse(Effect().none());
           case Get get -> Effect().reply(get.replyTo(), sagas.get(get.id()));
@@ -203,7 +203,7 @@ final class SagaView extends PersistentActor<Object, SagaView.Event, SagaIndex> 
     if (!start.definition().equals(current.name())) {
       return Effect().reply(begin.replyTo(), new NoSuchDefinition(id, start.definition()));
     }
-    Optional<Story> known = sagas.find(id); // a saga can outlive the session of its client
+    Optional<SagaHistory> known = sagas.find(id); // a saga can outlive the session of its client
     if (known.isPresent()) {
       Facts facts = known.get().facts(current);
       return Effect()
@@ -221,8 +221,8 @@ final class SagaView extends PersistentActor<Object, SagaView.Event, SagaIndex> 
               begin.replyTo(), now -> new Overloaded(id, "troupe.saga.max-running = " + limit));
     }
     long now = node.wall().now().toEpochMilli();
-    var first = Happened.in(current, id, current.first(), start.facts(), "", now);
-    return persist(sagas, Story.empty(id), first)
+    var first = DomainEvent.in(current, id, current.first(), start.facts(), "", now);
+    return persist(sagas, SagaHistory.empty(id), first)
         .thenReply(begin.replyTo(), state -> new Started(id, current.version()));
   }
 
@@ -231,21 +231,22 @@ final class SagaView extends PersistentActor<Object, SagaView.Event, SagaIndex> 
    * a duplicate, or belongs to a saga that was abandoned or lost with a disk, and is ignored.
    */
   private Effect<Event, SagaIndex> received(SagaIndex sagas, Delivery delivery) {
-    Optional<Happened> parsed = Happened.parse(delivery.message().payload());
+    Optional<DomainEvent> parsed = DomainEvent.parse(delivery.message().payload());
     if (parsed.isEmpty()) {
       return Effect().reply(delivery.replyTo(), EventDelivery.UNREADABLE);
     }
-    Happened event = parsed.get();
+    DomainEvent event = parsed.get();
     return sagas
         .findUnfinished(event.saga())
-        .filter(story -> story.find(event.what()).isEmpty())
-        .map(story -> persist(sagas, story, event))
+        .filter(history -> history.find(event.what()).isEmpty())
+        .map(history -> persist(sagas, history, event))
         .orElse(Effect().none())
         .thenReply(delivery.replyTo(), now -> new Taken());
   }
 
   /** Persists a domain event, and the saga's outcome if it is the last one. */
-  private EffectBuilder<Event, SagaIndex> persist(SagaIndex sagas, Story before, Happened event) {
+  private EffectBuilder<Event, SagaIndex> persist(
+      SagaIndex sagas, SagaHistory before, DomainEvent event) {
     Optional<Finished> end = outcome(sagas, before.with(event));
     var events = new ArrayList<Event>(List.of(new Heard(event, event.lane(), epoch)));
     end.ifPresent(events::add);
@@ -261,10 +262,10 @@ final class SagaView extends PersistentActor<Object, SagaView.Event, SagaIndex> 
             });
   }
 
-  private static Optional<Finished> outcome(SagaIndex sagas, Story story) {
-    return Optional.of(sagas.status(story))
+  private static Optional<Finished> outcome(SagaIndex sagas, SagaHistory history) {
+    return Optional.of(sagas.status(history))
         .filter(SagaStatus::ended)
-        .map(outcome -> new Finished(story.saga(), outcome, ""));
+        .map(outcome -> new Finished(history.saga(), outcome, ""));
   }
 
   private void finished(SagaIndex sagas, Finished end) {
@@ -284,7 +285,7 @@ final class SagaView extends PersistentActor<Object, SagaView.Event, SagaIndex> 
     boolean isActive =
         sagas
             .findUnfinished(await.id())
-            .filter(story -> sagas.status(story) != SagaStatus.PARKED)
+            .filter(history -> sagas.status(history) != SagaStatus.PARKED)
             .isPresent();
     if (!isActive || waiters >= ensemble.settings().mostWaiting()) {
       return Effect().reply(await.replyTo(), sagas.get(await.id()));
@@ -300,7 +301,7 @@ final class SagaView extends PersistentActor<Object, SagaView.Event, SagaIndex> 
     boolean isStuck =
         sagas
             .findUnfinished(id)
-            .filter(story -> sagas.status(story) == SagaStatus.PARKED || isStalled(story))
+            .filter(history -> sagas.status(history) == SagaStatus.PARKED || isStalled(history))
             .isPresent();
     if (!isStuck) {
       return Effect().reply(abandon.replyTo(), refusal(sagas, id));
@@ -317,23 +318,23 @@ final class SagaView extends PersistentActor<Object, SagaView.Event, SagaIndex> 
   }
 
   /** An event from the future counts too: its publisher's clock was wrong. */
-  private boolean isStalled(Story story) {
-    return Duration.between(story.since(), node.wall().now()).abs().compareTo(STALLED_AFTER) > 0;
+  private boolean isStalled(SagaHistory history) {
+    return Duration.between(history.since(), node.wall().now()).abs().compareTo(STALLED_AFTER) > 0;
   }
 
   /** A parked saga resumes by itself when its version is registered, never by a command. */
   private OperatorReply refusal(SagaIndex sagas, RequestKey id) {
-    Optional<Story> story = sagas.find(id);
-    if (story.isEmpty()) {
+    Optional<SagaHistory> history = sagas.find(id);
+    if (history.isEmpty()) {
       return new NoSuchSaga(id);
     }
-    SagaStatus status = sagas.status(story.get());
+    SagaStatus status = sagas.status(history.get());
     return status == SagaStatus.PARKED
-        ? new NotRegistered(id, current.name(), story.get().version())
+        ? new NotRegistered(id, current.name(), history.get().version())
         : new NotParked(id, status);
   }
 
-  private boolean isFirst(Happened event) {
+  private boolean isFirst(DomainEvent event) {
     return event.what().equals(current.first());
   }
 

@@ -38,7 +38,7 @@ record Versions(Choreography current, List<Choreography> all) {
   }
 
   /** Returns the version of an event's saga. An event that names none belongs to version 1. */
-  Optional<Choreography> of(Happened event) {
+  Optional<Choreography> of(DomainEvent event) {
     return all.stream()
         .filter(
             it ->
@@ -49,8 +49,8 @@ record Versions(Choreography current, List<Choreography> all) {
   }
 
   /** Returns the version of a saga; empty if this node does not know it. */
-  Optional<Choreography> of(Story saga) {
-    return saga.events().stream().max(Comparator.comparing(Happened::version)).flatMap(this::of);
+  Optional<Choreography> of(SagaHistory saga) {
+    return saga.events().stream().max(Comparator.comparing(DomainEvent::version)).flatMap(this::of);
   }
 
   /** Returns the participants of any version. */

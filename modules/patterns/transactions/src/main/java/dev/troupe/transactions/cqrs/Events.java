@@ -34,7 +34,7 @@ public sealed interface Events {
   /** Returns the events after this offset, including future ones. */
   Source<EventEnvelope, NotUsed> live(ReadJournal journal, Offset after);
 
-  private static <Q> Q able(ReadJournal journal, Class<Q> query) {
+  private static <Q> Q require(ReadJournal journal, Class<Q> query) {
     if (!query.isInstance(journal)) {
       throw new IllegalStateException(
           "%s has no %s: name another journal (troupe.cqrs.read-journal)"
@@ -52,12 +52,12 @@ public sealed interface Events {
 
     @Override
     public Source<EventEnvelope, NotUsed> current(ReadJournal journal, Offset after) {
-      return able(journal, CurrentEventsByTagQuery.class).currentEventsByTag(tag, after);
+      return require(journal, CurrentEventsByTagQuery.class).currentEventsByTag(tag, after);
     }
 
     @Override
     public Source<EventEnvelope, NotUsed> live(ReadJournal journal, Offset after) {
-      return able(journal, EventsByTagQuery.class).eventsByTag(tag, after);
+      return require(journal, EventsByTagQuery.class).eventsByTag(tag, after);
     }
   }
 
@@ -70,14 +70,14 @@ public sealed interface Events {
 
     @Override
     public Source<EventEnvelope, NotUsed> current(ReadJournal journal, Offset after) {
-      return able(journal, CurrentEventsByPersistenceIdQuery.class)
+      return require(journal, CurrentEventsByPersistenceIdQuery.class)
           .currentEventsByPersistenceId(actor, next(after), Long.MAX_VALUE)
           .map(OfOne::numbered);
     }
 
     @Override
     public Source<EventEnvelope, NotUsed> live(ReadJournal journal, Offset after) {
-      return able(journal, EventsByPersistenceIdQuery.class)
+      return require(journal, EventsByPersistenceIdQuery.class)
           .eventsByPersistenceId(actor, next(after), Long.MAX_VALUE)
           .map(OfOne::numbered);
     }

@@ -55,16 +55,16 @@ final class Generations {
    *
    * @return all generations
    */
-  List<Generation> prepare(boolean anew) throws SQLException {
+  List<Generation> prepare(boolean isRebuild) throws SQLException {
     transact((connection, views) -> run(connection, TABLE.formatted(views)));
     var before = all();
     var last = before.stream().filter(it -> it.state() != State.REPLACED).toList();
     boolean isBuilding = last.stream().anyMatch(it -> isOurs(it) && it.state() == State.BUILDING);
-    if (isBuilding || !anew && !last.isEmpty() && isOurs(last.getLast())) {
+    if (isBuilding || !isRebuild && !last.isEmpty() && isOurs(last.getLast())) {
       return before;
     }
     int number = before.isEmpty() ? 1 : before.getLast().number() + 1;
-    var made =
+    var created =
         new Generation(
             projection.name(),
             number,
@@ -76,11 +76,11 @@ final class Generations {
     // Some databases commit DDL at once. A crash here leaves a schema that nothing refers to yet.
     transact(
         (connection, views) -> {
-          dropSchema(connection, made);
-          return run(connection, "CREATE SCHEMA " + quoted(connection, made.schema()));
+          dropSchema(connection, created);
+          return run(connection, "CREATE SCHEMA " + quoted(connection, created.schema()));
         });
     transact(
-        Optional.of(made),
+        Optional.of(created),
         Connection.TRANSACTION_READ_COMMITTED,
         (connection, views) -> {
           projection.create(connection);
@@ -92,11 +92,11 @@ final class Generations {
           return run(
               connection,
               "INSERT INTO %s (name, %s) VALUES (?, ?, ?, ?, ?, 0, '')".formatted(views, COLUMNS),
-              made.view(),
-              made.number(),
-              made.version(),
-              made.state().name(),
-              made.source());
+              created.view(),
+              created.number(),
+              created.version(),
+              created.state().name(),
+              created.source());
         });
     return all();
   }
@@ -136,7 +136,7 @@ final class Generations {
    * @param before the expected progress. The call fails if another process has changed it
    * @return the new progress, or a {@code REPLACED} generation if another one has taken over
    */
-  Generation apply(Projection maker, Generation before, List<EventEnvelope> events)
+  Generation apply(Projection builder, Generation before, List<EventEnvelope> events)
       throws SQLException {
     var after = before.with(events.size(), events.getLast().offset());
     return transact(
@@ -145,13 +145,13 @@ final class Generations {
         (connection, views) -> {
           for (EventEnvelope event : events) {
             try {
-              maker.apply(connection, event);
+              builder.apply(connection, event);
             } catch (SQLException | RuntimeException failure) {
               throw new SQLException(
                   "the projection %s (version %d) failed at event %d of %s: %s"
                       .formatted(
-                          maker.name(),
-                          maker.version(),
+                          builder.name(),
+                          builder.version(),
                           event.sequenceNr(),
                           event.persistenceId(),
                           failure),
@@ -186,17 +186,17 @@ final class Generations {
    * Makes a generation serve queries, if it has caught up with the serving one.
    *
    * @param built its state after it read all stored events
-   * @param aim the serving generation when that build started
+   * @param target the serving generation when that build started
    * @return its new state
    */
-  Generation takeOver(Generation built, Optional<Generation> aim) throws SQLException {
+  Generation takeOver(Generation built, Optional<Generation> target) throws SQLException {
     return transact(
         (connection, views) -> {
-          var present = all(connection, views).stream().filter(Generations::serves).findFirst();
-          if (present.isPresent() && present.get().source().equals(built.source())) {
-            boolean isBehind = built.isBehind(present.get());
-            if (built.isBehind(aim.orElse(built))
-                || !isBehind && built.events() < present.get().events()) {
+          var current = all(connection, views).stream().filter(Generations::serves).findFirst();
+          if (current.isPresent() && current.get().source().equals(built.source())) {
+            boolean isBehind = built.isBehind(current.get());
+            if (built.isBehind(target.orElse(built))
+                || !isBehind && built.events() < current.get().events()) {
               change(connection, views, built, State.INCOMPLETE);
               return built.in(State.INCOMPLETE);
             }
@@ -204,8 +204,8 @@ final class Generations {
               return built;
             }
           }
-          if (present.isPresent()
-              && change(connection, views, present.get(), State.REPLACED) == 0) {
+          if (current.isPresent()
+              && change(connection, views, current.get(), State.REPLACED) == 0) {
             return built; // the serving generation has just advanced
           }
           if (change(connection, views, built, State.SERVING) == 0) {
@@ -361,22 +361,22 @@ final class Generations {
       // level can no longer be set.
       boolean autoCommit = connection.getAutoCommit();
       connection.setAutoCommit(true);
-      String home = connection.getSchema();
-      int usual = connection.getTransactionIsolation();
+      String defaultSchema = connection.getSchema();
+      int defaultIsolation = connection.getTransactionIsolation();
       connection.setTransactionIsolation(isolation);
       if (of.isPresent()) {
         connection.setSchema(of.get().schema());
       }
       connection.setAutoCommit(false);
       try {
-        T done = work.in(connection, quoted(connection, home) + ".troupe_views");
+        T done = work.in(connection, quoted(connection, defaultSchema) + ".troupe_views");
         connection.commit();
         return done;
       } finally {
         connection.rollback(); // does nothing after a commit
         connection.setAutoCommit(true);
-        connection.setSchema(home);
-        connection.setTransactionIsolation(usual);
+        connection.setSchema(defaultSchema);
+        connection.setTransactionIsolation(defaultIsolation);
         connection.setAutoCommit(autoCommit);
       }
     }

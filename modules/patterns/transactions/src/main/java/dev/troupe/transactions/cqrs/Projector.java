@@ -45,18 +45,21 @@ final class Projector extends AbstractBehavior<Projector.Message> {
   /** A request to rebuild the view. */
   record Rebuild(boolean isReset, CompletableFuture<Done> begun) implements Message {}
 
-  private enum Next implements Message {
-    LOOK,
+  private enum Tick implements Message {
+    REFRESH,
     RELEASE
   }
 
-  private record Looked(
-      List<Generation> generations, List<Rebuild> orders, Optional<Throwable> failure)
+  private record Refreshed(
+      List<Generation> generations, List<Rebuild> rebuilds, Optional<Throwable> failure)
       implements Message {}
 
   /** The stream of a generation has stopped, because its build finished or something failed. */
-  private record Ended(
-      int generation, SharedKillSwitch feed, Optional<State> state, Optional<Throwable> failure)
+  private record StreamEnded(
+      int generation,
+      SharedKillSwitch killSwitch,
+      Optional<State> state,
+      Optional<Throwable> failure)
       implements Message {}
 
   private final NodeContext node;
@@ -69,12 +72,12 @@ final class Projector extends AbstractBehavior<Projector.Message> {
   private final ReadJournal journal;
 
   /** The running streams, by generation number. */
-  private final SortedMap<Integer, SharedKillSwitch> feeds = new TreeMap<>();
+  private final SortedMap<Integer, SharedKillSwitch> streams = new TreeMap<>();
 
-  private List<Rebuild> orders = new ArrayList<>();
+  private List<Rebuild> rebuilds = new ArrayList<>();
   private Optional<Generation> serving = Optional.empty();
-  private boolean isLooking;
-  private boolean looksAgain;
+  private boolean isRefreshing;
+  private boolean needsRefresh;
 
   static Behavior<Message> create(
       NodeContext node,
@@ -87,7 +90,7 @@ final class Projector extends AbstractBehavior<Projector.Message> {
             Behaviors.withTimers(
                 timers ->
                     new Projector(context, timers, node, settings, database, versions, blocking)
-                        .look()));
+                        .refresh()));
   }
 
   private Projector(
@@ -110,17 +113,17 @@ final class Projector extends AbstractBehavior<Projector.Message> {
     this.materializer = SystemMaterializer.get(system).materializer();
     this.journal =
         PersistenceQuery.get(system).getReadJournalFor(ReadJournal.class, settings.readJournal());
-    timers.startTimerWithFixedDelay(Next.RELEASE, Cursor.RELEASE_INTERVAL);
+    timers.startTimerWithFixedDelay(Tick.RELEASE, Cursor.RELEASE_INTERVAL);
   }
 
   @Override
   public Receive<Message> createReceive() {
     return newReceiveBuilder()
-        .onMessageEquals(Next.LOOK, this::look)
-        .onMessageEquals(Next.RELEASE, this::releaseIfCaughtUp)
-        .onMessage(Rebuild.class, this::order)
-        .onMessage(Looked.class, this::feed)
-        .onMessage(Ended.class, this::ended)
+        .onMessageEquals(Tick.REFRESH, this::refresh)
+        .onMessageEquals(Tick.RELEASE, this::releaseIfCaughtUp)
+        .onMessage(Rebuild.class, this::rebuild)
+        .onMessage(Refreshed.class, this::startStreams)
+        .onMessage(StreamEnded.class, this::ended)
         .onSignal(
             PostStop.class,
             stopped -> {
@@ -130,22 +133,22 @@ final class Projector extends AbstractBehavior<Projector.Message> {
         .build();
   }
 
-  private Projector order(Rebuild order) {
-    orders.add(order);
-    return look();
+  private Projector rebuild(Rebuild rebuild) {
+    rebuilds.add(rebuild);
+    return refresh();
   }
 
   /** Runs one at a time, or two calls could create generations with the same number. */
-  private Projector look() {
-    looksAgain = isLooking;
-    if (!isLooking) {
-      isLooking = true;
-      var now = orders;
-      orders = new ArrayList<>();
+  private Projector refresh() {
+    needsRefresh = isRefreshing;
+    if (!isRefreshing) {
+      isRefreshing = true;
+      var now = rebuilds;
+      rebuilds = new ArrayList<>();
       getContext()
           .pipeToSelf(
               blocking.call(() -> prepare(now)).thenCompose(this::withoutReplaced),
-              (found, failure) -> new Looked(found, now, Optional.ofNullable(failure)));
+              (found, failure) -> new Refreshed(found, now, Optional.ofNullable(failure)));
     }
     return this;
   }
@@ -174,31 +177,33 @@ final class Projector extends AbstractBehavior<Projector.Message> {
     return done.thenApply(last -> all.stream().filter(it -> it.state() != State.REPLACED).toList());
   }
 
-  private Projector feed(Looked looked) {
-    isLooking = false;
-    if (looked.failure().isPresent()) {
-      orders.addAll(looked.orders());
-      return pause(looked.failure().get());
+  private Projector startStreams(Refreshed refreshed) {
+    isRefreshing = false;
+    if (refreshed.failure().isPresent()) {
+      rebuilds.addAll(refreshed.rebuilds());
+      return pause(refreshed.failure().get());
     }
-    looked.orders().forEach(order -> order.begun().complete(Done.getInstance()));
-    if (looksAgain) {
-      return look();
+    refreshed.rebuilds().forEach(rebuild -> rebuild.begun().complete(Done.getInstance()));
+    if (needsRefresh) {
+      return refresh();
     }
-    var all = looked.generations();
+    var all = refreshed.generations();
     serving = all.stream().filter(it -> it.state() == State.SERVING).findFirst();
     for (Generation it : all) {
       if (versions.containsKey(it.version())
           && it.state() != State.INCOMPLETE
-          && !feeds.containsKey(it.number())) {
-        var feed = KillSwitches.shared(it.schema());
-        feeds.put(it.number(), feed);
+          && !streams.containsKey(it.number())) {
+        var killSwitch = KillSwitches.shared(it.schema());
+        streams.put(it.number(), killSwitch);
         getContext()
             .pipeToSelf(
-                it.state() == State.SERVING ? follow(it, feed) : build(it, serving, feed),
+                it.state() == State.SERVING
+                    ? follow(it, killSwitch)
+                    : build(it, serving, killSwitch),
                 (now, failure) ->
-                    new Ended(
+                    new StreamEnded(
                         it.number(),
-                        feed,
+                        killSwitch,
                         Optional.ofNullable(now).map(Generation::state),
                         Optional.ofNullable(failure)));
       }
@@ -206,8 +211,8 @@ final class Projector extends AbstractBehavior<Projector.Message> {
     return this;
   }
 
-  private Projector ended(Ended ended) {
-    if (!feeds.remove(ended.generation(), ended.feed())) {
+  private Projector ended(StreamEnded ended) {
+    if (!streams.remove(ended.generation(), ended.killSwitch())) {
       return this; // this actor stopped the stream itself
     }
     if (ended.failure().isPresent()) {
@@ -223,13 +228,14 @@ final class Projector extends AbstractBehavior<Projector.Message> {
                   ended.generation());
       default -> {} // it has more to read
     }
-    return look();
+    return refresh();
   }
 
   private void stop() {
-    feeds.forEach(
-        (number, feed) -> feed.abort(new CancellationException("the stream was stopped")));
-    feeds.clear();
+    streams.forEach(
+        (number, killSwitch) ->
+            killSwitch.abort(new CancellationException("the stream was stopped")));
+    streams.clear();
   }
 
   private Projector pause(Throwable failure) {
@@ -242,7 +248,7 @@ final class Projector extends AbstractBehavior<Projector.Message> {
             Guard.cause(failure) instanceof IllegalArgumentException
                 ? ". If the journal rejects the view's offset, call ReadModel.reset"
                 : "");
-    timers.startSingleTimer(Next.LOOK, settings.pause());
+    timers.startSingleTimer(Tick.REFRESH, settings.pause());
     return this;
   }
 
@@ -279,22 +285,22 @@ final class Projector extends AbstractBehavior<Projector.Message> {
                     .batch(
                         settings.batch(),
                         first -> new ArrayList<>(List.of(first)),
-                        (some, next) -> {
-                          some.add(next);
-                          return some;
+                        (batch, next) -> {
+                          batch.add(next);
+                          return batch;
                         })
-                    .scanAsync(it, (before, some) -> apply(projection, before, some))
+                    .scanAsync(it, (before, batch) -> apply(projection, before, batch))
                     .runWith(Sink.last(), materializer));
   }
 
   private CompletionStage<Generation> apply(
-      Projection projection, Generation before, List<EventEnvelope> some) {
+      Projection projection, Generation before, List<EventEnvelope> batch) {
     // The last event applied is known to be complete only when another one follows it.
-    boolean isComplete = !some.getFirst().offset().equals(before.seenTo());
+    boolean isComplete = !batch.getFirst().offset().equals(before.seenTo());
     return (isComplete
             ? release(before, before.seenTo())
             : CompletableFuture.completedStage(before))
-        .thenCompose(released -> blocking.call(() -> database.apply(projection, before, some)))
+        .thenCompose(released -> blocking.call(() -> database.apply(projection, before, batch)))
         .thenApply(
             now ->
                 switch (now.state()) {
@@ -320,7 +326,7 @@ final class Projector extends AbstractBehavior<Projector.Message> {
   /** A failure only makes the journal retain events until the next time. */
   private Projector releaseIfCaughtUp() {
     serving
-        .filter(it -> feeds.containsKey(it.number()))
+        .filter(it -> streams.containsKey(it.number()))
         .ifPresent(
             it -> {
               if (journal instanceof ConsumerOffsets log

@@ -34,6 +34,9 @@
  * adapter may split that event into parts that have not all arrived. The entries per key are
  * evicted as the offset moves on.
  *
+ * <p><b>In the source.</b> Start with {@code OutboxActor}. {@code OutboxState} is what it persists,
+ * and {@code OffsetTracker} decides how far the offset may move.
+ *
  * <p><b>Dead letters.</b> A message that is refused, or has used up its attempts, becomes a dead
  * letter. Later messages with the same key wait behind it until an operator redrives or drops it.
  * Other keys do not wait, until {@code troupe.outbox.max-waiting} messages have accumulated.

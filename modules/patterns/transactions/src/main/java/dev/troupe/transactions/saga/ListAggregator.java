@@ -4,7 +4,7 @@ import dev.troupe.transactions.saga.Saga.ListSagas;
 import dev.troupe.transactions.saga.Saga.Page;
 import dev.troupe.transactions.saga.Saga.Summary;
 import dev.troupe.transactions.saga.SagaShard.Message;
-import dev.troupe.transactions.saga.SagaShard.Told;
+import dev.troupe.transactions.saga.SagaShard.Routed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,26 +18,26 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 final class ListAggregator {
 
   /** A shard does not reply while it recovers. The client then gets no reply, and asks again. */
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  private static final Page TOO_LATE = new Page(List.of(), false, new TreeMap<>());
+  private static final Page TIMED_OUT = new Page(List.of(), false, new TreeMap<>());
 
   private ListAggregator() {}
 
-  static Behavior<Page> create(List<ActorRef<Message>> keepers, ListSagas query) {
+  static Behavior<Page> create(List<ActorRef<Message>> shards, ListSagas query) {
     return Behaviors.setup(
         context -> {
           var each = new ListSagas(query.status(), query.after(), query.limit(), context.getSelf());
-          keepers.forEach(keeper -> keeper.tell(new Told(each)));
-          context.setReceiveTimeout(PATIENCE, TOO_LATE);
+          shards.forEach(shard -> shard.tell(new Routed(each)));
+          context.setReceiveTimeout(TIMEOUT, TIMED_OUT);
           List<Page> pages = new ArrayList<>();
           return Behaviors.receiveMessage(
               page -> {
-                if (page == TOO_LATE) {
+                if (page == TIMED_OUT) {
                   return Behaviors.stopped();
                 }
                 pages.add(page);
-                if (pages.size() < keepers.size()) {
+                if (pages.size() < shards.size()) {
                   return Behaviors.same();
                 }
                 query.replyTo().tell(merged(pages, query.limit()));
@@ -54,8 +54,8 @@ final class ListAggregator {
             .flatMap(page -> page.sagas().stream())
             .sorted(Comparator.comparing(Summary::id, SagaTable.BY_ID))
             .toList();
-    int most = Math.clamp(limit, 0, Saga.MOST_PER_PAGE);
-    boolean more = sagas.size() > most || pages.stream().anyMatch(Page::more);
-    return new Page(List.copyOf(sagas.subList(0, Math.min(most, sagas.size()))), more, counts);
+    int pageSize = Math.clamp(limit, 0, Saga.MOST_PER_PAGE);
+    boolean more = sagas.size() > pageSize || pages.stream().anyMatch(Page::more);
+    return new Page(List.copyOf(sagas.subList(0, Math.min(pageSize, sagas.size()))), more, counts);
   }
 }

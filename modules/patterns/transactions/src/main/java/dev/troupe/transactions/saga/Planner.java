@@ -55,7 +55,7 @@ final class Planner {
   private List<Event> next(Progress saga) {
     return switch (saga.status()) {
       case RUNNING -> forward(saga);
-      case COMPENSATING -> back(saga);
+      case COMPENSATING -> backward(saga);
       case PARKED, COMPLETED, COMPENSATED, ABANDONED -> List.of();
     };
   }
@@ -83,10 +83,11 @@ final class Planner {
       return all(doing, step -> unknown(saga, step));
     }
     if (!failed.isEmpty()) {
-      boolean noWayBack = place > 0 || place == 0 && having(failed, StepStatus.REFUSED).isEmpty();
+      boolean cannotCompensate =
+          place > 0 || place == 0 && having(failed, StepStatus.REFUSED).isEmpty();
       return !doing.isEmpty()
           ? List.of()
-          : List.of(noWayBack ? parked(saga, failed) : turned(saga, why(failed)));
+          : List.of(cannotCompensate ? parked(saga, failed) : turned(saga, reason(failed)));
     }
     boolean untouched = steps.stream().allMatch(step -> step.request().isEmpty());
     boolean late = saga.pastDeadline() && place <= 0 && untouched;
@@ -96,7 +97,7 @@ final class Planner {
   }
 
   /** Compensates the stages in reverse order, including steps with an unknown outcome. */
-  private List<Event> back(Progress saga) {
+  private List<Event> backward(Progress saga) {
     for (Stage stage : definition.stages().reversed()) {
       List<StepProgress> steps =
           saga.of(stage).stream()
@@ -119,7 +120,7 @@ final class Planner {
 
   private Event act(Progress saga, StepProgress step) {
     var asked = definition.step(step.name());
-    return ask(
+    return request(
         saga,
         asked,
         asked.action(),
@@ -129,7 +130,7 @@ final class Planner {
 
   private Event undo(Progress saga, StepProgress step) {
     var asked = definition.step(step.name());
-    return ask(
+    return request(
         saga,
         asked,
         asked.undo().orElseThrow(),
@@ -141,17 +142,17 @@ final class Planner {
     Event of(RequestKey saga, String step, Request request, Instant at);
   }
 
-  private Event ask(
+  private Event request(
       Progress saga,
       Step step,
       Step.Action action,
       Decided decided,
-      Function<String, Event> impossible) {
+      Function<String, Event> onFailure) {
     Facts facts;
     try {
       facts = Objects.requireNonNull(action.request().apply(saga.known()), "the request is null");
     } catch (RuntimeException | AssertionError | LinkageError e) {
-      return impossible.apply(
+      return onFailure.apply(
           Saga.cut("the request for '%s' could not be built: %s".formatted(action.what(), e)));
     }
     var key = new RequestKey(client, ++sequence);
@@ -168,10 +169,10 @@ final class Planner {
   }
 
   private Event parked(Progress saga, List<StepProgress> failed) {
-    return new SagaParked(saga.id(), why(failed), now);
+    return new SagaParked(saga.id(), reason(failed), now);
   }
 
-  private static String why(List<StepProgress> failed) {
+  private static String reason(List<StepProgress> failed) {
     return Saga.cut(
         failed.stream()
             .map(step -> "%s %s: %s".formatted(step.name(), word(step.status()), step.note()))

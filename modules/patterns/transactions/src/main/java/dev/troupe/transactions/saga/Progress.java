@@ -144,20 +144,20 @@ public record Progress(
   }
 
   /** Returns the steps whose replies are awaited. */
-  List<StepProgress> underWay() {
-    return steps.stream().filter(step -> step.status().underWay()).toList();
+  List<StepProgress> inFlight() {
+    return steps.stream().filter(step -> step.status().inFlight()).toList();
   }
 
   /**
    * Returns the steps whose replies still matter: those in flight and, while the saga is parked,
    * those that timed out.
    */
-  List<StepProgress> answerable() {
+  List<StepProgress> awaitingReply() {
     if (status.ended()) {
       return List.of();
     }
     return steps.stream()
-        .filter(step -> step.status().underWay() || status == SagaStatus.PARKED && step.open())
+        .filter(step -> step.status().inFlight() || status == SagaStatus.PARKED && step.open())
         .toList();
   }
 

@@ -19,33 +19,33 @@ final class Recovery {
   /** A saga that waits for a slow participant gives up its permit after this time. */
   static final Duration PERMIT_TIMEOUT = Duration.ofSeconds(2);
 
-  private final int most;
+  private final int permits;
   private final Deque<RequestKey> waiting = new ArrayDeque<>();
-  private final SortedSet<RequestKey> goingOn = new TreeSet<>(SagaTable.BY_ID);
+  private final SortedSet<RequestKey> holders = new TreeSet<>(SagaTable.BY_ID);
 
   /**
-   * @param most the number of permits
+   * @param permits the number of permits
    */
-  Recovery(int most) {
-    this.most = most;
+  Recovery(int permits) {
+    this.permits = permits;
   }
 
-  void found(Collection<RequestKey> sagas) {
+  void enqueue(Collection<RequestKey> sagas) {
     waiting.addAll(sagas);
   }
 
   /** Hands out the free permits, and returns the sagas that got them. */
   List<RequestKey> next() {
     var next = new ArrayList<RequestKey>();
-    while (!waiting.isEmpty() && goingOn.size() < most) {
+    while (!waiting.isEmpty() && holders.size() < permits) {
       next.add(waiting.removeFirst());
-      goingOn.add(next.getLast());
+      holders.add(next.getLast());
     }
     return next;
   }
 
   /** Releases the permit of a saga, if it holds one. */
-  void over(RequestKey saga) {
-    goingOn.remove(saga);
+  void release(RequestKey saga) {
+    holders.remove(saga);
   }
 }

@@ -62,11 +62,11 @@ public record Retry(Duration patience, int attempts, Duration first, double fact
    * Returns the delay after a failed attempt.
    *
    * @param attempt its number, from 1
-   * @param draw a random number in [0, 1)
+   * @param jitter a random number in [0, 1)
    */
-  Duration delay(int attempt, double draw) {
+  Duration delay(int attempt, double jitter) {
     return new Backoff(SagaTimers.bounded(first), factor, SagaTimers.bounded(most), JITTER)
-        .delay(attempt, draw);
+        .delay(attempt, jitter);
   }
 
   private static void refuse(boolean bad, String name, Object value, String remedy) {

@@ -8,11 +8,11 @@ import java.util.List;
 sealed interface RetryDecision {
 
   /** Retry after this delay. */
-  record Again(Duration delay) implements RetryDecision {}
+  record RetryAfterDelay(Duration delay) implements RetryDecision {}
 
   /** That was the last attempt: persist these events. */
-  record GivenUp(List<Event> events) implements RetryDecision {}
+  record Exhausted(List<Event> events) implements RetryDecision {}
 
   /** Nothing: the reply has arrived, or a later attempt is in flight. */
-  record Passed() implements RetryDecision {}
+  record Obsolete() implements RetryDecision {}
 }

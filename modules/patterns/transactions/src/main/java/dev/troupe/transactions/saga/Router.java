@@ -8,7 +8,7 @@ import dev.troupe.transactions.saga.Saga.Command;
 import dev.troupe.transactions.saga.Saga.OfOne;
 import dev.troupe.transactions.saga.SagaShard.Message;
 import dev.troupe.transactions.saga.SagaShard.Offered;
-import dev.troupe.transactions.saga.SagaShard.Told;
+import dev.troupe.transactions.saga.SagaShard.Routed;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -23,9 +23,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 final class Router {
 
   private final NodeId self;
-  private final SagaHomes homes;
-  private final Shards.Numbers numbers;
-  private final List<ActorRef<Message>> keepers;
+  private final SagaHomes owners;
+  private final Shards.Layout layout;
+  private final List<ActorRef<Message>> shardActors;
 
   /** For each list of owners, the actors that receive commands that earlier lists did not claim. */
   private final List<Peers<Command>> entrances = new ArrayList<>();
@@ -33,17 +33,17 @@ final class Router {
   Router(
       ActorContext<?> context,
       NodeContext node,
-      SagaHomes homes,
-      Shards.Numbers numbers,
-      List<ActorRef<Message>> keepers) {
+      SagaHomes owners,
+      Shards.Layout layout,
+      List<ActorRef<Message>> shardActors) {
     this.self = node.id();
-    this.homes = homes;
-    this.numbers = numbers;
-    this.keepers = keepers;
-    int lists = homes.lists().size();
+    this.owners = owners;
+    this.layout = layout;
+    this.shardActors = shardActors;
+    int lists = owners.lists().size();
     for (int list = 0; list < lists; list++) {
       entrances.add(node.discovery().peers(key(list)));
-      homes
+      owners
           .lists()
           .get(list)
           .forEach(entrances.getLast()::find); // start discovery before the first command
@@ -63,7 +63,7 @@ final class Router {
   private Behavior<Command> entrance(int list) {
     return Behaviors.receiveMessage(
         command -> {
-          visit(list, (OfOne) command, numbers.of(((OfOne) command).id()));
+          visit(list, (OfOne) command, layout.of(((OfOne) command).id()));
           return Behaviors.same();
         });
   }
@@ -73,11 +73,11 @@ final class Router {
   }
 
   private void goTo(int list, OfOne command) {
-    NodeId home = homes.home(list, command.id());
-    if (entrances.size() == 1 || home.equals(self)) {
-      visit(list, command, numbers.of(command.id()));
+    NodeId owner = owners.owner(list, command.id());
+    if (entrances.size() == 1 || owner.equals(self)) {
+      visit(list, command, layout.of(command.id()));
     } else {
-      entrances.get(list).tell(home, command);
+      entrances.get(list).tell(owner, command);
     }
   }
 
@@ -87,9 +87,10 @@ final class Router {
       return;
     }
     var rest = shards.subList(1, shards.size());
-    boolean isLast = rest.isEmpty() && list >= homes.lists().size() - 1;
-    keepers
+    boolean isLast = rest.isEmpty() && list >= owners.lists().size() - 1;
+    shardActors
         .get(shards.getFirst())
-        .tell(isLast ? new Told(command) : new Offered(command, () -> visit(list, command, rest)));
+        .tell(
+            isLast ? new Routed(command) : new Offered(command, () -> visit(list, command, rest)));
   }
 }

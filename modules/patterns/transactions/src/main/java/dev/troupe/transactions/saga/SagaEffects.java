@@ -4,9 +4,9 @@ import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.Discovery;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.Peers;
-import dev.troupe.transactions.saga.RetryDecision.Again;
-import dev.troupe.transactions.saga.RetryDecision.GivenUp;
-import dev.troupe.transactions.saga.RetryDecision.Passed;
+import dev.troupe.transactions.saga.RetryDecision.Exhausted;
+import dev.troupe.transactions.saga.RetryDecision.Obsolete;
+import dev.troupe.transactions.saga.RetryDecision.RetryAfterDelay;
 import dev.troupe.transactions.saga.Saga.AwaitEnd;
 import dev.troupe.transactions.saga.Saga.CompensationDecided;
 import dev.troupe.transactions.saga.Saga.DeadlinePassed;
@@ -20,7 +20,7 @@ import dev.troupe.transactions.saga.Saga.SagaTurned;
 import dev.troupe.transactions.saga.Saga.StepDecided;
 import dev.troupe.transactions.saga.Saga.StepEvent;
 import dev.troupe.transactions.saga.Saga.StepRetried;
-import dev.troupe.transactions.saga.SagaShard.AttemptOver;
+import dev.troupe.transactions.saga.SagaShard.AttemptTimedOut;
 import dev.troupe.transactions.saga.SagaShard.DeadlineDue;
 import dev.troupe.transactions.saga.SagaShard.RetryDue;
 import java.time.Duration;
@@ -41,27 +41,27 @@ final class SagaEffects {
   private final Discovery discovery;
   private final SagaSettings settings;
   private final RandomGenerator jitter;
-  private final ActorRef<Participant.Reply> answers;
+  private final ActorRef<Participant.Reply> replies;
   private final SagaTimers timers;
   private final TreeMap<String, Peers<Participant.Perform>> participants = new TreeMap<>();
   private final Waiters waiting;
 
   /**
    * @param names the participants to discover
-   * @param answers receives their replies
+   * @param replies receives their replies
    */
   SagaEffects(
       NodeContext node,
       SagaSettings settings,
       List<String> names,
       RandomGenerator jitter,
-      ActorRef<Participant.Reply> answers,
+      ActorRef<Participant.Reply> replies,
       SagaTimers timers) {
     this.trace = new SagaTrace(node.trace());
     this.discovery = node.discovery();
     this.settings = settings;
     this.jitter = jitter;
-    this.answers = answers;
+    this.replies = replies;
     this.timers = timers;
     this.waiting = new Waiters(settings.mostWaiting());
     names.forEach(this::participant); // start discovery now, or the first request would be lost
@@ -89,7 +89,7 @@ final class SagaEffects {
         case StepRetried e -> requests.add(state.table().request(e.saga(), e.step()));
         case SagaResumed e -> requests.addAll(state.table().awaited(e.saga()));
         case SagaStarted e -> awaitDeadline(state, e.saga(), now);
-        case SagaParked e -> waiting.tell(state.table(), e.saga());
+        case SagaParked e -> waiting.notifyOf(state.table(), e.saga());
         case SagaAbandoned e -> end(state, e.saga());
         case SagaEnded e -> end(state, e.saga());
         case StepEvent e -> {} // a reply is only recorded
@@ -97,7 +97,7 @@ final class SagaEffects {
         case DeadlinePassed e -> {} // likewise
       }
     }
-    requests.forEach(key -> ask(state, key));
+    requests.forEach(key -> send(state, key));
   }
 
   /**
@@ -105,23 +105,23 @@ final class SagaEffects {
    *
    * @return whether a request was sent, so that a reply or a timeout will follow
    */
-  boolean goOn(SagaState state, RequestKey saga, Instant now) {
+  boolean resend(SagaState state, RequestKey saga, Instant now) {
     List<RequestKey> awaited = state.table().awaited(saga);
-    awaited.forEach(key -> ask(state, key));
+    awaited.forEach(key -> send(state, key));
     awaitDeadline(state, saga, now);
     return !awaited.isEmpty()
         && state.table().find(saga).filter(s -> s.status() != SagaStatus.PARKED).isPresent();
   }
 
   /** Sends or resends a request, unless its saga is parked. */
-  private void ask(SagaState state, RequestKey key) {
+  private void send(SagaState state, RequestKey key) {
     state
         .table()
         .asked(key)
-        .ifPresent(asked -> state.policy(asked).ifPresent(retry -> ask(asked, retry.patience())));
+        .ifPresent(asked -> state.policy(asked).ifPresent(retry -> send(asked, retry.patience())));
   }
 
-  private void ask(PendingRequest asked, Duration patience) {
+  private void send(PendingRequest asked, Duration timeout) {
     Request request = asked.request();
     var perform =
         new Participant.Perform(
@@ -130,15 +130,15 @@ final class SagaEffects {
             asked.name(),
             request.what(),
             request.facts(),
-            answers);
+            replies);
     String to = request.participant();
     participant(to).tell(settings.home(to), perform);
-    var over = new AttemptOver(request.key(), asked.step().attempts());
-    timers.start(request.key(), over, patience);
+    var timedOut = new AttemptTimedOut(request.key(), asked.step().attempts());
+    timers.start(request.key(), timedOut, timeout);
   }
 
   /** Cancels the timer of a request that has a final reply. */
-  void heard(RequestKey key) {
+  void replied(RequestKey key) {
     timers.cancel(key);
   }
 
@@ -147,19 +147,19 @@ final class SagaEffects {
     return state
         .table()
         .asked(key)
-        .map(asked -> attemptOver(state, key, asked.step().attempts(), now))
+        .map(asked -> attemptTimedOut(state, key, asked.step().attempts(), now))
         .orElse(List.of());
   }
 
   /** Schedules a retry, unless the attempt was the last. */
-  List<Event> attemptOver(SagaState state, RequestKey key, int attempt, Instant now) {
-    return switch (state.attemptOver(key, attempt, jitter.nextDouble(), now)) {
-      case Again(var delay) -> {
+  List<Event> attemptTimedOut(SagaState state, RequestKey key, int attempt, Instant now) {
+    return switch (state.attemptTimedOut(key, attempt, jitter.nextDouble(), now)) {
+      case RetryAfterDelay(var delay) -> {
         timers.start(key, new RetryDue(key), delay);
         yield List.of();
       }
-      case GivenUp(var events) -> events;
-      case Passed() -> List.of();
+      case Exhausted(var events) -> events;
+      case Obsolete() -> List.of();
     };
   }
 
@@ -182,12 +182,12 @@ final class SagaEffects {
         .forEach(saga -> awaitDeadline(state, saga.id(), now));
   }
 
-  void await(SagaState state, AwaitEnd question) {
-    waiting.add(state.table(), question);
+  void await(SagaState state, AwaitEnd request) {
+    waiting.add(state.table(), request);
   }
 
   private void end(SagaState state, RequestKey saga) {
     timers.cancel(new DeadlineDue(saga));
-    waiting.tell(state.table(), saga);
+    waiting.notifyOf(state.table(), saga);
   }
 }

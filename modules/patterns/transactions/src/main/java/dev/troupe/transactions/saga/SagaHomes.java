@@ -31,11 +31,11 @@ public record SagaHomes(List<List<NodeId>> lists) {
    * list finds it.
    */
   public NodeId first(RequestKey saga) {
-    return home(0, saga);
+    return owner(0, saga);
   }
 
   /** Locates stored sagas, so it must give the same result on every JVM and in every release. */
-  NodeId home(int list, RequestKey saga) {
+  NodeId owner(int list, RequestKey saga) {
     List<NodeId> homes = lists.get(list);
     return homes.get(Math.floorMod(saga.client().hashCode(), homes.size()));
   }

@@ -19,7 +19,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 public final class SagaOrchestrator {
 
   /** A {@link ListAggregator} has stopped. If it failed, its client times out and asks again. */
-  private record Listed() {}
+  private record AggregatorStopped() {}
 
   private SagaOrchestrator() {}
 
@@ -48,8 +48,8 @@ public final class SagaOrchestrator {
               shards.tell(new Shards.Use(settings.shards(), homes, context.getSelf().narrow()));
               return Behaviors.receive(Object.class)
                   .onMessage(
-                      Shards.Numbers.class,
-                      numbers -> open(node, settings, definitions, homes, numbers))
+                      Shards.Layout.class,
+                      layout -> open(node, settings, definitions, homes, layout))
                   .onSignal(ChildFailed.class, SagaOrchestrator::fail)
                   .build();
             })
@@ -61,19 +61,19 @@ public final class SagaOrchestrator {
       SagaSettings settings,
       Definitions definitions,
       SagaHomes homes,
-      Shards.Numbers numbers) {
+      Shards.Layout layout) {
     return Behaviors.setup(
         context -> {
-          List<ActorRef<Message>> keepers = new ArrayList<>();
-          for (int shard = 0; shard < numbers.keepers(); shard++) {
-            var keeper = SagaShard.create(node, settings, definitions, shard);
-            keepers.add(context.spawn(keeper, "keeper-" + shard));
-            context.watch(keepers.getLast());
+          List<ActorRef<Message>> shardActors = new ArrayList<>();
+          for (int shard = 0; shard < layout.shardCount(); shard++) {
+            var child = SagaShard.create(node, settings, definitions, shard);
+            shardActors.add(context.spawn(child, "keeper-" + shard));
+            context.watch(shardActors.getLast());
           }
-          var router = new Router(context, node, homes, numbers, keepers);
+          var router = new Router(context, node, homes, layout, shardActors);
           node.discovery().announce(Saga.KEY, context.getSelf().narrow());
           return Behaviors.receive(Object.class)
-              .onMessage(Listed.class, listed -> Behaviors.same())
+              .onMessage(AggregatorStopped.class, listed -> Behaviors.same())
               .onMessage(
                   Command.class,
                   command -> {
@@ -81,8 +81,8 @@ public final class SagaOrchestrator {
                       case Saga.OfOne c -> router.route(c);
                       case ListSagas c ->
                           context.watchWith(
-                              context.spawnAnonymous(ListAggregator.create(keepers, c)),
-                              new Listed());
+                              context.spawnAnonymous(ListAggregator.create(shardActors, c)),
+                              new AggregatorStopped());
                     }
                     return Behaviors.same();
                   })
@@ -92,8 +92,8 @@ public final class SagaOrchestrator {
   }
 
   /** Keeps the cause, which the node reports when it exits. */
-  private static Behavior<Object> fail(ChildFailed keeper) {
-    throw new IllegalStateException(keeper.getRef().path() + " failed", keeper.cause());
+  private static Behavior<Object> fail(ChildFailed child) {
+    throw new IllegalStateException(child.getRef().path() + " failed", child.cause());
   }
 
   /** Locates stored sagas, so it must give the same result on every JVM and in every release. */

@@ -37,16 +37,16 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Event, SagaStat
   sealed interface Message {}
 
   /** A command from the orchestrator. */
-  record Told(Saga.Command command) implements Message {}
+  record Routed(Saga.Command command) implements Message {}
 
   /** A command that this shard handles only if it knows the saga. */
   record Offered(Saga.OfOne command, Runnable otherwise) implements Message {}
 
   /** A participant's reply. */
-  record Answered(Participant.Reply reply) implements Message {}
+  record Replied(Participant.Reply reply) implements Message {}
 
   /** An attempt has timed out. */
-  record AttemptOver(RequestKey key, int attempt) implements Message {}
+  record AttemptTimedOut(RequestKey key, int attempt) implements Message {}
 
   record RetryDue(RequestKey key) implements Message {}
 
@@ -128,7 +128,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Event, SagaStat
             settings,
             definitions.participants(),
             node.random("saga-" + shard),
-            context.messageAdapter(Participant.Reply.class, Answered::new),
+            context.messageAdapter(Participant.Reply.class, Replied::new),
             timers);
     this.began = node.wall().now();
     this.beganNanos = node.monotonic().nanos();
@@ -159,8 +159,8 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Event, SagaStat
         RecoveryCompleted.instance(),
         state -> {
           effects.awaitFutureDeadlines(state, now());
-          recovery.found(state.table().live());
-          goOn();
+          recovery.enqueue(state.table().live());
+          grantPermits();
         });
   }
 
@@ -177,44 +177,46 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Event, SagaStat
   private Effect<Event, SagaState> handle(SagaState state, Message message) {
     Instant now = now();
     return switch (message) {
-      case Told(var command) -> obey(state, command, now);
+      case Routed(var command) -> handleCommand(state, command, now);
       case Offered(var command, var otherwise) ->
           state.knows(command)
-              ? obey(state, command, now)
+              ? handleCommand(state, command, now)
               : Effect().none().thenRun(otherwise::run);
-      case Answered(Participant.Overloaded(var key)) -> {
+      case Replied(Participant.Overloaded(var key)) -> {
         Optional<RequestKey> saga = saga(state, key);
-        yield carryOut(effects.overloaded(state, key, now)).thenRun(s -> over(saga));
+        yield persistAndRun(effects.overloaded(state, key, now)).thenRun(s -> releasePermit(saga));
       }
-      case Answered(var reply) -> {
+      case Replied(var reply) -> {
         Optional<RequestKey> saga = saga(state, reply.key());
-        effects.heard(reply.key());
-        yield carryOut(state.answered(reply, now)).thenRun(s -> over(saga));
+        effects.replied(reply.key());
+        yield persistAndRun(state.answered(reply, now)).thenRun(s -> releasePermit(saga));
       }
-      case AttemptOver(var key, var attempt) -> {
+      case AttemptTimedOut(var key, var attempt) -> {
         Optional<RequestKey> saga = saga(state, key);
-        yield carryOut(effects.attemptOver(state, key, attempt, now)).thenRun(s -> over(saga));
+        yield persistAndRun(effects.attemptTimedOut(state, key, attempt, now))
+            .thenRun(s -> releasePermit(saga));
       }
-      case RetryDue(var key) -> carryOut(state.retry(key, now));
+      case RetryDue(var key) -> persistAndRun(state.retry(key, now));
       case DeadlineDue(var saga) ->
-          carryOut(state.deadline(saga, now))
+          persistAndRun(state.deadline(saga, now))
               .thenRun(
                   s -> {
                     effects.awaitDeadline(s, saga, now);
-                    over(Optional.of(saga));
+                    releasePermit(Optional.of(saga));
                   });
       case Recovered(var saga) ->
-          carryOut(state.recovered(saga, now))
+          persistAndRun(state.recovered(saga, now))
               .thenRun(
                   s -> {
-                    boolean waits = effects.goOn(s, saga, now);
+                    boolean waits = effects.resend(s, saga, now);
                     if (waits) {
                       var expired = new PermitExpired(saga);
                       timers.start(expired, expired, permitTimeout);
                     }
-                    over(Optional.of(saga).filter(it -> !waits));
+                    releasePermit(Optional.of(saga).filter(it -> !waits));
                   });
-      case PermitExpired(var saga) -> Effect().none().thenRun(s -> over(Optional.of(saga)));
+      case PermitExpired(var saga) ->
+          Effect().none().thenRun(s -> releasePermit(Optional.of(saga)));
       case TimerContinues(var key, var due, var left) ->
           Effect().none().thenRun(s -> timers.start(key, due, left));
     };
@@ -225,16 +227,17 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Event, SagaStat
   }
 
   /** Releases the recovery permit of a saga, if it holds one. */
-  private void over(Optional<RequestKey> saga) {
-    saga.ifPresent(recovery::over);
-    goOn();
+  private void releasePermit(Optional<RequestKey> saga) {
+    saga.ifPresent(recovery::release);
+    grantPermits();
   }
 
-  private void goOn() {
+  private void grantPermits() {
     recovery.next().forEach(saga -> self.tell(new Recovered(saga)));
   }
 
-  private Effect<Event, SagaState> obey(SagaState state, Saga.Command command, Instant now) {
+  private Effect<Event, SagaState> handleCommand(
+      SagaState state, Saga.Command command, Instant now) {
     return switch (command) {
       case Start c -> answer(state.start(c, now), c.replyTo());
       case Resume c -> answer(state.resume(c, now), c.replyTo());
@@ -246,11 +249,11 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Event, SagaStat
   }
 
   private <R> Effect<Event, SagaState> answer(Decision<R> decision, ActorRef<R> replyTo) {
-    return carryOut(decision.events()).thenRun(state -> replyTo.tell(decision.reply()));
+    return persistAndRun(decision.events()).thenRun(state -> replyTo.tell(decision.reply()));
   }
 
   /** Nothing is sent before its decision is persisted. */
-  private EffectBuilder<Event, SagaState> carryOut(List<Event> events) {
+  private EffectBuilder<Event, SagaState> persistAndRun(List<Event> events) {
     return Effect().persist(events).thenRun(state -> effects.run(state, events, now()));
   }
 }

@@ -142,18 +142,18 @@ final class SagaState {
    * Handles an attempt that timed out or got {@code Overloaded}.
    *
    * @param attempt its number
-   * @param draw the jitter, a random number in [0, 1)
+   * @param jitter the jitter, a random number in [0, 1)
    */
-  RetryDecision attemptOver(RequestKey key, int attempt, double draw, Instant now) {
+  RetryDecision attemptTimedOut(RequestKey key, int attempt, double jitter, Instant now) {
     Optional<PendingRequest> awaited =
         table.asked(key).filter(asked -> asked.step().attempts() == attempt);
     Optional<Retry> policy = awaited.flatMap(this::policy);
     if (policy.isEmpty()) {
-      return new RetryDecision.Passed();
+      return new RetryDecision.Obsolete();
     }
-    return attempt < policy.get().attempts() && !inVain(awaited.get())
-        ? new RetryDecision.Again(policy.get().delay(attempt, draw))
-        : new RetryDecision.GivenUp(follow(awaited.get(), awaited.get().unanswered(now)));
+    return attempt < policy.get().attempts() && !isCompensatedAnyway(awaited.get())
+        ? new RetryDecision.RetryAfterDelay(policy.get().delay(attempt, jitter))
+        : new RetryDecision.Exhausted(follow(awaited.get(), awaited.get().unanswered(now)));
   }
 
   /** Handles the end of a backoff. */
@@ -163,7 +163,7 @@ final class SagaState {
       return List.of();
     }
     PendingRequest asked = awaited.get();
-    return inVain(asked)
+    return isCompensatedAnyway(asked)
         ? follow(asked, asked.unanswered(now))
         : List.of(new StepRetried(asked.id(), asked.name(), asked.step().attempts() + 1, now));
   }
@@ -182,7 +182,7 @@ final class SagaState {
   /**
    * Returns whether a parallel step has failed, so that the saga is compensated whatever the reply.
    */
-  private boolean inVain(PendingRequest asked) {
+  private boolean isCompensatedAnyway(PendingRequest asked) {
     return asked.isAction()
         && asked.saga().steps().stream().anyMatch(StepProgress::failed)
         && definition(asked.saga()).filter(d -> d.place(asked.name()) < 0).isPresent();

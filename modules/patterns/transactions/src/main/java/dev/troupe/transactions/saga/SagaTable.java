@@ -24,20 +24,20 @@ final class SagaTable {
   static final Comparator<RequestKey> BY_ID =
       Comparator.comparing(RequestKey::client).thenComparingLong(RequestKey::sequence);
 
-  private record Place(RequestKey saga, String step) {}
+  private record StepId(RequestKey saga, String step) {}
 
-  private final int mostEnded;
+  private final int maxFinished;
   private final NavigableMap<RequestKey, Progress> sagas = new TreeMap<>(BY_ID);
   private final NavigableMap<SagaStatus, Long> counts = new TreeMap<>();
   private final SequencedSet<RequestKey> ended = new LinkedHashSet<>();
-  private final NavigableMap<Long, Place> awaited = new TreeMap<>();
+  private final NavigableMap<Long, StepId> awaited = new TreeMap<>();
   private long sequence;
 
   /**
-   * @param mostEnded the number of finished sagas to retain; the oldest is evicted
+   * @param maxFinished the number of finished sagas to retain; the oldest is evicted
    */
-  SagaTable(int mostEnded) {
-    this.mostEnded = mostEnded;
+  SagaTable(int maxFinished) {
+    this.maxFinished = maxFinished;
   }
 
   void apply(Event event) {
@@ -51,7 +51,7 @@ final class SagaTable {
     enter(after);
     if (after.status().ended()) {
       ended.add(after.id());
-      while (ended.size() > mostEnded) {
+      while (ended.size() > maxFinished) {
         leave(sagas.remove(ended.removeFirst()));
       }
     }
@@ -63,12 +63,13 @@ final class SagaTable {
     for (StepProgress step : saga.steps()) {
       sequence = Math.max(sequence, step.request().map(r -> r.key().sequence()).orElse(0L));
     }
-    saga.answerable().forEach(step -> awaited.put(number(step), new Place(saga.id(), step.name())));
+    saga.awaitingReply()
+        .forEach(step -> awaited.put(number(step), new StepId(saga.id(), step.name())));
   }
 
   private void leave(Progress saga) {
     counts.computeIfPresent(saga.status(), (status, n) -> n == 1 ? null : n - 1);
-    saga.answerable().forEach(step -> awaited.remove(number(step)));
+    saga.awaitingReply().forEach(step -> awaited.remove(number(step)));
   }
 
   private static long number(StepProgress asked) {
@@ -99,7 +100,7 @@ final class SagaTable {
   /** Returns the keys of the pending requests of a saga. */
   List<RequestKey> awaited(RequestKey saga) {
     return find(saga).stream()
-        .flatMap(found -> found.underWay().stream())
+        .flatMap(found -> found.inFlight().stream())
         .map(step -> step.request().orElseThrow().key())
         .toList();
   }

@@ -18,27 +18,27 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
  * where it started and is looked up under all of them. Otherwise it would stall, or a duplicate
  * start would run it twice.
  */
-final class Shards extends EventSourcedBehavior<Shards.Use, ShardsSet, Shards.Numbers> {
+final class Shards extends EventSourcedBehavior<Shards.Use, ShardsSet, Shards.Layout> {
 
   /** Sets the layout for new sagas. Answered when that is persisted. */
-  record Use(int shards, SagaHomes homes, ActorRef<Numbers> replyTo) {}
+  record Use(int shards, SagaHomes owners, ActorRef<Layout> replyTo) {}
 
   /**
    * @param all the numbers of shards; the last is the current one
-   * @param homes the lists of owners; empty while there is only one
+   * @param owners the lists of owners; empty while there is only one
    */
-  record Numbers(List<Integer> all, List<List<NodeId>> homes) {
+  record Layout(List<Integer> all, List<List<NodeId>> owners) {
 
-    Numbers with(ShardsSet next) {
+    Layout with(ShardsSet next) {
       var former = next.keepsFormer() ? all.stream() : Stream.<Integer>empty();
-      return new Numbers(Stream.concat(former, Stream.of(next.shards())).toList(), next.homes());
+      return new Layout(Stream.concat(former, Stream.of(next.shards())).toList(), next.homes());
     }
 
     boolean isAt(ShardsSet set) {
-      return !all.isEmpty() && all.getLast() == set.shards() && homes.equals(set.homes());
+      return !all.isEmpty() && all.getLast() == set.shards() && owners.equals(set.homes());
     }
 
-    int keepers() {
+    int shardCount() {
       return Collections.max(all);
     }
 
@@ -57,23 +57,23 @@ final class Shards extends EventSourcedBehavior<Shards.Use, ShardsSet, Shards.Nu
   }
 
   @Override
-  public Numbers emptyState() {
-    return new Numbers(List.of(), List.of());
+  public Layout emptyState() {
+    return new Layout(List.of(), List.of());
   }
 
   @Override
-  public EventHandler<Numbers, ShardsSet> eventHandler() {
-    return Numbers::with;
+  public EventHandler<Layout, ShardsSet> eventHandler() {
+    return Layout::with;
   }
 
   @Override
-  public CommandHandler<Use, ShardsSet, Numbers> commandHandler() {
+  public CommandHandler<Use, ShardsSet, Layout> commandHandler() {
     return (before, use) -> {
-      var lists = use.homes().lists();
-      if (Collections.indexOfSubList(lists, before.homes()) != 0) {
+      var lists = use.owners().lists();
+      if (Collections.indexOfSubList(lists, before.owners()) != 0) {
         throw new SettingsException(
             "the lists of owner nodes are %s, with which some sagas would start twice: the lists must begin with %s"
-                .formatted(lists, before.homes()));
+                .formatted(lists, before.owners()));
       }
       var next = new ShardsSet(use.shards(), true, lists.size() == 1 ? List.of() : lists);
       return (before.isAt(next) ? Effect().none() : Effect().persist(next))

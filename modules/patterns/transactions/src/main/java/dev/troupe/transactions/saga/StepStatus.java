@@ -18,7 +18,7 @@ public enum StepStatus {
   COMPENSATED;
 
   /** Returns whether a reply is awaited. */
-  boolean underWay() {
+  boolean inFlight() {
     return this == DOING || this == COMPENSATING;
   }
 }

@@ -12,36 +12,36 @@ import org.apache.pekko.actor.typed.ActorRef;
 /** The clients that await the outcome of a saga. Not persisted: they ask again after a crash. */
 final class Waiters {
 
-  private final int most;
+  private final int maxWaiters;
   private final TreeMap<RequestKey, List<ActorRef<GetReply>>> clients =
       new TreeMap<>(SagaTable.BY_ID);
   private int size;
 
   /**
-   * @param most the maximum number of waiters; any further one is answered at once
+   * @param maxWaiters the maximum number of waiters; any further one is answered at once
    */
-  Waiters(int most) {
-    this.most = most;
+  Waiters(int maxWaiters) {
+    this.maxWaiters = maxWaiters;
   }
 
-  void add(SagaTable table, AwaitEnd question) {
-    boolean goesOn = table.find(question.id()).filter(Waiters::goesOn).isPresent();
-    if (goesOn && size < most) {
-      clients.computeIfAbsent(question.id(), id -> new ArrayList<>()).add(question.replyTo());
+  void add(SagaTable table, AwaitEnd request) {
+    boolean isActive = table.find(request.id()).filter(Waiters::isActive).isPresent();
+    if (isActive && size < maxWaiters) {
+      clients.computeIfAbsent(request.id(), id -> new ArrayList<>()).add(request.replyTo());
       size++;
     } else {
-      question.replyTo().tell(table.get(question.id()));
+      request.replyTo().tell(table.get(request.id()));
     }
   }
 
   /** Answers the waiters of a saga that has finished or is parked. */
-  void tell(SagaTable table, RequestKey saga) {
-    List<ActorRef<GetReply>> told = Optional.ofNullable(clients.remove(saga)).orElse(List.of());
-    size -= told.size();
-    told.forEach(client -> client.tell(table.get(saga)));
+  void notifyOf(SagaTable table, RequestKey saga) {
+    List<ActorRef<GetReply>> waiters = Optional.ofNullable(clients.remove(saga)).orElse(List.of());
+    size -= waiters.size();
+    waiters.forEach(client -> client.tell(table.get(saga)));
   }
 
-  private static boolean goesOn(Progress saga) {
+  private static boolean isActive(Progress saga) {
     return !saga.status().ended() && saga.status() != SagaStatus.PARKED;
   }
 }

@@ -11,7 +11,6 @@ import dev.troupe.transactions.twophase.Decision.Commit;
 import dev.troupe.transactions.twophase.Decision.Decided;
 import dev.troupe.transactions.twophase.Decision.Find;
 import dev.troupe.transactions.twophase.Decision.Reply;
-import dev.troupe.transactions.twophase.Decision.Resolve;
 import dev.troupe.transactions.twophase.Decision.Undecided;
 import dev.troupe.transactions.twophase.Participant.No;
 import dev.troupe.transactions.twophase.Participant.Prepare;
@@ -72,8 +71,8 @@ final class Coordinator extends AbstractBehavior<Coordinator.Message> {
   private final List<Order> unsent;
   private final SortedMap<NodeId, SortedMap<String, String>> prepared = new TreeMap<>();
 
-  /** See {@link Commit#count}. */
-  private long count;
+  /** See {@link Commit#undecidedAt}. */
+  private long undecidedAt;
 
   private boolean isDeciding;
 
@@ -148,8 +147,8 @@ final class Coordinator extends AbstractBehavior<Coordinator.Message> {
   private Behavior<Message> receive(Message message) {
     switch (message) {
       case GroupReplied(Outcome.Answered<Reply>(Undecided(long newest, long expired))) -> {
-        count = Math.min(newest, request.ticket().map(Ticket::value).orElse(newest));
-        if (count < expired) {
+        undecidedAt = Math.min(newest, request.ticket().map(Ticket::value).orElse(newest));
+        if (undecidedAt < expired) {
           return reply(TwoPhase.Unknown.EXPIRED);
         }
         trace("transaction-began");
@@ -167,7 +166,7 @@ final class Coordinator extends AbstractBehavior<Coordinator.Message> {
         prepared.put(by, values);
         if (prepared.size() == request.orders().size() && !isDeciding) {
           trace("transaction-promised");
-          decide(new Commit(request.transaction(), attempt, names(), count));
+          decide(new Commit(request.transaction(), attempt, names(), undecidedAt));
         }
       }
       case Voted(No(NodeId by, String reason)) -> abort(by + ": " + reason);
@@ -203,11 +202,11 @@ final class Coordinator extends AbstractBehavior<Coordinator.Message> {
   private void abort(String reason) {
     if (!isDeciding) {
       announce(false);
-      decide(new Resolve(request.transaction(), reason));
+      decide(Decision.abort(request.transaction(), reason));
     }
   }
 
-  private void decide(Decision.Order proposal) {
+  private void decide(Decision.Request proposal) {
     isDeciding = true;
     timers.cancelAll();
     ask(proposal);
@@ -218,7 +217,7 @@ final class Coordinator extends AbstractBehavior<Coordinator.Message> {
     boolean isMine = decision.commits(attempt);
     announce(isMine);
     if (decision.aborted()) {
-      return reply(new TwoPhase.Aborted(decision.why()));
+      return reply(new TwoPhase.Aborted(decision.reason()));
     }
     return reply(
         hasSameOrders(decision.attempt())
@@ -245,8 +244,8 @@ final class Coordinator extends AbstractBehavior<Coordinator.Message> {
     return Behaviors.stopped();
   }
 
-  private void ask(Decision.Order order) {
-    group.tell(new Asked<>(order, settings.patience(), replies));
+  private void ask(Decision.Request query) {
+    group.tell(new Asked<>(query, settings.patience(), replies));
   }
 
   private void trace(String event) {

@@ -1,5 +1,6 @@
 package dev.troupe.transactions.twophase;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Ask.Change;
@@ -8,7 +9,8 @@ import org.apiguardian.api.API;
 
 /**
  * The protocol of the group that records decisions. The first decision on a transaction is final.
- * The names of these records and their fields are a stored format.
+ * The names of these records are a stored format, and so are their field names, given by {@code
+ * JsonProperty} where they differ.
  *
  * <p>An <em>attempt</em> is one run of the protocol by one coordinator. A client's retry of a
  * transaction is a new attempt, and at most one attempt commits.
@@ -18,43 +20,59 @@ public final class Decision {
 
   private Decision() {}
 
-  /** A request to the group. Unrelated to {@link TwoPhase.Order}. */
-  public sealed interface Order extends Ask<Reply> {}
+  /** A request to the group. */
+  public sealed interface Request extends Ask<Reply> {}
 
   /** A reply of the group. */
   public sealed interface Reply {}
 
   /** Looks up the decision on a transaction. */
-  public record Find(String transaction) implements Order {}
+  public record Find(String transaction) implements Request {}
 
   /**
    * The group has no decision on the transaction.
    *
-   * @param count the number of the newest decision
-   * @param forgotten the number of the newest expired decision
+   * @param newest the number of the newest decision
+   * @param newestExpired the number of the newest expired decision
    */
-  public record Undecided(long count, long forgotten) implements Reply {}
+  public record Undecided(
+      @JsonProperty("count") long newest, @JsonProperty("forgotten") long newestExpired)
+      implements Reply {}
 
   /**
    * Commits the transaction, unless it is already decided.
    *
    * @param attempt the attempt that all participants have prepared
-   * @param count a value of {@link Undecided#count} from before the first prepare. If a newer
-   *     decision has expired, it may have been on this transaction, which is then aborted
+   * @param undecidedAt a value of {@link Undecided#newest} from before the first prepare. If a
+   *     newer decision has expired, it may have been on this transaction, which is then aborted
    */
-  public record Commit(String transaction, String attempt, List<String> participants, long count)
-      implements Order, Change<Reply> {}
-
-  /** Aborts the transaction, unless it is already decided. */
-  public record Resolve(String transaction, String why) implements Order, Change<Reply> {}
+  public record Commit(
+      String transaction,
+      String attempt,
+      List<String> participants,
+      @JsonProperty("count") long undecidedAt)
+      implements Request, Change<Reply> {}
 
   /**
-   * The decision on a transaction.
-   *
-   * @param attempt the one attempt that committed; empty if the transaction aborted
-   * @param why the reason of an abort
+   * Returns a request that aborts the transaction, unless it is already decided. Either way the
+   * reply is the decision, so an in-doubt participant sends this to learn it.
    */
-  public record Decided(String transaction, String attempt, String why) implements Reply {
+  static Resolve abort(String transaction, String reason) {
+    return new Resolve(transaction, reason);
+  }
+
+  /** The stored form of {@link #abort}. */
+  public record Resolve(String transaction, @JsonProperty("why") String reason)
+      implements Request, Change<Reply> {}
+
+  /**
+   * The decision on a transaction: either {@link #commit} or {@link #abort}.
+   *
+   * @param attempt the one attempt that committed; stored as empty for an abort
+   * @param reason the reason of an abort
+   */
+  public record Decided(String transaction, String attempt, @JsonProperty("why") String reason)
+      implements Reply {
 
     static Decided commit(String transaction, String attempt) {
       return new Decided(transaction, attempt, "");
@@ -64,7 +82,8 @@ public final class Decision {
       return new Decided(transaction, "", reason);
     }
 
-    boolean aborted() {
+    /** Returns whether no attempt of the transaction commits. */
+    public boolean aborted() {
       return attempt.isEmpty();
     }
 
@@ -82,7 +101,7 @@ public final class Decision {
 
   /** The participant has durably applied these commits, and will not ask about them again. */
   public record AcknowledgeAttempts(String participant, List<Applied> commits)
-      implements Order, Change<Reply> {
+      implements Request, Change<Reply> {
 
     @Override
     public int requiredFeatureLevel() {
@@ -98,7 +117,7 @@ public final class Decision {
    * for a newer transaction with the same name.
    */
   public record Acknowledge(String participant, List<String> transactions)
-      implements Order, Change<Reply> {}
+      implements Request, Change<Reply> {}
 
   /** The reply to {@link Acknowledge}. */
   public record Noted(List<String> transactions) implements Reply {}

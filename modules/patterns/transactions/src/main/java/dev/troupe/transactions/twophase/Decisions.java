@@ -1,5 +1,6 @@
 package dev.troupe.transactions.twophase;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Ask.Change;
 import dev.troupe.consensus.state.CborForm;
@@ -25,33 +26,34 @@ import org.pcollections.TreePMap;
 
 /**
  * The replicated state of the group that records decisions. Decisions are numbered in order. One
- * expires when it is older than the TTL and all its participants have acknowledged it. The
- * component names are a stored format.
+ * expires when it is older than the TTL and all its participants have acknowledged it. The field
+ * names are a stored format, given by {@code JsonProperty} where they differ.
  *
  * @param entries by transaction
  * @param byAge the transactions, by the numbers of their decisions
- * @param count the highest number assigned
- * @param forgotten the highest number of an expired decision
- * @param lifespan the TTL, in milliseconds
- * @param most the number of decisions at which new transactions are rejected
+ * @param newest the highest number assigned
+ * @param newestExpired the highest number of an expired decision
+ * @param ttl of a decision, in milliseconds
+ * @param maxDecisions the number of decisions at which new transactions are rejected
  */
 record Decisions(
     PSortedMap<String, Entry> entries,
     PSortedMap<Long, String> byAge,
-    long count,
-    long forgotten,
-    long lifespan,
-    long most)
+    @JsonProperty("count") long newest,
+    @JsonProperty("forgotten") long newestExpired,
+    @JsonProperty("lifespan") long ttl,
+    @JsonProperty("most") long maxDecisions)
     implements ReplicatedState<Decisions> {
 
   /** Expiry is rounded up to this many milliseconds, so that one log entry expires many. */
   private static final long EXPIRY_GRANULARITY = 1_000;
 
   /**
-   * @param owing the participants that have not acknowledged the commit
+   * @param unacknowledged the participants that have not acknowledged the commit
    * @param at the log time at which it was decided, or at which its TTL was last renewed
    */
-  record Entry(Decided decided, List<String> owing, long at, long number) {}
+  record Entry(
+      Decided decided, @JsonProperty("owing") List<String> unacknowledged, long at, long number) {}
 
   static StateGroup<Decisions> group(TwoPhaseSettings settings) {
     var empty =
@@ -68,11 +70,11 @@ record Decisions(
   @Override
   public Step<Decisions> apply(Change<?> change, long now) {
     return switch (change) {
-      case Commit it when it.count() < forgotten ->
+      case Commit it when it.undecidedAt() < newestExpired ->
           decide(Decided.abort(it.transaction(), "it took too long"), List.of(), now);
       case Commit it ->
           decide(Decided.commit(it.transaction(), it.attempt()), it.participants(), now);
-      case Resolve it -> decide(Decided.abort(it.transaction(), it.why()), List.of(), now);
+      case Resolve it -> decide(Decided.abort(it.transaction(), it.reason()), List.of(), now);
       case AcknowledgeAttempts(var participant, var commits) ->
           Step.of(acknowledged(participant, commits), new AttemptsNoted(commits));
       case Acknowledge(var participant, var names) -> {
@@ -83,12 +85,12 @@ record Decisions(
     };
   }
 
-  private Step<Decisions> decide(Decided decided, List<String> owing, long now) {
+  private Step<Decisions> decide(Decided decided, List<String> unacknowledged, long now) {
     Entry first = entries.get(decided.transaction());
     if (first != null) {
       return Step.of(this, first.decided());
     }
-    return Step.of(with(new Entry(decided, owing, now, count + 1)), (Object) decided)
+    return Step.of(with(new Entry(decided, unacknowledged, now, newest + 1)), (Object) decided)
         .telling(
             "transaction-decided",
             "transaction",
@@ -104,13 +106,15 @@ record Decisions(
       String attempt = commit.attempt();
       Entry entry = updated.get(transaction);
       if (entry != null && (attempt.isEmpty() || entry.decided().commits(attempt))) {
-        var owing = entry.owing().stream().filter(it -> !it.equals(participant)).toList();
+        var unacknowledged =
+            entry.unacknowledged().stream().filter(it -> !it.equals(participant)).toList();
         updated =
             updated.plus(
-                transaction, new Entry(entry.decided(), owing, entry.at(), entry.number()));
+                transaction,
+                new Entry(entry.decided(), unacknowledged, entry.at(), entry.number()));
       }
     }
-    return new Decisions(updated, byAge, count, forgotten, lifespan, most);
+    return new Decisions(updated, byAge, newest, newestExpired, ttl, maxDecisions);
   }
 
   /** Adds an entry that has the next number. */
@@ -120,9 +124,9 @@ record Decisions(
         entries.plus(transaction, entry),
         byAge.plus(entry.number(), transaction),
         entry.number(),
-        forgotten,
-        lifespan,
-        most);
+        newestExpired,
+        ttl,
+        maxDecisions);
   }
 
   @Override
@@ -135,11 +139,11 @@ record Decisions(
       return Optional.of(entry.decided());
     }
     return Optional.of(
-        entries.size() < most
-            ? new Undecided(count, forgotten)
+        entries.size() < maxDecisions
+            ? new Undecided(newest, newestExpired)
             : new Ask.Refusal(
                 "the group already stores its limit of %d decisions: retry when some have expired (after %d ms), or raise max-decisions with PUT /groups/%s/rules"
-                    .formatted(entries.size(), lifespan, TwoPhase.GROUP)));
+                    .formatted(entries.size(), ttl, TwoPhase.GROUP)));
   }
 
   // Expiry
@@ -159,9 +163,7 @@ record Decisions(
   }
 
   private long nextExpiry() {
-    return byAge.isEmpty()
-        ? Long.MAX_VALUE
-        : entries.get(byAge.get(byAge.firstKey())).at() + lifespan;
+    return byAge.isEmpty() ? Long.MAX_VALUE : entries.get(byAge.get(byAge.firstKey())).at() + ttl;
   }
 
   /** A decision that a participant may still ask for is renewed instead, as the newest. */
@@ -172,13 +174,13 @@ record Decisions(
         new Decisions(
             entries.minus(oldest.decided().transaction()),
             byAge.minus(number),
-            count,
-            oldest.owing().isEmpty() ? number : forgotten,
-            lifespan,
-            most);
-    return oldest.owing().isEmpty()
+            newest,
+            oldest.unacknowledged().isEmpty() ? number : newestExpired,
+            ttl,
+            maxDecisions);
+    return oldest.unacknowledged().isEmpty()
         ? left
-        : left.with(new Entry(oldest.decided(), oldest.owing(), now, count + 1));
+        : left.with(new Entry(oldest.decided(), oldest.unacknowledged(), now, newest + 1));
   }
 
   @Override
@@ -194,8 +196,8 @@ record Decisions(
   @Override
   public SortedMap<String, Long> foundingLimits() {
     var limits = new TreeMap<String, Long>();
-    limits.put("lifespan-ms", lifespan);
-    limits.put("max-decisions", most);
+    limits.put("lifespan-ms", ttl);
+    limits.put("max-decisions", maxDecisions);
     return limits;
   }
 
@@ -204,9 +206,9 @@ record Decisions(
     return new Decisions(
         entries,
         byAge,
-        count,
-        forgotten,
-        Math.max(1, rules.getOrDefault("lifespan-ms", lifespan)),
-        rules.getOrDefault("max-decisions", most));
+        newest,
+        newestExpired,
+        Math.max(1, rules.getOrDefault("lifespan-ms", ttl)),
+        rules.getOrDefault("max-decisions", maxDecisions));
   }
 }

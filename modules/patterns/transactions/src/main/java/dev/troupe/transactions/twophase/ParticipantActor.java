@@ -15,7 +15,6 @@ import dev.troupe.transactions.twophase.Decision.AttemptsNoted;
 import dev.troupe.transactions.twophase.Decision.Decided;
 import dev.troupe.transactions.twophase.Decision.Noted;
 import dev.troupe.transactions.twophase.Decision.Reply;
-import dev.troupe.transactions.twophase.Decision.Resolve;
 import dev.troupe.transactions.twophase.Participant.Acknowledged;
 import dev.troupe.transactions.twophase.Participant.Ended;
 import dev.troupe.transactions.twophase.Participant.Event;
@@ -340,7 +339,7 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
     ticksPrepared = ticks;
     for (Prepared branch : inDoubt(state)) {
       trace("transaction-in-doubt", branch.transaction());
-      ask(new Resolve(branch.transaction(), node.id() + " timed out waiting for the decision"));
+      ask(Decision.abort(branch.transaction(), node.id() + " timed out waiting for the decision"));
     }
     acknowledgesByName = false;
     acknowledge(state);
@@ -380,7 +379,7 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
     return locked;
   }
 
-  private void ask(Decision.Order request) {
+  private void ask(Decision.Request request) {
     group.tell(new Asked<>(request, settings.patience(), replies));
   }
 

@@ -260,7 +260,7 @@ public final class TwoPhase {
         .thenApply(
             outcome -> {
               if (outcome instanceof Outcome.Answered<Reply>(Undecided now)) {
-                return new Ticket(now.count());
+                return new Ticket(now.newest());
               }
               throw new IllegalStateException(
                   "no ticket was issued: " + Coordinator.reason(outcome));

@@ -16,6 +16,13 @@
  * long for the decision. The first decision in the group's log is final, and everybody follows it.
  * So the coordinator persists nothing, and a participant never guesses.
  *
+ * <p><b>In the source.</b> A {@code Coordinator} runs one <em>attempt</em> of a transaction. It
+ * sends each {@code ParticipantActor} a {@code Prepare} for its branch, which the API calls an
+ * {@code Order}, and later a {@code Finish} with the decision. {@code Decision} is the protocol of
+ * the group, and {@code Decisions} its state. A participant acknowledges each commit that it has
+ * applied, and the group keeps the decision until all have. An abort needs no acknowledgement,
+ * because a transaction without a decision is presumed to abort.
+ *
  * <p><b>Retries.</b> A retry under the same name returns the decision. If there is none yet, the
  * retry is a second attempt, and at most one attempt commits. Decisions expire after {@code
  * troupe.two-phase.decision-ttl}. A later retry is executed again, unless it carries a {@link

@@ -4,31 +4,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.core.StoredForms;
 import dev.troupe.core.idempotent.RequestKey;
-import dev.troupe.transactions.choreography.Participation.Begun;
 import dev.troupe.transactions.choreography.Participation.Noted;
+import dev.troupe.transactions.choreography.Participation.PendingRequest;
 import dev.troupe.transactions.choreography.SagaView.Heard;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.SagaStatus;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What was once persisted, or told others, is read for ever. */
+/** Stored and published events of earlier versions stay readable. */
 class ChoreographyFormTest {
 
   private static final RequestKey SAGA = new RequestKey("ada", 7);
-  private static final Happened EVENT =
-      new Happened(SAGA, "declined", Facts.of("cents", 300), "no money", 1_000, 0, 0);
+  private static final DomainEvent EVENT =
+      new DomainEvent(SAGA, "declined", Facts.of("cents", 300), "no money", 1_000, 0, 0);
 
   @Test
   void readsVersion1() {
-    var begun = new Begun(5, SAGA, "release", Facts.of("item", "rope"), "", "");
-    var story = new Story(SAGA, List.of(EVENT), List.of("release"));
+    var begun = new PendingRequest(5, SAGA, "release", Facts.of("item", "rope"), "", "");
+    var history = new SagaHistory(SAGA, List.of(EVENT), List.of("release"));
     List<Object> expected =
         List.of(
             new Noted(EVENT, 4, List.of(begun), 0, "", false),
-            new Participation.Snapshot(5, List.of(story), List.of(begun)),
+            new Participation.Snapshot(5, List.of(history), List.of(begun)),
             new Heard(EVENT, 0, ""),
-            new SagaView.Snapshot(List.of(story), List.of(), false));
+            new SagaView.Snapshot(List.of(history), List.of(), false));
     assertThat(StoredForms.read(getClass(), "version-1.txt", expected)).isEqualTo(expected);
   }
 
@@ -43,8 +43,8 @@ class ChoreographyFormTest {
 
   @Test
   void readsVersion3() {
-    var event = new Happened(SAGA, "declined", Facts.NONE, "no money", 1_000, 2, -77);
-    var begun = new Begun(5, SAGA, "charge", Facts.NONE, "00ff", "no card");
+    var event = new DomainEvent(SAGA, "declined", Facts.NONE, "no money", 1_000, 2, -77);
+    var begun = new PendingRequest(5, SAGA, "charge", Facts.NONE, "00ff", "no card");
     var end = new SagaView.Finished(SAGA, SagaStatus.ABANDONED, "ann: refunded by hand");
     List<Object> expected =
         List.of(
@@ -53,14 +53,14 @@ class ChoreographyFormTest {
             new Heard(event, 17, "00ff"),
             end,
             new SagaView.Snapshot(
-                List.of(new Story(SAGA, List.of(event), List.of())), List.of(end), true));
+                List.of(new SagaHistory(SAGA, List.of(event), List.of())), List.of(end), true));
     assertThat(StoredForms.read(getClass(), "version-3.txt", expected)).isEqualTo(expected);
   }
 
   /** Running sagas store it, and would be parked if it changed. */
   @Test
   void checksumIsStable() {
-    assertThat(Play.ORDER.checksum()).isEqualTo(1084768945);
+    assertThat(ChoreographedShop.ORDER.checksum()).isEqualTo(1084768945);
   }
 
   @Test
@@ -68,7 +68,7 @@ class ChoreographyFormTest {
     String told =
         "{\"saga\":{\"client\":\"ada\",\"sequence\":7},\"what\":\"declined\",\"facts\":{\"entries\":{\"cents\":\"300\"}},\"why\":\"no money\",\"at\":1000}";
     assertThat(EVENT.json()).isEqualTo(told);
-    assertThat(Happened.parse(told.replace("\"at\"", "\"more\":1,\"at\""))).hasValue(EVENT);
-    assertThat(Happened.parse("{")).isEmpty();
+    assertThat(DomainEvent.parse(told.replace("\"at\"", "\"more\":1,\"at\""))).hasValue(EVENT);
+    assertThat(DomainEvent.parse("{")).isEmpty();
   }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.core.idempotent.RequestKey;
-import dev.troupe.transactions.choreography.Participation.Begun;
 import dev.troupe.transactions.choreography.Participation.Noted;
+import dev.troupe.transactions.choreography.Participation.PendingRequest;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Known;
 import dev.troupe.transactions.saga.Participant.Done;
@@ -23,28 +23,28 @@ import org.junit.jupiter.api.Test;
 class ChoreographyTest {
 
   private static final RequestKey SAGA = new RequestKey("ada", 1);
-  private static final Happened PLACED =
-      Happened.in(Play.ORDER, SAGA, "placed", Facts.of("item", "rope"), "", 0);
+  private static final DomainEvent PLACED =
+      DomainEvent.in(ChoreographedShop.ORDER, SAGA, "placed", Facts.of("item", "rope"), "", 0);
 
-  /** Events under way from each to each, in order; and what was asked for. */
-  private static final class Troupe {
+  /** Models the events in flight between each pair of nodes, in order, and the requests made. */
+  private static final class Model {
     final SplittableRandom random;
     final TreeMap<String, Participation> services = new TreeMap<>();
-    final TreeMap<String, Deque<Happened>> ways = new TreeMap<>();
+    final TreeMap<String, Deque<DomainEvent>> ways = new TreeMap<>();
     final List<String> done = new ArrayList<>();
     final TreeSet<String> seen = new TreeSet<>();
 
-    /** What was done and not undone. */
-    final TreeSet<String> stands = new TreeSet<>();
+    /** The actions that were performed and not compensated. */
+    final TreeSet<String> isInEffect = new TreeSet<>();
 
-    Troupe(long seed) {
+    Model(long seed) {
       random = new SplittableRandom(seed);
-      for (String name : Play.SERVICES) {
-        services.put(name, new Participation(Versions.of(Play.ORDER), name, "epoch"));
+      for (String name : ChoreographedShop.SERVICES) {
+        services.put(name, new Participation(Versions.of(ChoreographedShop.ORDER), name, "epoch"));
       }
     }
 
-    void tell(String from, Happened event) {
+    void tell(String from, DomainEvent event) {
       for (String to : List.of("stock", "payments", "shipping", "view")) {
         if (!to.equals(from)) {
           ways.computeIfAbsent(from + ">" + to, way -> new ArrayDeque<>()).add(event);
@@ -52,7 +52,7 @@ class ChoreographyTest {
       }
     }
 
-    /** One of those that are under way arrives; who is asked answers at once, or refuses. */
+    /** Delivers one event in flight. A participant that gets a request replies at once. */
     boolean step() {
       var open = ways.keySet().stream().filter(way -> !ways.get(way).isEmpty()).toList();
       if (open.isEmpty()) {
@@ -60,9 +60,11 @@ class ChoreographyTest {
       }
       String way = open.get(random.nextInt(open.size()));
       String to = way.substring(way.indexOf('>') + 1);
-      Happened event = ways.get(way).remove();
+      DomainEvent event = ways.get(way).remove();
       if (to.equals("view")) {
-        assertThat(Play.ORDER.status(seen).ended()).as("%s after the end", event).isFalse();
+        assertThat(ChoreographedShop.ORDER.status(seen).ended())
+            .as("%s after the end", event)
+            .isFalse();
         seen.add(event.what());
       } else {
         note(to, services.get(to).received(event));
@@ -72,16 +74,16 @@ class ChoreographyTest {
 
     private void note(String name, Noted noted) {
       services.get(name).apply(noted);
-      for (Begun begun : noted.begun()) {
+      for (PendingRequest begun : noted.begun()) {
         done.add(begun.what());
         assertThat(begun.facts()).isEqualTo(PLACED.facts());
         var key = new RequestKey(name, begun.number());
         boolean undoes = begun.what().startsWith("un");
         boolean refused = !undoes && (done.contains("un" + begun.what()) || random.nextInt(4) == 0);
         if (undoes) {
-          stands.remove(begun.what().substring(2));
+          isInEffect.remove(begun.what().substring(2));
         } else if (!refused) {
-          stands.add(begun.what());
+          isInEffect.add(begun.what());
         }
         var reply = refused ? new Refused(key, "no") : new Done(key, Facts.NONE);
         var next = services.get(name).answered(reply, 0);
@@ -91,19 +93,19 @@ class ChoreographyTest {
     }
   }
 
-  /** And the view sees no end before the last event. */
+  /** Also checks that the owner sees no outcome before the last event. */
   @Test
   void sagaCompletesOrCompensatesInAnyEventOrder() {
     var ends = new TreeSet<SagaStatus>();
     for (long seed = 0; seed < 2_000; seed++) {
-      var troupe = new Troupe(seed);
+      var troupe = new Model(seed);
       troupe.tell("view", PLACED);
       troupe.seen.add("placed");
       while (troupe.step()) {}
       assertThat(troupe.done).as("seed %d", seed).doesNotHaveDuplicates();
-      SagaStatus end = Play.ORDER.status(troupe.seen);
+      SagaStatus end = ChoreographedShop.ORDER.status(troupe.seen);
       assertThat(end.ended()).as("seed %d: %s", seed, troupe.seen).isTrue();
-      assertThat(troupe.stands)
+      assertThat(troupe.isInEffect)
           .as("seed %d: %s", seed, troupe.done)
           .hasSize(end == SagaStatus.COMPLETED ? 4 : 0);
       assertThat(troupe.services.values()).allMatch(service -> service.unfinished().isEmpty());

@@ -12,15 +12,15 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Orders that nobody conducts, and a crash at every place. */
+/** Choreographed orders, with a crash at every point. */
 @Execution(ExecutionMode.CONCURRENT) // each story is a simulation of its own
 class EnsembleTest {
 
   /**
-   * @param refused an action, or nothing
+   * @param refused the action to refuse; empty for none
    */
-  private static Service.Troubles refusing(String refused) {
-    return new Service.Troubles() {
+  private static Service.Faults refusing(String refused) {
+    return new Service.Faults() {
       @Override
       protected boolean refuses(Perform perform) {
         return perform.what().equals(refused);
@@ -31,7 +31,8 @@ class EnsembleTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "reserve", "charge", "book", "ship"})
   void refusalOfAnyActionCompensatesTheOthers(String refused) {
-    try (var play = new Play(1, refusing(refused), UnaryOperator.identity(), event -> {})) {
+    try (var play =
+        new ChoreographedShop(1, refusing(refused), UnaryOperator.identity(), event -> {})) {
       for (int i = 1; i <= 5; i++) {
         play.order(i);
       }
@@ -41,12 +42,12 @@ class EnsembleTest {
     }
   }
 
-  /** One order, and the n-th event that this node reports, or the n-th write to its disk. */
+  /** Runs one order, and crashes this node at its n-th trace event or disk write. */
   private static boolean crashes(String refused, String node, boolean atWrite, int n) {
     var events = new int[1];
-    var plays = new Play[1];
+    var plays = new ChoreographedShop[1];
     try (var play =
-        new Play(
+        new ChoreographedShop(
             1,
             refusing(refused),
             UnaryOperator.identity(),
@@ -88,7 +89,7 @@ class EnsembleTest {
     for (boolean atWrite : new boolean[] {false, true}) {
       int n = 1;
       while (crashes("book", node, atWrite, n)) {
-        n += atWrite ? 3 : 1; // all writes were tried, and take a minute
+        n += atWrite ? 3 : 1; // trying every write takes a minute
       }
       assertThat(n).isGreaterThan(atWrite ? 20 : 2);
     }

@@ -18,15 +18,13 @@ import org.apache.pekko.persistence.journal.Tagged;
 import org.apache.pekko.persistence.journal.WriteEventAdapter;
 import org.junit.jupiter.api.Test;
 
-/**
- * Events of many sagas, of which some cannot be told, or were persisted before there were lanes.
- */
+/** Lanes of events: one is undeliverable, or the events were persisted before there were lanes. */
 class LanesTest {
 
   private static final List<Long> ORDERS = LongStream.rangeClosed(1, 20).boxed().toList();
 
   private static int lane(long order) {
-    return new Happened(Play.id(order), "", null, "", 0, 0, 0).lane();
+    return new DomainEvent(ChoreographedShop.id(order), "", null, "", 0, 0, 0).lane();
   }
 
   @Test
@@ -34,10 +32,13 @@ class LanesTest {
     UnaryOperator<Sink> deaf =
         sink ->
             (message, deadline) ->
-                Happened.parse(message.payload()).orElseThrow().saga().equals(Play.id(1))
+                DomainEvent.parse(message.payload())
+                        .orElseThrow()
+                        .saga()
+                        .equals(ChoreographedShop.id(1))
                     ? CompletableFuture.failedStage(new IOException("lost"))
                     : sink.send(message, deadline);
-    try (var play = new Play(1, new Service.Troubles(), deaf, event -> {})) {
+    try (var play = new ChoreographedShop(1, new Service.Faults(), deaf, event -> {})) {
       ORDERS.forEach(play::order);
       var others = ORDERS.stream().filter(order -> lane(order) != lane(1)).toList();
       assertThat(others).hasSizeGreaterThan(10);
@@ -48,7 +49,7 @@ class LanesTest {
               others.stream()
                   .allMatch(
                       order ->
-                          play.notes.standings.containsKey(Play.id(order))
+                          play.observed.standings.containsKey(ChoreographedShop.id(order))
                               && play.status(order) == SagaStatus.COMPLETED));
     }
   }
@@ -78,7 +79,7 @@ class LanesTest {
     }
   }
 
-  /** While the home of sagas was away, the services have done and forgotten them. */
+  /** While the owner was down, the participants have finished these sagas and evicted them. */
   @Test
   void eventsFromBeforeLanesAreDeliveredAndAppliedOnce() {
     String adapter =
@@ -95,17 +96,19 @@ class LanesTest {
               return sink.send(message, deadline);
             };
     Former.on = true;
-    try (var play = new Play(1, adapter, new Service.Troubles(), noted, event -> {})) {
+    try (var play = new ChoreographedShop(1, adapter, new Service.Faults(), noted, event -> {})) {
       ORDERS.forEach(play::order);
       play.sim.eventually(
-          Duration.ofSeconds(30), "all have begun", () -> !play.notes.placed.containsValue(false));
+          Duration.ofSeconds(30),
+          "all have begun",
+          () -> !play.observed.placed.containsValue(false));
       play.sim.node("sagas").crash();
       play.sim.runFor(Duration.ofSeconds(20));
       assertThat(keys).allMatch(key -> !key.contains(":"));
 
       Former.on = false;
-      Play.SERVICES.forEach(service -> play.sim.node(service).crash());
-      Play.SERVICES.forEach(service -> play.sim.node(service).restart());
+      ChoreographedShop.SERVICES.forEach(service -> play.sim.node(service).crash());
+      ChoreographedShop.SERVICES.forEach(service -> play.sim.node(service).restart());
       play.sim.node("sagas").restart();
       play.check();
       play.order(99);

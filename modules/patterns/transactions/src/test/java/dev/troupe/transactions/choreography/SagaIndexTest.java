@@ -21,8 +21,8 @@ class SagaIndexTest {
   @Test
   void replayReplacesAFinishedSagaWhoseIdWasReused() {
     var id = RequestKey.of("order");
-    var placed = new Heard(Happened.in(ORDER, id, "placed", Facts.NONE, "", 1), 1, "epoch");
-    var reserved = new Heard(Happened.in(ORDER, id, "reserved", Facts.NONE, "", 2), 1, "epoch");
+    var placed = new Heard(DomainEvent.in(ORDER, id, "placed", Facts.NONE, "", 1), 1, "epoch");
+    var reserved = new Heard(DomainEvent.in(ORDER, id, "reserved", Facts.NONE, "", 2), 1, "epoch");
 
     var sagas =
         new SagaIndex(Versions.of(ORDER), 10)

@@ -14,15 +14,15 @@ final class FragileDatabase implements AutoCloseable {
 
   private final JdbcDataSource real = new JdbcDataSource();
   private final Runnable crash;
-  private int life;
+  private int incarnation;
 
   /** The number of the commit, from 1; 0: none. */
   int crashAt;
 
   int commits;
 
-  /** While it is so, nobody gets a connection. */
-  boolean isAway;
+  /** While set, no connection can be opened. */
+  boolean isUnavailable;
 
   FragileDatabase(String name, Runnable crash) {
     this.crash = crash;
@@ -33,14 +33,14 @@ final class FragileDatabase implements AutoCloseable {
     return real;
   }
 
-  /** For those who look from outside. */
+  /** Opens a connection that is not affected by faults. */
   Connection connect() throws SQLException {
     return real.getConnection();
   }
 
-  /** As the node's next life has it. */
-  DataSource forNextLife() {
-    int mine = ++life;
+  /** Returns the data source for the node's next incarnation. */
+  DataSource forNextIncarnation() {
+    int mine = ++incarnation;
     return proxy(DataSource.class, real, mine);
   }
 
@@ -50,15 +50,17 @@ final class FragileDatabase implements AutoCloseable {
             type.getClassLoader(),
             new Class<?>[] {type},
             (self, method, arguments) -> {
-              if (isAway && method.getName().equals("getConnection")) {
-                throw new SQLException("the database is away");
+              if (isUnavailable && method.getName().equals("getConnection")) {
+                throw new SQLException("the database is unavailable");
               }
-              if (life == mine && method.getName().equals("commit") && ++commits == crashAt) {
-                life++;
+              if (incarnation == mine
+                  && method.getName().equals("commit")
+                  && ++commits == crashAt) {
+                incarnation++;
                 crash.run();
               }
-              if (life != mine && !method.getName().equals("close")) {
-                throw new SQLException("the node is dead");
+              if (incarnation != mine && !method.getName().equals("close")) {
+                throw new SQLException("the node has crashed");
               }
               Object result;
               try {

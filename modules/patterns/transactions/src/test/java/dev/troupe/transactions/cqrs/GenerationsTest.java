@@ -17,7 +17,7 @@ import org.apache.pekko.persistence.query.Offset;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What happens in the database while somebody else is there. */
+/** Generations under concurrent queries and writers. */
 class GenerationsTest {
 
   private final FragileDatabase database = new FragileDatabase("generations", () -> {});
@@ -135,7 +135,7 @@ class GenerationsTest {
         .hasMessage("the view sales is being built, 2 events so far: ask again later");
   }
 
-  /** As the first release wrote it. */
+  /** The dump was written by the first release. */
   @Test
   void databaseOfTheFirstReleaseOpens() throws Exception {
     try (var connection = database.connect();

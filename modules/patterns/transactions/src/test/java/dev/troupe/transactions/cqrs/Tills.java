@@ -75,7 +75,7 @@ final class Tills implements AutoCloseable {
           .build();
     }
 
-    /** It keeps no events that are in a snapshot. */
+    /** Optionally deletes the events that a snapshot covers. */
     @Override
     public RetentionCriteria retentionCriteria() {
       return deletes
@@ -92,19 +92,19 @@ final class Tills implements AutoCloseable {
   final Simulation sim;
   final FragileDatabase database;
 
-  /** What the version of a view's projections is when a node starts. */
+  /** The version of the projection at the node's next start. */
   int version = 1;
 
   /** Whether the node deletes events that are in a snapshot; from its next start on. */
   boolean deletes;
 
-  /** What makes the view, when the node starts. */
+  /** Creates the projection when the node starts. */
   Supplier<Projection> projection = () -> new Sales(version);
 
-  /** Of the node's present life. */
+  /** The view of the node's current incarnation. */
   ReadModel view;
 
-  /** By customer, as the events are. */
+  /** The totals by customer, according to the events. */
   private SortedMap<String, Long> sold = new TreeMap<>();
 
   Tills(long seed, Consumer<TraceEvent> onEvent) {
@@ -126,7 +126,7 @@ final class Tills implements AutoCloseable {
         context -> {
           view =
               ReadModel.start(
-                  context, node, database.forNextLife(), projection.get(), new Sales(1));
+                  context, node, database.forNextIncarnation(), projection.get(), new Sales(1));
           var till = context.spawn(new Till(), "till");
           return Behaviors.receiveMessage(
               sell -> {
@@ -149,7 +149,7 @@ final class Tills implements AutoCloseable {
     sim.node("n1").tell(new Sell(sales));
   }
 
-  /** By customer, as the view is; empty while it has never been built. */
+  /** Returns the view's totals by customer; empty until it is first built. */
   SortedMap<String, Long> rows() {
     var rows = new TreeMap<String, Long>();
     var serving = generations().filter(it -> it.state() == State.SERVING).findFirst();
@@ -177,9 +177,12 @@ final class Tills implements AutoCloseable {
     }
   }
 
-  /** The view gets what was sold and keeps it, in one generation of this number at least. */
+  /**
+   * Waits until the view matches the events and stays so, in a single generation with at least this
+   * number.
+   */
   void awaitAll(int number) {
-    int good = 0; // looks in a row: longer than a crash lasts
+    int good = 0; // consecutive matches; four take longer than a restart
     for (int i = 0; i < 60 && good < 4; i++) {
       sim.runFor(Duration.ofMillis(500));
       good = hasAll(number) ? good + 1 : 0;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Sales and a rebuilding, and a crash at every place. */
+/** Sales and a rebuild, with a crash before each commit. */
 class ViewCrashTest {
 
-  private static void play(Tills tills) {
+  private static void run(Tills tills) {
     tills.sell("ada", 100, 20, 3);
     tills.sell("bob", 5);
     tills.sim.runFor(Duration.ofSeconds(2));
@@ -26,7 +26,7 @@ class ViewCrashTest {
       crash++;
       try (var tills = new Tills(crash, event -> {})) {
         tills.database.crashAt = crash;
-        play(tills);
+        run(tills);
         tills.awaitAll(1);
         commits = tills.database.commits;
       }

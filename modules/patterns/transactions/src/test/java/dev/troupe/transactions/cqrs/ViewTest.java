@@ -13,24 +13,24 @@ import java.util.Random;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.junit.jupiter.api.Test;
 
-/** A view that follows its events while nodes, databases and versions come and go. */
+/** A view through crashes, database outages and version changes. */
 class ViewTest {
 
-  /** Whoever looks at any time sees no less than before. */
-  private static final class Looker {
+  /** Checks that no read returns a smaller total than an earlier one. */
+  private static final class MonotonicReader {
     private Tills tills;
     private long seen;
 
-    void look(TraceEvent event) {
+    void read(TraceEvent event) {
       if (event.what().startsWith("view-")) {
-        look();
+        read();
         if (event.what().equals("view-building")) {
           tills.sell("late", 1);
         }
       }
     }
 
-    void look() {
+    void read() {
       long now = tills.rows().values().stream().mapToLong(it -> it).sum();
       assertThat(now).as("cents sold").isGreaterThanOrEqualTo(seen);
       seen = now;
@@ -42,13 +42,13 @@ class ViewTest {
       mustReach = {"crashed", "rebuilt", "new version", "view-building"})
   void queriesAreMonotonicAndEventuallyCountEachEventOnce(long seed) throws Exception {
     var random = new Random(seed);
-    var looker = new Looker();
-    try (var tills = new Tills(seed, looker::look)) {
-      looker.tills = tills;
+    var reader = new MonotonicReader();
+    try (var tills = new Tills(seed, reader::read)) {
+      reader.tills = tills;
       for (int i = 0; i < 100; i++) {
         tills.sell("customer-" + random.nextInt(3), 1 + random.nextInt(9), 1);
         tills.sim.runFor(Duration.ofMillis(random.nextInt(40)));
-        looker.look();
+        reader.read();
         switch (random.nextInt(20)) {
           case 0 -> {
             tills.sim.reached("crashed");
@@ -78,12 +78,12 @@ class ViewTest {
       tills.crash();
       tills.sell("ada", 1);
       tills.sim.runFor(Duration.ofSeconds(3));
-      tills.database.isAway = true;
+      tills.database.isUnavailable = true;
       for (int i = 0; i < 20; i++) {
         tills.sell("ada", 10, 10);
         tills.sim.runFor(Duration.ofMillis(200));
       }
-      tills.database.isAway = false;
+      tills.database.isUnavailable = false;
       tills.awaitAll(1);
     }
   }
@@ -125,7 +125,7 @@ class ViewTest {
     }
   }
 
-  /** As a new version that knows not all events. */
+  /** A new version that fails for one event. */
   private record Broken() implements Projection {
     private static final Projection REAL = new Sales(2);
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The examples of this module's manual page, run. */
+/** Runs the examples of this module's manual page. */
 class ExamplesTest {
 
   private static final List<String> SERVICES = List.of("stock", "payments", "shipping");
@@ -61,7 +61,7 @@ class ExamplesTest {
                 node ->
                     Behaviors.setup(
                         context -> {
-                          PlayedOrders.home(node, context);
+                          ChoreographedOrders.home(node, context);
                           context.spawn(
                               Orders.place(new RequestKey("ada", 1), node, heard::add), "ada");
                           return Behaviors.empty();
@@ -75,9 +75,9 @@ class ExamplesTest {
     return Behaviors.setup(
         context -> {
           context.spawn(services(node, refused), "services");
-          PlayedOrders.payments(node, context);
+          ChoreographedOrders.payments(node, context);
           for (String other : List.of("stock", "shipping")) {
-            context.spawn(PlayedOrders.ensemble(context).participant(node, other), other);
+            context.spawn(ChoreographedOrders.ensemble(context).participant(node, other), other);
           }
           return Behaviors.empty();
         });
@@ -156,7 +156,7 @@ class ExamplesTest {
         });
   }
 
-  /** Does whatever it is asked, but for one thing. */
+  /** A participant that performs every action except one, which it refuses. */
   private static Behavior<Perform> services(NodeContext node, String refused) {
     return Behaviors.setup(
         context -> {

@@ -20,7 +20,7 @@ import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
-/** An invoice that is paid, once, and of which others are told. */
+/** An invoice that is paid once, and whose payment is published. */
 final class Invoice extends EventSourcedBehavior<Invoice.Pay, Invoice.Paid, Long> {
 
   static final ProtocolKey<Delivery> BOOKS = new ProtocolKey<>("books", Delivery.class);

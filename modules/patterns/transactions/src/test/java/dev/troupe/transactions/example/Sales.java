@@ -9,7 +9,7 @@ import java.sql.SQLException;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.persistence.query.EventEnvelope;
 
-/** The manual's example of a view: for how much each customer has bought. */
+/** The manual's example of a view: the total purchases of each customer. */
 public record Sales(int version) implements Projection {
 
   /** What actors persist, with the tag {@code sales}. */

@@ -33,19 +33,19 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 
 /**
- * The node {@code shop} has books, which delete their events soon, and an outbox. The node {@code
- * world} has the topic that it writes to.
+ * The node {@code shop} has an outbox, and books that delete their events soon. The node {@code
+ * world} has the topic that receives the messages.
  */
 final class Books implements AutoCloseable {
 
   static final List<String> NAMES = List.of("ada", "bob", "eve");
 
-  /** A book of which nobody is told. */
-  static final String UNTOLD = "untold";
+  /** A book whose events have no tag. */
+  static final String UNTAGGED = "untold";
 
-  private static final ProtocolKey<Delivery> WORLD = new ProtocolKey<>("world", Delivery.class);
+  private static final ProtocolKey<Delivery> TOPIC = new ProtocolKey<>("world", Delivery.class);
 
-  /** The book is to have so many entries. */
+  /** Appends to a book until it has this number of entries. */
   record Fill(String book, int entries) {}
 
   record Entry(int number) implements Wire {}
@@ -53,14 +53,14 @@ final class Books implements AutoCloseable {
   final Simulation sim;
   final SortedMap<String, Integer> entries = new TreeMap<>();
 
-  /** That of the last life. */
+  /** The outbox of the node's current incarnation. */
   Outbox outbox;
 
-  /** The number of an entry that has a defect, and throws. */
-  int untellable;
+  /** The number of the entry for which the payload function throws. */
+  int failingEntry;
 
-  /** What is in the place of the world, if anything is. */
-  UnaryOperator<Sink> other = world -> world;
+  /** Decorates or replaces the sink that delivers to the topic. */
+  UnaryOperator<Sink> sink = world -> world;
 
   Books(long seed, String config, Consumer<TraceEvent> onEvent) {
     sim =
@@ -75,7 +75,7 @@ final class Books implements AutoCloseable {
   private static Behavior<Void> world(NodeContext node) {
     return Behaviors.setup(
         context -> {
-          node.discovery().announce(WORLD, context.spawn(Topic.create("told"), "told"));
+          node.discovery().announce(TOPIC, context.spawn(Topic.create("told"), "told"));
           return Behaviors.empty();
         });
   }
@@ -83,7 +83,7 @@ final class Books implements AutoCloseable {
   private Behavior<Fill> shop(NodeContext node) {
     return Behaviors.setup(
         context -> {
-          var world = node.discovery().peers(WORLD);
+          var world = node.discovery().peers(TOPIC);
           outbox =
               Outbox.start(
                   context,
@@ -91,13 +91,13 @@ final class Books implements AutoCloseable {
                   "shop",
                   "entries",
                   event -> payload(((Entry) event.event()).number()),
-                  told(
+                  traced(
                       node,
                       Sink.actors(
                           context.getSystem(), message -> world.find(new NodeId("world")))));
           var books = new TreeMap<String, ActorRef<Integer>>();
           NAMES.forEach(name -> books.put(name, context.spawn(book(name), name)));
-          books.put(UNTOLD, context.spawn(book(UNTOLD), UNTOLD));
+          books.put(UNTAGGED, context.spawn(book(UNTAGGED), UNTAGGED));
           return Behaviors.receiveMessage(
               fill -> {
                 books.get(fill.book()).tell(fill.entries());
@@ -107,19 +107,18 @@ final class Books implements AutoCloseable {
   }
 
   private Optional<String> payload(int number) {
-    if (number == untellable) {
-      throw new IllegalStateException(number + " cannot be told");
+    if (number == failingEntry) {
+      throw new IllegalStateException(number + " cannot be mapped");
     }
     return Optional.of("" + number);
   }
 
-  /** The sink, with a report of each step. */
-  private Sink told(NodeContext node, Sink world) {
+  /** Adds a trace event for each step of a delivery. */
+  private Sink traced(NodeContext node, Sink world) {
     return (message, deadline) -> {
       node.trace().emit("test-sends", "message", message.id());
       var receipt =
-          other
-              .apply(world)
+          sink.apply(world)
               .send(message, deadline)
               .thenApply(
                   it -> {
@@ -135,7 +134,7 @@ final class Books implements AutoCloseable {
     return Behaviors.setup(context -> new Book(name));
   }
 
-  /** Knows how many entries it has. */
+  /** Its state is the number of its entries. */
   private final class Book extends EventSourcedBehavior<Integer, Entry, Integer> {
     private final String name;
 
@@ -170,7 +169,7 @@ final class Books implements AutoCloseable {
 
     @Override
     public Set<String> tagsFor(Entry entry) {
-      return name.equals(UNTOLD) ? Set.of() : Set.of("entries");
+      return name.equals(UNTAGGED) ? Set.of() : Set.of("entries");
     }
 
     @Override
@@ -179,7 +178,7 @@ final class Books implements AutoCloseable {
     }
   }
 
-  /** Again until it is done: the shop may crash. */
+  /** Retries until the book has these entries, because the node may crash. */
   void fill(String book, int wanted) {
     if (entries.getOrDefault(book, 0) < wanted) {
       sim.node("shop").tell(new Fill(book, wanted));
@@ -187,9 +186,9 @@ final class Books implements AutoCloseable {
     }
   }
 
-  /** What the world was told of each book, in order; nothing while it cannot say. */
-  SortedMap<String, List<String>> told() {
-    var told = new TreeMap<String, List<String>>();
+  /** Returns the topic's payloads by key, in order; empty while the topic cannot be read. */
+  SortedMap<String, List<String>> delivered() {
+    var delivered = new TreeMap<String, List<String>>();
     var done = new ArrayList<Boolean>();
     sim.node("world")
         .call(
@@ -201,16 +200,17 @@ final class Books implements AutoCloseable {
                     .runForeach(
                         event -> {
                           var message = (Message) event.event();
-                          told.computeIfAbsent(message.key(), key -> new ArrayList<>())
+                          delivered
+                              .computeIfAbsent(message.key(), key -> new ArrayList<>())
                               .add(message.payload());
                         },
                         system)
                     .thenAccept(all -> done.add(true)));
     sim.runUntil(Duration.ofSeconds(5), () -> !done.isEmpty());
-    return told;
+    return delivered;
   }
 
-  /** Until the world was told all of these books, each entry once and in order. */
+  /** Waits until the topic has every entry of these books, once and in order. */
   void check(SortedMap<String, Integer> wanted) {
     var expected = new TreeMap<String, List<String>>();
     wanted.forEach(
@@ -221,12 +221,12 @@ final class Books implements AutoCloseable {
           }
           expected.put("book|" + book, numbers);
         });
-    SortedMap<String, List<String>> told = told();
-    for (int i = 0; i < 60 && !told.equals(expected); i++) {
+    SortedMap<String, List<String>> delivered = delivered();
+    for (int i = 0; i < 60 && !delivered.equals(expected); i++) {
       sim.runFor(Duration.ofSeconds(1));
-      told = told();
+      delivered = delivered();
     }
-    assertThat(told).isEqualTo(expected);
+    assertThat(delivered).isEqualTo(expected);
   }
 
   /** Makes a call on the node {@code shop}, and runs until its result arrives. */

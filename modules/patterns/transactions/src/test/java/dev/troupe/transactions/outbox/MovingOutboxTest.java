@@ -6,7 +6,7 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.trace.Trace;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.junit.SimulationTest;
-import dev.troupe.transactions.example.MovingHomes;
+import dev.troupe.transactions.example.FailoverOwners;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,15 +22,17 @@ import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
-/** An outbox whose node is gone for good, where all nodes have one journal. */
+/** An outbox fails over from a lost node when all nodes share a journal. */
 class MovingOutboxTest {
 
   private static final int INVOICES = 40;
 
-  private final List<String> told = new ArrayList<>();
+  private final List<String> delivered = new ArrayList<>();
   private String place = "";
 
-  /** Pays one invoice after the other, and goes on where it was. An event is as {@code 7 on n1}. */
+  /**
+   * Pays invoices in sequence, and resumes after a restart. An event reads like {@code 7 on n1}.
+   */
   private static final class Payer extends EventSourcedBehavior<String, String, Integer> {
 
     private final String place;
@@ -79,7 +81,7 @@ class MovingOutboxTest {
               "paid",
               event -> Optional.of((String) event.event()),
               (message, deadline) -> {
-                told.add(message.payload());
+                delivered.add(message.payload());
                 return CompletableFuture.completedFuture(new Receipt.Taken());
               });
           return Behaviors.withTimers(
@@ -97,7 +99,7 @@ class MovingOutboxTest {
   private Behavior<?> node(NodeContext node) {
     return Behaviors.setup(
         context -> {
-          MovingHomes.start(
+          FailoverOwners.start(
               context.getSystem(),
               List.of("shop"),
               home -> shop(node.id().name(), home),
@@ -124,16 +126,17 @@ class MovingOutboxTest {
                 """)
             .allowFailure(JournalFailureException.class);
     try (var world = sim.start()) {
-      world.eventually(Duration.ofSeconds(60), "some are told", () -> told.size() > INVOICES / 4);
+      world.eventually(
+          Duration.ofSeconds(60), "some are told", () -> delivered.size() > INVOICES / 4);
       String first = place;
       world.node(first).crash();
       world.eventually(
           Duration.ofMinutes(3),
           "all are told",
-          () -> told.stream().anyMatch(it -> number(it) == INVOICES));
+          () -> delivered.stream().anyMatch(it -> number(it) == INVOICES));
       assertThat(place).isNotEqualTo(first);
-      assertThat(told.stream().distinct().map(MovingOutboxTest::number))
-          .as("each was paid once: %s", told)
+      assertThat(delivered.stream().distinct().map(MovingOutboxTest::number))
+          .as("each was paid once: %s", delivered)
           .containsExactlyElementsOf(IntStream.rangeClosed(1, INVOICES).boxed().toList());
     }
   }

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Books are filled, and one of both nodes crashes at every place: before and after each message is
- * sent, when it is acknowledged, and at each write to its disk.
+ * Crashes either node at every point: before and after each message is sent, when it is
+ * acknowledged, and at each disk write.
  */
 @Execution(ExecutionMode.CONCURRENT) // each crash is a simulation of its own
 class OutboxCrashTest {

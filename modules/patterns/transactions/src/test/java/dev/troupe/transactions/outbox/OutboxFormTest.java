@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What was persisted by an earlier version can be read, and means the same. */
+/** Events and snapshots of earlier versions are read with the same meaning. */
 class OutboxFormTest {
 
   @Test

@@ -50,7 +50,7 @@ class OutboxOffsetTest {
   @Test
   void everyPartOfASplitEventIsDeliveredOnceAndInOrderAcrossARestart() {
     try (var books = new Books(1, SPLIT, event -> {})) {
-      books.other =
+      books.sink =
           topic ->
               (message, deadline) ->
                   message.payload().equals("2")
@@ -58,11 +58,12 @@ class OutboxOffsetTest {
                       : topic.send(message, deadline);
       books.fill("ada", 2);
       restart(books);
-      books.other = topic -> topic;
+      books.sink = topic -> topic;
       books.fill("ada", 3);
       restart(books);
 
-      assertThat(books.told().get("book|ada")).containsExactly("-1", "1", "-2", "2", "-3", "3");
+      assertThat(books.delivered().get("book|ada"))
+          .containsExactly("-1", "1", "-2", "2", "-3", "3");
     }
   }
 
@@ -70,7 +71,7 @@ class OutboxOffsetTest {
   void restartsDoNotResendOrRequeueSettledMessagesAfterTheOffset() {
     try (var books = new Books(2, "", event -> {})) {
       var sent = new ArrayList<String>();
-      books.other =
+      books.sink =
           topic ->
               (message, deadline) ->
                   switch (message.key()) {
@@ -151,19 +152,19 @@ class OutboxOffsetTest {
   void resetKeepsDeadLettersAndNeverSendsAPlaceholder() {
     try (var books = new Books(4, "troupe.outbox.max-attempts = 2", event -> {})) {
       var sent = new ArrayList<String>();
-      books.other =
+      books.sink =
           topic ->
               (message, deadline) -> {
                 sent.add(message.payload());
                 return topic.send(message, deadline);
               };
-      books.untellable = 1;
+      books.failingEntry = 1;
       books.fill("ada", 2);
       books.sim.runFor(Duration.ofSeconds(2));
 
       books.await(() -> books.outbox.resetOffset());
       books.sim.runFor(Duration.ofSeconds(2));
-      books.untellable = 0;
+      books.failingEntry = 0;
       books.await(() -> books.outbox.retryAll());
       books.sim.runFor(Duration.ofSeconds(2));
 

@@ -19,16 +19,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a receiver, an application and an operator may do to an outbox. */
+/** An outbox with failing receivers and payload functions, and its dead letters. */
 class OutboxTest {
 
   private static Status status(Books books) {
     return books.await(() -> books.outbox.status());
   }
 
-  /** Refuses one entry of a book for good. */
+  /** Makes the sink refuse one entry of a book every time. */
   private static void refuse(Books books, String key, String entry) {
-    books.other =
+    books.sink =
         world ->
             (message, deadline) ->
                 message.key().equals(key) && message.payload().equals(entry)
@@ -43,8 +43,8 @@ class OutboxTest {
       books.fill("ada", 4);
       books.fill("bob", 30);
       books.sim.runFor(Duration.ofSeconds(5));
-      assertThat(books.told().get("book|ada")).containsExactly("1");
-      assertThat(books.told().get("book|bob")).hasSize(30);
+      assertThat(books.delivered().get("book|ada")).containsExactly("1");
+      assertThat(books.delivered().get("book|bob")).hasSize(30);
 
       books.sim.node("shop").crash();
       books.sim.node("shop").restart();
@@ -60,15 +60,15 @@ class OutboxTest {
 
       assertThat(books.await(() -> books.outbox.retry("book|ada"))).isTrue();
       books.sim.runFor(Duration.ofSeconds(5));
-      assertThat(books.told().get("book|ada")).as("refused again").containsExactly("1");
+      assertThat(books.delivered().get("book|ada")).as("refused again").containsExactly("1");
       refuse(books, "book|ada", "5");
       assertThat(books.await(() -> books.outbox.retry("book|ada"))).isTrue();
       books.sim.runFor(Duration.ofSeconds(5));
-      assertThat(books.told().get("book|ada")).containsExactly("1", "2", "3", "4");
+      assertThat(books.delivered().get("book|ada")).containsExactly("1", "2", "3", "4");
       assertThat(books.await(() -> books.outbox.drop("book|ada", "out of stock"))).isTrue();
       books.fill("ada", 7);
       books.sim.runFor(Duration.ofSeconds(5));
-      assertThat(books.told().get("book|ada")).containsExactly("1", "2", "3", "4", "6", "7");
+      assertThat(books.delivered().get("book|ada")).containsExactly("1", "2", "3", "4", "6", "7");
       assertThat(status(books)).isEqualTo(new Status(36, 0, 0, Duration.ZERO, 0, Optional.empty()));
     }
   }
@@ -77,7 +77,7 @@ class OutboxTest {
   void failedMessageIsRetriedAndBlocksItsKey() {
     try (var books = new Books(2, "troupe.outbox.max-attempts = 8", event -> {})) {
       var tries = new ArrayList<String>();
-      books.other =
+      books.sink =
           world ->
               (message, deadline) -> {
                 if (message.key().equals("book|ada")) {
@@ -97,7 +97,7 @@ class OutboxTest {
       books.check(new TreeMap<>(Map.of("ada", 3, "bob", 3)));
       assertThat(tries).containsExactly("1", "1", "1", "1", "1", "1", "2", "3");
 
-      books.other =
+      books.sink =
           world -> (message, deadline) -> CompletableFuture.failedStage(new Exception("never"));
       books.fill("eve", 1);
       books.sim.runFor(Duration.ofSeconds(30));
@@ -117,19 +117,19 @@ class OutboxTest {
       books.fill("bob", 20);
       books.fill("ada", 20);
       books.sim.runFor(Duration.ofSeconds(5));
-      assertThat(books.told()).as("stays in the journal").isEmpty();
-      books.other = world -> world;
+      assertThat(books.delivered()).as("stays in the journal").isEmpty();
+      books.sink = world -> world;
       assertThat(books.await(() -> books.outbox.retry("book|ada"))).isTrue();
       books.check(new TreeMap<>(Map.of("ada", 20, "bob", 20)));
     }
   }
 
-  /** An answer that never comes counts as a failure, and one that comes late as nothing. */
+  /** A receipt that arrives after the timeout is ignored. */
   @Test
   void timeoutCountsAsAFailure() {
     try (var books = new Books(3, "", event -> {})) {
       var silent = new ArrayList<CompletableFuture<Receipt>>();
-      books.other =
+      books.sink =
           world ->
               (message, deadline) -> {
                 if (silent.isEmpty()) {
@@ -144,7 +144,7 @@ class OutboxTest {
     }
   }
 
-  /** Nobody's actors may delete what was not sent; others' events do not keep the journal large. */
+  /** Unsent events are retained although their actors delete them; untagged events are not. */
   @Test
   void journalRetainsOnlyUnsentEvents() {
     String small =
@@ -160,7 +160,7 @@ class OutboxTest {
     try (var books = new Books(5, small.formatted("16KiB"), event -> reported.add(event.what()))) {
       books.fill("ada", 1);
       for (int i = 1; i <= 20; i++) {
-        books.fill(Books.UNTOLD, 20 * i);
+        books.fill(Books.UNTAGGED, 20 * i);
         books.sim.runFor(Duration.ofSeconds(11));
       }
       assertThat(reported).doesNotContain("outbox-cut-off");
@@ -170,19 +170,19 @@ class OutboxTest {
       books.sim.node("world").restart();
       books.sim.runFor(Duration.ofSeconds(60));
       assertThat(reported).contains("outbox-cut-off");
-      assertThat(books.told().get("book|ada")).as("it goes on").contains("200");
+      assertThat(books.delivered().get("book|ada")).as("it continues").contains("200");
     }
   }
 
   @Test
   void eventWithAFailingPayloadIsNotSkipped() {
     try (var books = new Books(6, "", event -> {})) {
-      books.untellable = 3;
+      books.failingEntry = 3;
       books.fill("ada", 5);
       books.sim.runFor(Duration.ofSeconds(10));
-      assertThat(books.told().get("book|ada")).containsExactly("1", "2");
-      assertThat(status(books).problem().orElseThrow()).contains("3 cannot be told");
-      books.untellable = 0;
+      assertThat(books.delivered().get("book|ada")).containsExactly("1", "2");
+      assertThat(status(books).problem().orElseThrow()).contains("3 cannot be mapped");
+      books.failingEntry = 0;
       books.check(new TreeMap<>(Map.of("ada", 5)));
       assertThat(status(books).problem()).isEmpty();
     }
@@ -191,13 +191,13 @@ class OutboxTest {
   @Test
   void failingPayloadBlocksOnlyItsKeyAndCanBeRedrivenAfterItsEventWasDeleted() {
     try (var books = new Books(9, "", event -> {})) {
-      books.untellable = 3;
+      books.failingEntry = 3;
       books.fill("ada", 20);
       books.sim.runFor(Duration.ofSeconds(1));
       books.fill("bob", 2);
       books.fill("eve", 4);
       books.sim.runFor(Duration.ofMinutes(1));
-      assertThat(books.told().get("book|bob")).containsExactly("1", "2");
+      assertThat(books.delivered().get("book|bob")).containsExactly("1", "2");
       books.fill("ada", 40); // enough writes for a snapshot of the outbox
       books.sim.runFor(Duration.ofSeconds(5));
       books.sim.node("shop").crash();
@@ -205,9 +205,9 @@ class OutboxTest {
       books.sim.runFor(Duration.ofSeconds(1));
       assertThat(books.await(() -> books.outbox.deadLetters()))
           .hasSize(2)
-          .allSatisfy(letter -> assertThat(letter.why()).contains("3 cannot be told"));
+          .allSatisfy(letter -> assertThat(letter.why()).contains("3 cannot be mapped"));
 
-      books.untellable = 0;
+      books.failingEntry = 0;
       assertThat(books.await(() -> books.outbox.retryAll())).isEqualTo(2);
       books.check(new TreeMap<>(Map.of("ada", 40, "bob", 2, "eve", 4)));
       assertThat(books.await(() -> books.outbox.retryAll())).isZero();
@@ -217,7 +217,7 @@ class OutboxTest {
   @Test
   void refusalWithAnUnpairedSurrogateBlocksOnlyItsKey() {
     try (var books = new Books(10, "", event -> {})) {
-      books.other =
+      books.sink =
           world ->
               (message, deadline) ->
                   message.key().equals("book|ada")
@@ -241,7 +241,7 @@ class OutboxTest {
       books.sim.node("shop").restart();
       books.fill("ada", 2);
       books.sim.runFor(Duration.ofSeconds(5));
-      assertThat(books.told().get("book|ada")).containsExactly("1", "2", "3", "1", "2");
+      assertThat(books.delivered().get("book|ada")).containsExactly("1", "2", "3", "1", "2");
     }
   }
 
@@ -256,7 +256,7 @@ class OutboxTest {
   void nextAttemptWaitsAsLongAsTheReceiverAsked() {
     try (var books = new Books(12, "", event -> {})) {
       var attempts = new ArrayList<Message>();
-      books.other =
+      books.sink =
           world ->
               (message, deadline) -> {
                 attempts.add(message);

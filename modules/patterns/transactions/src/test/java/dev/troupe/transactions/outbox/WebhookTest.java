@@ -29,12 +29,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What an endpoint of this test hears, and what its answers mean. */
+/** The requests that a local HTTP endpoint receives, and the meaning of its responses. */
 class WebhookTest {
 
   private static final Message MESSAGE = new Message("order|17", 3, "{\"a\":1}", Instant.EPOCH);
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
-  private static final List<String> HEARD = Collections.synchronizedList(new ArrayList<>());
+  private static final List<String> REQUESTS = Collections.synchronizedList(new ArrayList<>());
 
   private static ActorTestKit kit;
   private static HttpServer server;
@@ -51,7 +51,7 @@ class WebhookTest {
         asked -> {
           String path = asked.getRequestURI().getPath().substring(1);
           var headers = asked.getRequestHeaders();
-          HEARD.add(
+          REQUESTS.add(
               String.join(
                   " ",
                   asked.getRequestMethod(),
@@ -87,11 +87,11 @@ class WebhookTest {
 
   @Test
   void requestCarriesAnIdempotencyKey() {
-    HEARD.clear();
+    REQUESTS.clear();
     assertThat(send(MESSAGE, 200).join()).isEqualTo(new Taken());
     assertThat(send(new Message("a\"b\\c%é\n", 1, "", Instant.EPOCH), 204).join())
         .isEqualTo(new Taken());
-    assertThat(HEARD)
+    assertThat(REQUESTS)
         .containsExactly(
             "POST \"order|17/3/0\" application/json Bearer of-this-test {\"a\":1}",
             "POST \"a\\\"b\\\\c%25%C3%A9%0A/1/0\" application/json Bearer of-this-test ");
@@ -118,26 +118,26 @@ class WebhookTest {
 
   @Test
   void eventsOfALostJournalAndPartsOfASplitEventHaveDifferentKeys() {
-    HEARD.clear();
+    REQUESTS.clear();
     send(new Message("order|17", 3, "", Instant.ofEpochMilli(1_234)), 200).join();
     send(new Message("order|17", 3, "", Instant.ofEpochMilli(1_234), 1), 200).join();
     send(new Message("order|17", 3, "", Instant.ofEpochMilli(5_678)), 200).join();
 
-    assertThat(HEARD)
+    assertThat(REQUESTS)
         .extracting(request -> request.split("\"")[1])
         .containsExactly("order|17/3/1234", "order|17#part-1/3/1234", "order|17/3/5678");
   }
 
   @Test
   void applicationCanChooseTheIdempotencyKey() {
-    HEARD.clear();
+    REQUESTS.clear();
     var uri = URI.create("http://127.0.0.1:%d/200".formatted(server.getAddress().getPort()));
     Sink.webhook(kit.system(), CLIENT, HttpRequest.newBuilder(uri).build(), it -> "" + it.id())
         .send(MESSAGE, Deadline.in(kit.system(), Duration.ofSeconds(10)))
         .toCompletableFuture()
         .join();
 
-    assertThat(HEARD).singleElement().asString().startsWith("POST \"order|17/3\"");
+    assertThat(REQUESTS).singleElement().asString().startsWith("POST \"order|17/3\"");
   }
 
   @Test

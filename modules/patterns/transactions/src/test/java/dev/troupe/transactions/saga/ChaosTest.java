@@ -9,7 +9,7 @@ import dev.troupe.transactions.saga.Participant.Perform;
 import java.time.Duration;
 import java.util.EnumSet;
 
-/** Many orders under every kind of fault at once; then an operator sees to what is parked. */
+/** Runs many orders under all kinds of fault; afterwards an operator resumes the parked ones. */
 class ChaosTest {
 
   private static final int ORDERS = 12;
@@ -22,10 +22,8 @@ class ChaosTest {
           Duration.ofSeconds(12),
           -1);
 
-  /**
-   * One in eight refuses, and one answer in eight is lost, drawn by what is asked and how often.
-   */
-  private static final class Whims extends Service.Troubles {
+  /** Refuses one request in eight and loses one reply in eight, chosen by request and attempt. */
+  private static final class RandomFaults extends Service.Faults {
     boolean healed;
     private long asked;
 
@@ -67,7 +65,7 @@ class ChaosTest {
         "COMPENSATED"
       })
   void everySagaEndsAndEverythingAgrees(long seed) {
-    var whims = new Whims();
+    var whims = new RandomFaults();
     try (var shop = new Shop(seed, 3, whims, event -> {})) {
       var sim = shop.sim;
       sim.nemesis(FAULTS);
@@ -85,9 +83,9 @@ class ChaosTest {
       }
       assertThat(shop.parked()).isZero();
       shop.check(true);
-      assertThat(shop.notes.standings).hasSize(ORDERS);
-      shop.notes.standings.values().forEach(saga -> sim.reached(saga.status().name()));
-      if (shop.deeds().values().stream().anyMatch(deed -> deed.cancelled && deed.done == 0)) {
+      assertThat(shop.observed.standings).hasSize(ORDERS);
+      shop.observed.standings.values().forEach(saga -> sim.reached(saga.status().name()));
+      if (shop.records().values().stream().anyMatch(deed -> deed.cancelled && deed.done == 0)) {
         sim.reached("undone before it was done");
       }
     }

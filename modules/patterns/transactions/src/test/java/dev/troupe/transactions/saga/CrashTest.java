@@ -17,9 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * One order, and a crash at every place: after each event of the orchestrator and of each service,
- * when it is on disk and nothing of it is sent, and at each single write to each disk. Whatever
- * crashes, and when, the saga ends as its story demands.
+ * Runs one order with a crash at every point: at each write to each disk, and after each event of
+ * the orchestrator or a service is persisted but before anything is sent. The saga must always end
+ * as its script expects.
  */
 @Execution(ExecutionMode.CONCURRENT) // each story is a simulation of its own
 class CrashTest {
@@ -27,81 +27,81 @@ class CrashTest {
   private static final Duration DOWN = Duration.ofMillis(300);
   private static final List<String> NODES = List.of("sagas", "stock", "payments", "shipping");
 
-  /** Where the power fails. */
+  /** The kind of crash point. */
   private enum At {
     EVENT,
     WRITE
   }
 
   /**
-   * @param n the n-th from the strike before, from 1
+   * @param n counted from 1 after the previous crash
    */
-  private record Strike(String node, At at, int n) {}
+  private record CrashPoint(String node, At at, int n) {}
 
-  /** One order under these strikes, each after the one before. */
+  /** One order with these crashes in sequence. */
   private static final class Run implements AutoCloseable {
-    final Story story;
-    final Deque<Strike> strikes;
+    final Script script;
+    final Deque<CrashPoint> crashPoints;
     final List<String> crashed = new ArrayList<>();
     final Shop shop;
     int events;
 
-    Run(Story story, List<Strike> strikes) {
-      this.story = story;
-      this.strikes = new ArrayDeque<>(strikes);
-      this.shop = new Shop(1, 1, story.troubles(), this::reported);
-      care();
+    Run(Script script, List<CrashPoint> crashPoints) {
+      this.script = script;
+      this.crashPoints = new ArrayDeque<>(crashPoints);
+      this.shop = new Shop(1, 1, script.faults(), this::reported);
+      restartCrashedNodes();
       prepare();
     }
 
     private void reported(TraceEvent event) {
-      Strike next = strikes.peekFirst();
+      CrashPoint next = crashPoints.peekFirst();
       if (next == null || next.at() != At.EVENT || !event.node().equals(next.node())) {
         return;
       }
       events++;
       if (events == next.n()) {
         shop.sim.node(next.node()).crash();
-        struck();
+        crashedAt();
       }
     }
 
-    private void struck() {
-      crashed.add(strikes.removeFirst().toString());
+    private void crashedAt() {
+      crashed.add(crashPoints.removeFirst().toString());
       events = 0;
       prepare();
     }
 
     private void prepare() {
-      Strike next = strikes.peekFirst();
+      CrashPoint next = crashPoints.peekFirst();
       if (next != null && next.at() == At.WRITE) {
         shop.sim.node(next.node()).disk().crashAtWrite(next.n());
       }
     }
 
-    /** Starts what is down, a while after it went down. */
-    private void care() {
+    /** Restarts each crashed node after a delay. */
+    private void restartCrashedNodes() {
       for (SimulatedNode node : shop.sim.nodes()) {
         if (!node.isUp()) {
           shop.sim.after(DOWN, node::restart);
-          Strike next = strikes.peekFirst();
+          CrashPoint next = crashPoints.peekFirst();
           if (next != null && next.at() == At.WRITE && next.node().equals(node.id().name())) {
-            struck();
+            crashedAt();
           }
         }
       }
-      shop.sim.after(DOWN.plusMillis(100), this::care);
+      shop.sim.after(DOWN.plusMillis(100), this::restartCrashedNodes);
     }
 
-    /** Says whether all strikes were reached. */
+    /** Returns whether all crash points were reached. */
     boolean play() {
       shop.order(1);
       shop.settle(Duration.ofMinutes(5));
-      boolean all = strikes.isEmpty();
-      strikes.clear();
+      boolean all = crashPoints.isEmpty();
+      crashPoints.clear();
       shop.sim.nodes().forEach(node -> node.disk().crashAtNoWrite());
       shop.check(false);
-      assertThat(shop.standing(1).status()).as("%s: %s", story, crashed).isEqualTo(story.end());
+      assertThat(shop.standing(1).status()).as("%s: %s", script, crashed).isEqualTo(script.end());
       return all;
     }
 
@@ -111,70 +111,70 @@ class CrashTest {
     }
   }
 
-  private static boolean reached(Story story, Strike... strikes) {
-    try (var run = new Run(story, List.of(strikes))) {
+  private static boolean reached(Script script, CrashPoint... crashPoints) {
+    try (var run = new Run(script, List.of(crashPoints))) {
       return run.play();
     } catch (AssertionError | RuntimeException e) {
-      throw new AssertionError("%s, %s: %s".formatted(story, List.of(strikes), e), e);
+      throw new AssertionError("%s, %s: %s".formatted(script, List.of(crashPoints), e), e);
     }
   }
 
-  /** All strikes at one node that are reached after those before. */
-  private static List<Strike> at(Story story, String node, At at, Strike... before) {
+  /** Runs all crash points of one node that can be reached after the earlier ones. */
+  private static List<CrashPoint> at(Script script, String node, At at, CrashPoint... before) {
     return IntStream.iterate(1, n -> n + 1)
-        .mapToObj(n -> new Strike(node, at, n))
+        .mapToObj(n -> new CrashPoint(node, at, n))
         .takeWhile(
-            strike -> {
+            crashPoint -> {
               var all = new ArrayList<>(List.of(before));
-              all.add(strike);
-              return reached(story, all.toArray(Strike[]::new));
+              all.add(crashPoint);
+              return reached(script, all.toArray(CrashPoint[]::new));
             })
         .toList();
   }
 
-  static List<Story> stories() {
-    return Story.all();
+  static List<Script> scripts() {
+    return Script.all();
   }
 
   @ParameterizedTest
-  @MethodSource("stories")
-  void aCrashAfterAnyEventOfTheOrchestrator(Story story) {
-    assertThat(at(story, "sagas", At.EVENT)).hasSizeGreaterThanOrEqualTo(5);
+  @MethodSource("scripts")
+  void aCrashAfterAnyEventOfTheOrchestrator(Script script) {
+    assertThat(at(script, "sagas", At.EVENT)).hasSizeGreaterThanOrEqualTo(5);
   }
 
   @ParameterizedTest
-  @MethodSource("stories")
-  void aCrashAtAnyWriteOfTheOrchestrator(Story story) {
-    assertThat(at(story, "sagas", At.WRITE)).hasSizeGreaterThanOrEqualTo(8);
+  @MethodSource("scripts")
+  void aCrashAtAnyWriteOfTheOrchestrator(Script script) {
+    assertThat(at(script, "sagas", At.WRITE)).hasSizeGreaterThanOrEqualTo(8);
   }
 
   @ParameterizedTest
-  @MethodSource("stories")
-  void aCrashOfAnyServiceAfterAnyEventAndAtAnyWrite(Story story) {
-    int strikes = 0;
+  @MethodSource("scripts")
+  void aCrashOfAnyServiceAfterAnyEventAndAtAnyWrite(Script script) {
+    int crashPoints = 0;
     for (String service : Shop.SERVICES) {
-      strikes += at(story, service, At.EVENT).size() + at(story, service, At.WRITE).size();
+      crashPoints += at(script, service, At.EVENT).size() + at(script, service, At.WRITE).size();
     }
-    assertThat(strikes).isGreaterThanOrEqualTo(4);
+    assertThat(crashPoints).isGreaterThanOrEqualTo(4);
   }
 
   @Test
   void twoCrashesAfterAnyTwoEventsWhenAllGoesWell() {
-    assertThat(pairs(Story.HAPPY)).isGreaterThan(100);
+    assertThat(pairs(Script.HAPPY)).isGreaterThan(100);
   }
 
   @Test
   void twoCrashesAfterAnyTwoEventsDuringCompensation() {
-    assertThat(pairs(Story.NO_PARCEL)).isGreaterThan(100);
+    assertThat(pairs(Script.NO_PARCEL)).isGreaterThan(100);
   }
 
-  /** Of the orchestrator twice, or of it and a service in either order. */
-  private static int pairs(Story story) {
+  /** Crashes the orchestrator twice, or it and a service in either order. */
+  private static int pairs(Script script) {
     int pairs = 0;
     for (String first : NODES) {
-      for (Strike strike : at(story, first, At.EVENT)) {
+      for (CrashPoint crashPoint : at(script, first, At.EVENT)) {
         for (String second : first.equals("sagas") ? NODES : List.of("sagas", first)) {
-          pairs += at(story, second, At.EVENT, strike).size();
+          pairs += at(script, second, At.EVENT, crashPoint).size();
         }
       }
     }

@@ -21,13 +21,13 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
-/** Places orders, repeats what is not answered, and looks how its sagas stand. */
+/** Places orders, retries unanswered starts, and polls the state of its sagas. */
 public final class Customer extends AbstractBehavior<Object> {
 
   enum Operator {
-    /** Resume whatever is parked. */
+    /** Resumes all parked sagas. */
     RESUME,
-    /** Look at the first page of all sagas. */
+    /** Lists the first page of sagas. */
     LIST
   }
 
@@ -35,9 +35,9 @@ public final class Customer extends AbstractBehavior<Object> {
     AGAIN
   }
 
-  /** What the test sees; it outlives the customer's crashes. */
-  public static final class Notes {
-    /** What is to be ordered, and whether that was acknowledged. */
+  /** The customer's observations, which outlive its crashes. */
+  public static final class Observations {
+    /** The orders to place, and whether each was acknowledged. */
     public final Map<RequestKey, Boolean> placed = new TreeMap<>(SagaTable.BY_ID);
 
     public final Map<RequestKey, Standing> standings = new TreeMap<>(SagaTable.BY_ID);
@@ -47,39 +47,39 @@ public final class Customer extends AbstractBehavior<Object> {
     @Override
     public String toString() {
       return placed.keySet().stream()
-          .filter(id -> !atRest(id))
+          .filter(id -> !isSettled(id))
           .map(id -> id + " = " + standings.get(id))
           .toList()
           .toString();
     }
 
-    public boolean atRest() {
-      return placed.keySet().stream().allMatch(this::atRest);
+    public boolean isSettled() {
+      return placed.keySet().stream().allMatch(this::isSettled);
     }
 
-    /** It has ended, or is parked. */
-    private boolean atRest(RequestKey id) {
+    /** Returns whether the saga has finished or is parked. */
+    private boolean isSettled(RequestKey id) {
       Standing saga = standings.get(id);
       return saga != null && (saga.status().ended() || saga.status() == SagaStatus.PARKED);
     }
   }
 
-  private final Notes notes;
+  private final Observations observed;
   private final Peers<Saga.Command> sagas;
 
-  private Customer(ActorContext<Object> context, NodeContext node, Notes notes) {
+  private Customer(ActorContext<Object> context, NodeContext node, Observations observed) {
     super(context);
-    this.notes = notes;
+    this.observed = observed;
     this.sagas = node.discovery().peers(Saga.KEY);
   }
 
-  public static Behavior<Object> create(NodeContext node, Notes notes) {
+  public static Behavior<Object> create(NodeContext node, Observations observed) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers -> {
                   timers.startTimerWithFixedDelay(Tick.AGAIN, Duration.ofMillis(200));
-                  return new Customer(context, node, notes);
+                  return new Customer(context, node, observed);
                 }));
   }
 
@@ -97,11 +97,11 @@ public final class Customer extends AbstractBehavior<Object> {
   }
 
   private Behavior<Object> again() {
-    notes.placed.forEach(
+    observed.placed.forEach(
         (id, acknowledged) -> {
           if (!acknowledged) {
             send(new Saga.Start(id, "order", Facts.of("item", "book"), self()));
-          } else if (!notes.atRest(id)) {
+          } else if (!observed.isSettled(id)) {
             send(new Saga.Get(id, self()));
           }
         });
@@ -109,7 +109,7 @@ public final class Customer extends AbstractBehavior<Object> {
   }
 
   private Behavior<Object> resume() {
-    notes.standings.forEach(
+    observed.standings.forEach(
         (id, standing) -> {
           if (standing.status() == SagaStatus.PARKED) {
             send(new Saga.Resume(id, "operator", self()));
@@ -123,27 +123,27 @@ public final class Customer extends AbstractBehavior<Object> {
   }
 
   private Behavior<Object> listed(Saga.Page page) {
-    notes.page = page;
+    observed.page = page;
     return this;
   }
 
   private Behavior<Object> answered(StartReply reply) {
     if (reply instanceof Started || reply instanceof AlreadyStarted) {
-      notes.placed.put(reply.id(), true);
+      observed.placed.put(reply.id(), true);
     }
     return this;
   }
 
-  /** Now it goes on, so its standing is to be asked for again. */
+  /** The saga is running again, so its state must be polled. */
   private Behavior<Object> resumed(OperatorReply reply) {
-    notes.standings.remove(reply.id());
+    observed.standings.remove(reply.id());
     return this;
   }
 
   private Behavior<Object> seen(GetReply reply) {
     switch (reply) {
-      case Standing standing -> notes.standings.put(standing.id(), standing);
-      case NoSuchSaga none -> notes.lost = true;
+      case Standing standing -> observed.standings.put(standing.id(), standing);
+      case NoSuchSaga none -> observed.lost = true;
     }
     return this;
   }

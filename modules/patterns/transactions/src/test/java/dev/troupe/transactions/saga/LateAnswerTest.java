@@ -7,12 +7,12 @@ import dev.troupe.transactions.saga.Saga.SagaResumed;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A saga is parked since nobody answered; then somebody does. */
+/** Replies that arrive after a timeout has parked their saga. */
 class LateAnswerTest {
 
   private final ShardDriver shard = new ShardDriver(Plans.order(1));
 
-  /** Nobody says whether the pivot was done. */
+  /** Parks a saga by leaving its pivot unanswered. */
   private RequestKey parkedAtThePivot() {
     shard.start(1);
     shard.done(1, "reserve");
@@ -34,7 +34,7 @@ class LateAnswerTest {
     RequestKey ship = parkedAtThePivot();
     shard.restartFromSnapshot();
     shard.answer(new Participant.Done(ship, Facts.of("receipt", "late")));
-    assertThat(shard.status(1)).as("an operator looks first").isEqualTo(SagaStatus.PARKED);
+    assertThat(shard.status(1)).as("it waits for an operator").isEqualTo(SagaStatus.PARKED);
     assertThat(shard.status(1, "ship")).isEqualTo(StepStatus.DONE);
     assertThat(shard.saga(1).step("ship").results()).isEqualTo(Facts.of("receipt", "late"));
     shard.restart();
@@ -89,7 +89,7 @@ class LateAnswerTest {
     assertThat(shard.request(1, "charge").key()).isEqualTo(undo);
   }
 
-  /** What is undone already is not done again because of an old answer. */
+  /** A late reply to an action does not affect its compensation. */
   @Test
   void lateReplyToAnActionIsIgnoredDuringCompensation() {
     shard.start(1);

@@ -8,7 +8,7 @@ import dev.troupe.core.trace.Trace;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.junit.SimulationTest;
-import dev.troupe.transactions.example.MovingHomes;
+import dev.troupe.transactions.example.FailoverOwners;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,15 +18,15 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.internal.JournalFailureException;
 import org.junit.jupiter.api.Test;
 
-/** Orders whose node is gone for good, where all nodes have one journal. */
+/** Sagas fail over from a lost node when all nodes share a journal. */
 class MovingSagasTest {
 
   private static final List<String> HOMES = List.of("sagas", "stock", "payments", "shipping");
   private static final int ORDERS = 12;
 
-  private final Customer.Notes notes = new Customer.Notes();
+  private final Customer.Observations observed = new Customer.Observations();
 
-  /** Of each home, where it was started last. */
+  /** The node on which each owner was last started. */
   private final TreeMap<String, String> places = new TreeMap<>();
 
   private final List<TraceEvent> told = new ArrayList<>();
@@ -40,7 +40,7 @@ class MovingSagasTest {
             ShardDriver.settings(
                 "owners { stock = stock, payments = payments, shipping = shipping }, shards = 2"),
             Definitions.of(Shop.ORDER))
-        : Service.create(home, name, new Service.Troubles());
+        : Service.create(home, name, new Service.Faults());
   }
 
   private Behavior<?> node(NodeContext node) {
@@ -48,10 +48,10 @@ class MovingSagasTest {
     Trace trace = (what, details) -> told.add(TraceEvent.of(0, place, what, details));
     return Behaviors.setup(
         context -> {
-          MovingHomes.start(context.getSystem(), HOMES, home -> home(place, home), trace);
+          FailoverOwners.start(context.getSystem(), HOMES, home -> home(place, home), trace);
           if (place.equals("n1") || place.equals("n2")) { // one of them stays
             var live = LiveNode.of(node.id(), context.getSystem(), Trace.none());
-            context.spawn(Customer.create(live, notes), "customer");
+            context.spawn(Customer.create(live, observed), "customer");
           }
           return Behaviors.empty();
         });
@@ -75,15 +75,16 @@ class MovingSagasTest {
         .start();
   }
 
-  /** Orders are under way when the node that has them is gone, and does not come back. */
+  /** Permanently stops the orchestrator's node while orders are in flight. */
   private void loseTheNodeOfTheSagas(Simulation sim) {
     sim.eventually(Duration.ofSeconds(60), "homes are there", () -> places.size() == HOMES.size());
     for (int i = 1; i <= ORDERS; i++) {
       long number = i;
-      sim.after(Duration.ofMillis(100L * i), () -> notes.placed.put(ShardDriver.id(number), false));
+      sim.after(
+          Duration.ofMillis(100L * i), () -> observed.placed.put(ShardDriver.id(number), false));
     }
     sim.eventually(
-        Duration.ofSeconds(60), "an order is placed", () -> notes.placed.containsValue(true));
+        Duration.ofSeconds(60), "an order is placed", () -> observed.placed.containsValue(true));
     sim.node(places.get("sagas")).crash();
   }
 
@@ -91,24 +92,24 @@ class MovingSagasTest {
   void sagasFailOverWithoutRepeatingSteps(long seed) {
     try (var sim = world(seed, "troupe.cluster-journal")) {
       loseTheNodeOfTheSagas(sim);
-      boolean rest = sim.runUntil(Duration.ofMinutes(4), notes::atRest);
-      assertThat(rest).as("all orders end: %s", notes).isTrue();
-      assertThat(notes.lost).isFalse();
-      assertThat(notes.standings.values()).hasSize(ORDERS).allMatch(it -> it.status().ended());
-      var deeds = told.stream().filter(it -> it.what().equals("service-decided"));
-      assertThat(deeds.map(it -> it.text("deed") + it.text("undo")))
+      boolean rest = sim.runUntil(Duration.ofMinutes(4), observed::isSettled);
+      assertThat(rest).as("all orders end: %s", observed).isTrue();
+      assertThat(observed.lost).isFalse();
+      assertThat(observed.standings.values()).hasSize(ORDERS).allMatch(it -> it.status().ended());
+      var records = told.stream().filter(it -> it.what().equals("service-decided"));
+      assertThat(records.map(it -> it.text("deed") + it.text("undo")))
           .hasSizeGreaterThan(ORDERS)
           .doesNotHaveDuplicates();
     }
   }
 
-  /** Why it takes the cluster's journal. */
+  /** Shows why failover needs the cluster journal. */
   @Test
   void failoverLosesSagasWithoutASharedJournal() {
     try (var sim = world(1, "troupe.journal")) {
       loseTheNodeOfTheSagas(sim);
-      sim.runUntil(Duration.ofMinutes(4), () -> notes.lost);
-      assertThat(notes.lost).isTrue();
+      sim.runUntil(Duration.ofMinutes(4), () -> observed.lost);
+      assertThat(observed.lost).isTrue();
     }
   }
 }

@@ -35,7 +35,7 @@ final class Plans {
         .build();
   }
 
-  /** reserve and charge and check together, then pack, all of it with a way back. */
+  /** reserve, charge and check in parallel, then pack; no pivot. */
   static SagaDefinition together() {
     return SagaDefinition.named("order", 1)
         .deadline(DEADLINE)

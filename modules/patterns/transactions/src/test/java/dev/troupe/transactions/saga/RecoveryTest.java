@@ -12,18 +12,18 @@ class RecoveryTest {
 
   @Test
   void permitsAreLimitedAndHandedOutInOrder() {
-    recovery.found(LongStream.rangeClosed(1, 5).mapToObj(ShardDriver::id).toList());
+    recovery.enqueue(LongStream.rangeClosed(1, 5).mapToObj(ShardDriver::id).toList());
     assertThat(recovery.next()).isEqualTo(List.of(ShardDriver.id(1), ShardDriver.id(2)));
     assertThat(recovery.next()).isEmpty();
-    recovery.over(ShardDriver.id(2));
-    recovery.over(ShardDriver.id(2));
+    recovery.release(ShardDriver.id(2));
+    recovery.release(ShardDriver.id(2));
     assertThat(recovery.next()).isEqualTo(List.of(ShardDriver.id(3)));
-    recovery.over(ShardDriver.id(9));
+    recovery.release(ShardDriver.id(9));
     assertThat(recovery.next()).isEmpty();
-    recovery.over(ShardDriver.id(1));
-    recovery.over(ShardDriver.id(3));
+    recovery.release(ShardDriver.id(1));
+    recovery.release(ShardDriver.id(3));
     assertThat(recovery.next()).isEqualTo(List.of(ShardDriver.id(4), ShardDriver.id(5)));
-    recovery.over(ShardDriver.id(4));
+    recovery.release(ShardDriver.id(4));
     assertThat(recovery.next()).isEmpty();
   }
 }

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What makes no sense is refused when it is built, by name. */
+/** An invalid definition is rejected when it is built, with a message that names the mistake. */
 class SagaDefinitionTest {
 
   private static final Retry ENDLESS = Retry.untilDeadline(Duration.ofSeconds(1));

@@ -15,7 +15,10 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Random definitions, random answers, a crash after any event: the laws of a saga hold. */
+/**
+ * Checks the invariants of sagas with random definitions, random replies and a crash after any
+ * event.
+ */
 class SagaModelTest {
 
   private static final int SEEDS = 2_000;
@@ -35,7 +38,7 @@ class SagaModelTest {
     final SagaDefinition definition;
     final ShardDriver shard;
     final List<Participant.Reply> sent = new ArrayList<>();
-    final TreeSet<Long> settled = new TreeSet<>(); // keys that can take no effect any more
+    final TreeSet<Long> settled = new TreeSet<>(); // keys that can no longer take effect
     final String what;
     int checked;
 
@@ -63,7 +66,7 @@ class SagaModelTest {
 
     private void move() {
       shard.pass(Duration.ofSeconds(random.nextInt(10)));
-      List<StepProgress> waiting = shard.saga(1).underWay();
+      List<StepProgress> waiting = shard.saga(1).inFlight();
       switch (random.nextInt(12)) {
         case 0 -> shard.deadline(1);
         case 1 -> shard.restart();
@@ -77,7 +80,9 @@ class SagaModelTest {
           if (shard.status(1) == SagaStatus.PARKED) {
             operate();
           } else {
-            assertThat(waiting).as("%s: nobody is asked, and it stands still", what).isNotEmpty();
+            assertThat(waiting)
+                .as("%s: it is stalled without a pending request", what)
+                .isNotEmpty();
             answer(waiting.get(random.nextInt(waiting.size())));
           }
         }
@@ -96,7 +101,7 @@ class SagaModelTest {
       RequestKey key = step.request().orElseThrow().key();
       int lot = random.nextInt(20);
       if (lot < 3) {
-        shard.attemptOver(1, step.name());
+        shard.attemptTimedOut(1, step.name());
         shard.take(shard.state.retry(key, shard.now));
         return;
       }
@@ -114,12 +119,12 @@ class SagaModelTest {
       shard.answer(reply);
     }
 
-    /** Every event since the last time, in the state in which it was decided. */
+    /** Checks each new event against the state in which it was decided. */
     private void check() {
       for (; checked < shard.events.size(); checked++) {
         Event event = shard.events.get(checked);
         if (checked > 0) {
-          laws(event, progress(checked));
+          checkInvariants(event, progress(checked));
         }
       }
       replay();
@@ -133,7 +138,7 @@ class SagaModelTest {
           .orElseThrow();
     }
 
-    private void laws(Event event, Progress before) {
+    private void checkInvariants(Event event, Progress before) {
       switch (event) {
         case StepDecided e -> {
           assertThat(before.status()).as(what).isEqualTo(SagaStatus.RUNNING);
@@ -142,7 +147,7 @@ class SagaModelTest {
               .forEach(
                   stage ->
                       assertThat(before.of(stage))
-                          .as("%s: %s is asked for too early", what, e.step())
+                          .as("%s: %s is requested too early", what, e.step())
                           .allMatch(step -> step.status() == StepStatus.DONE));
           newKey(e.request(), before);
           before
@@ -164,7 +169,7 @@ class SagaModelTest {
               .forEach(
                   pivot ->
                       assertThat(pivot.attempts() == 0 || pivot.status() == StepStatus.REFUSED)
-                          .as("%s: there is no way back", what)
+                          .as("%s: it is compensated after its pivot", what)
                           .isTrue());
           stagesAfter(e.step())
               .forEach(
@@ -175,7 +180,7 @@ class SagaModelTest {
           newKey(e.request(), before);
         }
         case StepRetried e -> {
-          assertThat(before.step(e.step()).status().underWay()).as(what).isTrue();
+          assertThat(before.step(e.step()).status().inFlight()).as(what).isTrue();
           assertThat(e.attempt()).as(what).isBetween(2, 3);
         }
         case SagaEnded e -> {
@@ -228,8 +233,8 @@ class SagaModelTest {
     }
 
     /**
-     * What a replay gives is what there was; and if only some of the events that were decided
-     * together had come to disk, the rest is decided again, with the same keys.
+     * A replay restores the same state. If only a prefix of a batch of events was persisted, the
+     * rest is decided again, with the same keys.
      */
     private void replay() {
       var replayed = shard.replayed(shard.events, shard.definitions);

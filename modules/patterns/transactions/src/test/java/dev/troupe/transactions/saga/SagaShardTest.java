@@ -14,7 +14,7 @@ import dev.troupe.transactions.saga.Saga.Standing;
 import dev.troupe.transactions.saga.Saga.StartReply;
 import dev.troupe.transactions.saga.Saga.Started;
 import dev.troupe.transactions.saga.SagaShard.Message;
-import dev.troupe.transactions.saga.SagaShard.Told;
+import dev.troupe.transactions.saga.SagaShard.Routed;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -26,7 +26,10 @@ import org.apache.pekko.persistence.testkit.javadsl.PersistenceTestKit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The body: nothing is sent before it is on disk, and what was on disk is sent again. */
+/**
+ * The shard actor sends nothing before it is persisted, and resends persisted requests after a
+ * restart.
+ */
 class SagaShardTest {
 
   private static final Duration LONG = Duration.ofSeconds(30);
@@ -44,42 +47,45 @@ class SagaShardTest {
     kit.shutdownTestKit();
   }
 
-  private EventSourcedBehaviorTestKit<Message, Event, SagaState> keeper() {
-    return keeper(Plans.order(1));
+  private EventSourcedBehaviorTestKit<Message, Event, SagaState> shardActor() {
+    return shardActor(Plans.order(1));
   }
 
-  private EventSourcedBehaviorTestKit<Message, Event, SagaState> keeper(SagaDefinition definition) {
+  private EventSourcedBehaviorTestKit<Message, Event, SagaState> shardActor(
+      SagaDefinition definition) {
     node.discovery().announce(Participant.key("service"), service.getRef());
     return EventSourcedBehaviorTestKit.create(
         kit.system(),
         SagaShard.create(node, settings, Definitions.of(definition), 0, Duration.ofHours(1)),
         EventSourcedBehaviorTestKit.enabledSerializationSettings()
             .withVerifyCommands(
-                false) // the keeper's own; those of the protocol cross nodes in the simulation
+                false) // the shard's own; those of the protocol cross nodes in the simulation
             .withVerifyState(false));
   }
 
-  /** The service from now on: what was asked before does not come here. */
+  /** Announces a new participant, which receives no earlier requests. */
   private TestProbe<Perform> fromNowOn() {
     TestProbe<Perform> later = kit.createTestProbe(Perform.class);
     node.discovery().announce(Participant.key("service"), later.getRef());
     return later;
   }
 
-  private static Told start(long sequence, ActorRef<StartReply> to) {
-    return new Told(
+  private static Routed start(long sequence, ActorRef<StartReply> to) {
+    return new Routed(
         new Saga.Start(ShardDriver.id(sequence), "order", Facts.of("item", "book"), to));
   }
 
-  private static Standing get(EventSourcedBehaviorTestKit<Message, Event, SagaState> keeper) {
+  private static Standing get(EventSourcedBehaviorTestKit<Message, Event, SagaState> shardActor) {
     return (Standing)
-        keeper.<GetReply>runCommand(to -> new Told(new Saga.Get(ShardDriver.id(1), to))).reply();
+        shardActor
+            .<GetReply>runCommand(to -> new Routed(new Saga.Get(ShardDriver.id(1), to)))
+            .reply();
   }
 
   @Test
   void startIsPersistedBeforeItIsAnsweredAndSent() {
-    var keeper = keeper();
-    var result = keeper.<StartReply>runCommand(to -> start(1, to));
+    var shardActor = shardActor();
+    var result = shardActor.<StartReply>runCommand(to -> start(1, to));
     assertThat(result.reply()).isEqualTo(new Started(ShardDriver.id(1), 1));
     Perform first = service.receiveMessage();
     assertThat(first.step()).isEqualTo("reserve");
@@ -90,28 +96,28 @@ class SagaShardTest {
 
   @Test
   void afterACrashTheSameRequestIsSentUnderTheSameKeyAndAStartIsNotRepeated() {
-    var keeper = keeper();
-    keeper.<StartReply>runCommand(to -> start(1, to));
+    var shardActor = shardActor();
+    shardActor.<StartReply>runCommand(to -> start(1, to));
     Perform first = service.receiveMessage();
     TestProbe<Perform> later = fromNowOn();
-    keeper.restart();
+    shardActor.restart();
     Perform again = later.receiveMessage(LONG);
     assertThat(again.key()).isEqualTo(first.key());
     assertThat(again.facts()).isEqualTo(first.facts());
-    assertThat(keeper.<StartReply>runCommand(to -> start(1, to)).reply())
+    assertThat(shardActor.<StartReply>runCommand(to -> start(1, to)).reply())
         .isEqualTo(new AlreadyStarted(ShardDriver.id(1), 1));
   }
 
-  /** A keeper that was restarted with five sagas, and whom it asks since then. */
+  /** A shard that was restarted with five sagas, and the requests that it has sent since. */
   private TestProbe<Perform> askedAfterACrash(Duration patience) {
     var step = Step.of("all", "service", "do", Known::facts).retried(Retry.of(9, patience));
-    var keeper = keeper(SagaDefinition.named("order", 1).pivot(step).build());
+    var shardActor = shardActor(SagaDefinition.named("order", 1).pivot(step).build());
     for (int i = 1; i <= 5; i++) {
       int sequence = i;
-      keeper.<StartReply>runCommand(to -> start(sequence, to));
+      shardActor.<StartReply>runCommand(to -> start(sequence, to));
     }
     TestProbe<Perform> later = fromNowOn();
-    keeper.restart();
+    shardActor.restart();
     return later;
   }
 
@@ -142,10 +148,10 @@ class SagaShardTest {
 
   @Test
   void parkedSagasHoldNoRecoveryPermit() {
-    var keeper = keeper();
+    var shardActor = shardActor();
     for (int i = 1; i <= 2; i++) {
       int sequence = i;
-      keeper.<StartReply>runCommand(to -> start(sequence, to));
+      shardActor.<StartReply>runCommand(to -> start(sequence, to));
       for (int step = 0; step < 2; step++) {
         Perform perform = service.receiveMessage();
         perform.replyTo().tell(new Participant.Done(perform.key(), Facts.NONE));
@@ -153,21 +159,21 @@ class SagaShardTest {
       Perform pivot = service.receiveMessage();
       pivot.replyTo().tell(new Participant.Expired(pivot.key()));
     }
-    keeper.<StartReply>runCommand(to -> start(3, to));
-    assertThat(get(keeper).status()).isEqualTo(SagaStatus.PARKED);
+    shardActor.<StartReply>runCommand(to -> start(3, to));
+    assertThat(get(shardActor).status()).isEqualTo(SagaStatus.PARKED);
     TestProbe<Perform> later = fromNowOn();
-    keeper.restart();
+    shardActor.restart();
     assertThat(later.receiveMessage(LONG).saga()).isEqualTo("web/3");
   }
 
   @Test
   void failedWriteIsNeitherSentNorAnswered() {
     node.discovery().announce(Participant.key("service"), service.getRef());
-    var keeper = kit.spawn(SagaShard.create(node, settings, Definitions.of(Plans.order(1)), 0));
+    var shardActor = kit.spawn(SagaShard.create(node, settings, Definitions.of(Plans.order(1)), 0));
     var answers = kit.createTestProbe(StartReply.class);
     PersistenceTestKit.create(kit.system()).failNextPersisted("saga|n1-0");
-    keeper.tell(start(1, answers.getRef()));
-    kit.createTestProbe().expectTerminated(keeper, Duration.ofSeconds(20));
+    shardActor.tell(start(1, answers.getRef()));
+    kit.createTestProbe().expectTerminated(shardActor, Duration.ofSeconds(20));
     answers.expectNoMessage();
     service.expectNoMessage();
     assertThat(node.traced()).isEmpty();
@@ -175,37 +181,37 @@ class SagaShardTest {
 
   @Test
   void everythingOutlivesCrashesAndSnapshots() {
-    var keeper = keeper();
-    keeper.<StartReply>runCommand(to -> start(1, to));
+    var shardActor = shardActor();
+    shardActor.<StartReply>runCommand(to -> start(1, to));
     for (int i = 0; i < 4; i++) {
       Perform perform = service.receiveMessage();
       perform.replyTo().tell(new Participant.Done(perform.key(), Facts.of("receipt", i)));
       int steps = i + 1;
       service.awaitAssert(
           () -> {
-            assertThat(get(keeper).steps().stream().filter(s -> s.status() == StepStatus.DONE))
+            assertThat(get(shardActor).steps().stream().filter(s -> s.status() == StepStatus.DONE))
                 .hasSize(steps);
             return null;
           });
     }
-    Standing before = get(keeper);
+    Standing before = get(shardActor);
     assertThat(before.status()).isEqualTo(SagaStatus.COMPLETED);
-    keeper.restart();
-    assertThat(get(keeper)).isEqualTo(before);
-    assertThat(keeper.<StartReply>runCommand(to -> start(1, to)).reply())
+    shardActor.restart();
+    assertThat(get(shardActor)).isEqualTo(before);
+    assertThat(shardActor.<StartReply>runCommand(to -> start(1, to)).reply())
         .isEqualTo(new AlreadyStarted(ShardDriver.id(1), 1));
   }
 
   @Test
   void awaitRepliesOnCompletionAndAtOnceToExcessWaiters() {
-    var keeper = keeper();
-    keeper.<StartReply>runCommand(to -> start(1, to));
+    var shardActor = shardActor();
+    shardActor.<StartReply>runCommand(to -> start(1, to));
     var patient = kit.createTestProbe(GetReply.class);
     var late = kit.createTestProbe(GetReply.class);
-    keeper.runCommand(new Told(new Saga.AwaitEnd(ShardDriver.id(1), patient.getRef())));
-    keeper.runCommand(new Told(new Saga.AwaitEnd(ShardDriver.id(1), late.getRef())));
+    shardActor.runCommand(new Routed(new Saga.AwaitEnd(ShardDriver.id(1), patient.getRef())));
+    shardActor.runCommand(new Routed(new Saga.AwaitEnd(ShardDriver.id(1), late.getRef())));
     assertThat(((Standing) late.receiveMessage()).status()).isEqualTo(SagaStatus.RUNNING);
-    keeper.runCommand(new Told(new Saga.AwaitEnd(ShardDriver.id(9), late.getRef())));
+    shardActor.runCommand(new Routed(new Saga.AwaitEnd(ShardDriver.id(9), late.getRef())));
     assertThat(late.receiveMessage()).isEqualTo(new NoSuchSaga(ShardDriver.id(9)));
     patient.expectNoMessage(Duration.ofMillis(50));
     Perform perform = service.receiveMessage();
@@ -217,28 +223,28 @@ class SagaShardTest {
 
   @Test
   void pagesListByIdAndCount() {
-    var keeper = keeper();
+    var shardActor = shardActor();
     for (int i = 3; i >= 1; i--) {
       int sequence = i;
-      keeper.<StartReply>runCommand(to -> start(sequence, to));
+      shardActor.<StartReply>runCommand(to -> start(sequence, to));
     }
-    Page first = page(keeper, Optional.empty());
+    Page first = page(shardActor, Optional.empty());
     assertThat(first.sagas())
         .extracting(Saga.Summary::id)
         .containsExactly(ShardDriver.id(1), ShardDriver.id(2));
     assertThat(first.more()).isTrue();
     assertThat(first.counts()).containsEntry(SagaStatus.RUNNING, 3L).hasSize(1);
-    Page second = page(keeper, Optional.of(ShardDriver.id(2)));
+    Page second = page(shardActor, Optional.of(ShardDriver.id(2)));
     assertThat(second.sagas()).extracting(Saga.Summary::id).containsExactly(ShardDriver.id(3));
     assertThat(second.more()).isFalse();
   }
 
   private static Page page(
-      EventSourcedBehaviorTestKit<Message, Event, SagaState> keeper,
+      EventSourcedBehaviorTestKit<Message, Event, SagaState> shardActor,
       Optional<dev.troupe.core.idempotent.RequestKey> after) {
-    return keeper
+    return shardActor
         .<Page>runCommand(
-            to -> new Told(new Saga.ListSagas(Optional.of(SagaStatus.RUNNING), after, 2, to)))
+            to -> new Routed(new Saga.ListSagas(Optional.of(SagaStatus.RUNNING), after, 2, to)))
         .reply();
   }
 }

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Starting: twice, too many, of which version. */
+/** Starting sagas: duplicates, limits and versions. */
 class SagaStartTest {
 
   private final ShardDriver shard = new ShardDriver(Plans.order(1));
@@ -41,7 +41,7 @@ class SagaStartTest {
     assertThat(small.state.table().get(ShardDriver.id(1)))
         .isEqualTo(new NoSuchSaga(ShardDriver.id(1)));
     assertThat(small.start(1))
-        .as("its session lives")
+        .as("its session has not expired")
         .isEqualTo(new AlreadyStarted(ShardDriver.id(1), 1));
     small.pass(Duration.ofMinutes(16));
     small.start(3);
@@ -91,13 +91,13 @@ class SagaStartTest {
     assertThat(shard.status(1)).isEqualTo(SagaStatus.PARKED);
     assertThat(shard.saga(1).note()).contains("version 1 of 'order'");
     assertThat(shard.resume(1)).isEqualTo(new NotRegistered(ShardDriver.id(1), "order", 1));
-    assertThat(shard.attemptOver(1, "reserve")).as("nothing is sent").isTrue();
+    assertThat(shard.attemptTimedOut(1, "reserve")).as("nothing is sent").isTrue();
     assertThat(shard.status(1, "reserve")).isEqualTo(StepStatus.DOING);
 
     shard.definitions = old;
     shard.restart();
     assertThat(shard.resume(1)).isEqualTo(new Saga.Accepted(ShardDriver.id(1)));
-    assertThat(shard.request(1, "reserve")).as("still the same question").isEqualTo(first);
+    assertThat(shard.request(1, "reserve")).as("the request is unchanged").isEqualTo(first);
     shard.done(1, "reserve");
     assertThat(shard.status(1, "charge")).isEqualTo(StepStatus.DOING);
   }

@@ -110,7 +110,7 @@ class SagaStateTest {
   void aRetryRepeatsTheKeyAndTheRequest() {
     shard.start(1);
     Request first = shard.request(1, "reserve");
-    assertThat(shard.attemptOver(1, "reserve")).isFalse();
+    assertThat(shard.attemptTimedOut(1, "reserve")).isFalse();
     assertThat(shard.take(shard.state.retry(first.key(), shard.now)))
         .singleElement()
         .isInstanceOfSatisfying(
@@ -122,14 +122,14 @@ class SagaStateTest {
   void afterACrashTheSameKeysAreAwaitedAndTheAttemptsStillCount() {
     shard.start(1);
     Request first = shard.request(1, "reserve");
-    shard.attemptOver(1, "reserve");
+    shard.attemptTimedOut(1, "reserve");
     shard.take(shard.state.retry(first.key(), shard.now));
     shard.restart();
     assertThat(shard.state.table().awaited(ShardDriver.id(1))).containsExactly(first.key());
     assertThat(shard.saga(1).step("reserve").attempts()).isEqualTo(2);
-    shard.attemptOver(1, "reserve");
+    shard.attemptTimedOut(1, "reserve");
     shard.take(shard.state.retry(first.key(), shard.now));
-    assertThat(shard.attemptOver(1, "reserve")).as("the third attempt is the last").isTrue();
+    assertThat(shard.attemptTimedOut(1, "reserve")).as("the third attempt is the last").isTrue();
     assertThat(shard.status(1, "reserve")).isEqualTo(StepStatus.COMPENSATING);
   }
 
@@ -168,7 +168,7 @@ class SagaStateTest {
     assertThat(undone()).isEmpty();
     Request first = shard.request(1, "ship");
     shard.resume(1);
-    assertThat(shard.request(1, "ship")).as("it may still be on its way").isEqualTo(first);
+    assertThat(shard.request(1, "ship")).as("it may still be in flight").isEqualTo(first);
     assertThat(shard.saga(1).step("ship").attempts()).isEqualTo(1);
     shard.done(1, "ship");
     shard.done(1, "notify");
@@ -190,7 +190,7 @@ class SagaStateTest {
     shard.restartFromSnapshot();
     assertThat(shard.status(1)).isEqualTo(SagaStatus.PARKED);
     assertThat(shard.resume(1)).isEqualTo(new Saga.Accepted(ShardDriver.id(1)));
-    assertThat(shard.request(1, "charge")).as("nobody answered").isEqualTo(first);
+    assertThat(shard.request(1, "charge")).as("it was never answered").isEqualTo(first);
     shard.refuse(1, "charge");
     assertThat(shard.status(1)).isEqualTo(SagaStatus.PARKED);
     shard.resume(1);
@@ -198,7 +198,9 @@ class SagaStateTest {
     assertThat(second.key()).as("this one was refused").isNotEqualTo(first.key());
     shard.expire(1, "charge");
     shard.resume(1);
-    assertThat(shard.request(1, "charge").key()).as("forgotten").isNotEqualTo(second.key());
+    assertThat(shard.request(1, "charge").key())
+        .as("its reply has expired")
+        .isNotEqualTo(second.key());
     shard.done(1, "charge");
     shard.done(1, "reserve");
     assertThat(shard.status(1)).isEqualTo(SagaStatus.COMPENSATED);
@@ -249,7 +251,7 @@ class SagaStateTest {
     assertThat(shard.saga(1).standing().pastDeadline()).isTrue();
   }
 
-  /** Found by chaos: the parcel was sent, and the deadline gave the money back. */
+  /** Otherwise a parcel could be shipped and its charge refunded. */
   @Test
   void deadlineDoesNotCompensateAPivotWithUnknownOutcome() {
     shard.start(1);
@@ -291,7 +293,7 @@ class SagaStateTest {
     group.refuse(1, "check");
     assertThat(group.status(1)).isEqualTo(SagaStatus.RUNNING);
     group.done(1, "reserve");
-    assertThat(group.attemptOver(1, "charge")).as("no second attempt").isTrue();
+    assertThat(group.attemptTimedOut(1, "charge")).as("no second attempt").isTrue();
     assertThat(group.status(1)).isEqualTo(SagaStatus.COMPENSATING);
     assertThat(group.status(1, "reserve")).isEqualTo(StepStatus.COMPENSATING);
     assertThat(group.status(1, "charge")).isEqualTo(StepStatus.COMPENSATING);
@@ -302,7 +304,7 @@ class SagaStateTest {
     var group = new ShardDriver(Plans.together());
     group.start(1);
     RequestKey charge = group.request(1, "charge").key();
-    assertThat(group.attemptOver(1, "charge")).isFalse();
+    assertThat(group.attemptTimedOut(1, "charge")).isFalse();
     group.refuse(1, "check");
     group.done(1, "reserve");
     assertThat(group.take(group.state.retry(charge, group.now)))

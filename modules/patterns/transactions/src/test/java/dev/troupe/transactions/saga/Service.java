@@ -24,25 +24,26 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
 /**
- * A participant that keeps to the protocol: once per key, once per step, undo before do. Actions
- * whose names begin with "un" undo. What it refuses, and whose answers are lost, is up to a test.
+ * A participant that follows the rules: it deduplicates by key and by step, and accepts a
+ * compensation before its action. Actions whose names begin with "un" are compensations. The test
+ * decides which requests it refuses and which replies are lost.
  */
 public final class Service
     extends EventSourcedBehavior<Service.Command, Service.Decided, Service.State> {
 
   public interface Command {}
 
-  record Asked(Perform perform) implements Command {}
+  record Requested(Perform perform) implements Command {}
 
-  public record Show(Consumer<Map<String, Deed>> to) implements Command {}
+  public record Show(Consumer<Map<String, StepRecord>> to) implements Command {}
 
-  /** What is wrong with a service. Shared by all lives of a node. */
-  public static class Troubles {
+  /** The faults of a service, shared by all incarnations of its node. */
+  public static class Faults {
     protected boolean refuses(Perform perform) {
       return false;
     }
 
-    /** Whether this answer gets lost on its way. */
+    /** Returns whether the reply to this request is lost. */
     protected boolean loses(Perform perform) {
       return false;
     }
@@ -58,8 +59,8 @@ public final class Service
   record Decided(RequestKey key, String deed, boolean undo, String reason, Instant at)
       implements Wire {}
 
-  /** What became of a step of a saga. */
-  public static final class Deed {
+  /** What the service has done for one step of a saga. */
+  public static final class StepRecord {
     public int done;
     public int undone;
     int refused;
@@ -67,7 +68,7 @@ public final class Service
     final List<RequestKey> doKeys = new ArrayList<>();
     final List<RequestKey> undoKeys = new ArrayList<>();
 
-    public boolean stands() {
+    public boolean isInEffect() {
       return done > undone;
     }
 
@@ -81,22 +82,22 @@ public final class Service
   static final class State {
     final Sessions<String> sessions =
         new Sessions<>(new SessionSettings(Duration.ofHours(1), 1_000));
-    final Map<String, Deed> deeds = new TreeMap<>();
+    final Map<String, StepRecord> records = new TreeMap<>();
 
-    Deed deed(String name) {
-      return deeds.getOrDefault(name, new Deed());
+    StepRecord deed(String name) {
+      return records.getOrDefault(name, new StepRecord());
     }
 
     State apply(Decided event) {
-      Deed deed = deeds.computeIfAbsent(event.deed(), name -> new Deed());
+      StepRecord deed = records.computeIfAbsent(event.deed(), name -> new StepRecord());
       (event.undo() ? deed.undoKeys : deed.doKeys).add(event.key());
       if (!event.reason().isEmpty()) {
         deed.refused++;
       } else if (event.undo()) {
-        deed.undone += deed.stands() ? 1 : 0;
+        deed.undone += deed.isInEffect() ? 1 : 0;
         deed.cancelled = true;
       } else {
-        deed.done += deed.stands() ? 0 : 1;
+        deed.done += deed.isInEffect() ? 0 : 1;
       }
       sessions.answered(event.key(), event.reason(), event.at());
       return this;
@@ -104,20 +105,20 @@ public final class Service
   }
 
   private final NodeContext node;
-  private final Troubles troubles;
+  private final Faults faults;
 
-  private Service(NodeContext node, String name, Troubles troubles) {
+  private Service(NodeContext node, String name, Faults faults) {
     super(PersistenceId.of("service", name));
     this.node = node;
-    this.troubles = troubles;
+    this.faults = faults;
   }
 
-  public static Behavior<Command> create(NodeContext node, String name, Troubles troubles) {
+  public static Behavior<Command> create(NodeContext node, String name, Faults faults) {
     return Behaviors.setup(
         context -> {
-          ActorRef<Perform> port = context.messageAdapter(Perform.class, Asked::new);
+          ActorRef<Perform> port = context.messageAdapter(Perform.class, Requested::new);
           node.discovery().announce(Participant.key(name), port);
-          return new Service(node, name, troubles);
+          return new Service(node, name, faults);
         });
   }
 
@@ -135,14 +136,14 @@ public final class Service
   public CommandHandler<Command, Decided, State> commandHandler() {
     return (state, command) ->
         switch (command) {
-          case Asked(var perform) -> perform(state, perform);
-          case Show(var to) -> Effect().none().thenRun(s -> to.accept(s.deeds));
+          case Requested(var perform) -> perform(state, perform);
+          case Show(var to) -> Effect().none().thenRun(s -> to.accept(s.records));
           default -> throw new IllegalArgumentException(command.toString());
         };
   }
 
   private Effect<Decided, State> perform(State state, Perform perform) {
-    if (troubles.overloaded(perform)) {
+    if (faults.overloaded(perform)) {
       perform.replyTo().tell(new Participant.Overloaded(perform.key()));
       return Effect().none();
     }
@@ -156,18 +157,18 @@ public final class Service
         reply(perform, new Participant.Expired(perform.key()));
         yield Effect().none();
       }
-      case Sessions.Full<String>() -> throw new IllegalStateException("too many keepers");
+      case Sessions.Full<String>() -> throw new IllegalStateException("too many clients");
     };
   }
 
   private Effect<Decided, State> decide(State state, Perform perform) {
     String name = perform.saga() + " " + perform.step();
     boolean undo = perform.what().startsWith("un");
-    Deed deed = state.deed(name);
+    StepRecord deed = state.deed(name);
     String reason = "";
     if (!undo && deed.cancelled) {
       reason = "cancelled before it was done";
-    } else if (!(undo ? deed.undone > 0 : deed.stands()) && troubles.refuses(perform)) {
+    } else if (!(undo ? deed.undone > 0 : deed.isInEffect()) && faults.refuses(perform)) {
       reason = "the service refuses " + perform.what();
     }
     var event = new Decided(perform.key(), name, undo, reason, node.wall().now());
@@ -188,7 +189,7 @@ public final class Service
   }
 
   private void reply(Perform perform, Reply reply) {
-    if (troubles.loses(perform)) {
+    if (faults.loses(perform)) {
       node.trace().emit("answer-lost", "what", perform.what());
     } else {
       perform.replyTo().tell(reply);

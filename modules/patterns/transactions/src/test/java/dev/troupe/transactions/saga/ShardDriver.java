@@ -12,9 +12,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A keeper's shard as its body would use it: whatever it decides is remembered at once. */
+/** Drives a shard's state without an actor: events are applied as soon as they are decided. */
 final class ShardDriver {
-  /** Read once: tests that play thousands of stories would read it a thousand times. */
+  /** Loaded once, because some tests create thousands of drivers. */
   private static final Config SHIPPED = ConfigFactory.load();
 
   static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
@@ -26,7 +26,7 @@ final class ShardDriver {
   SagaState state;
   Instant now = START;
 
-  /** Where the events begin that were decided last, and together. */
+  /** The index of the first event of the last batch. */
   int batch;
 
   ShardDriver(String overrides, Definitions definitions) {
@@ -82,7 +82,7 @@ final class ShardDriver {
     return saga(sequence).step(step).status();
   }
 
-  /** What that step was asked last. */
+  /** Returns the last request of a step. */
   Request request(long sequence, String step) {
     return saga(sequence).step(step).request().orElseThrow();
   }
@@ -104,25 +104,25 @@ final class ShardDriver {
     return take(state.answered(reply, now));
   }
 
-  /** No answer, whatever is tried. */
+  /** Lets all attempts of a step time out. */
   void silence(long sequence, String step) {
     RequestKey key = request(sequence, step).key();
-    while (!attemptOver(sequence, step)) {
+    while (!attemptTimedOut(sequence, step)) {
       take(state.retry(key, now));
     }
   }
 
-  /** An attempt comes to nothing; says whether that was the end of it. */
-  boolean attemptOver(long sequence, String step) {
+  /** Lets one attempt time out, and returns whether it was the last. */
+  boolean attemptTimedOut(long sequence, String step) {
     StepProgress asked = saga(sequence).step(step);
     RequestKey key = asked.request().orElseThrow().key();
-    return switch (state.attemptOver(key, asked.attempts(), 0.5, now)) {
-      case RetryDecision.Again again -> false;
-      case RetryDecision.GivenUp(var decided) -> {
+    return switch (state.attemptTimedOut(key, asked.attempts(), 0.5, now)) {
+      case RetryDecision.RetryAfterDelay again -> false;
+      case RetryDecision.Exhausted(var decided) -> {
         take(decided);
         yield true;
       }
-      case RetryDecision.Passed passed -> true;
+      case RetryDecision.Obsolete passed -> true;
     };
   }
 
@@ -142,13 +142,13 @@ final class ShardDriver {
     return take(state.abandon(new Saga.Abandon(id(sequence), "ann", "by hand", null), now));
   }
 
-  /** The keeper dies and starts again, from its events alone. */
+  /** Restarts the shard from its events alone. */
   void restart() {
     state = replayed(events, definitions);
     goOn();
   }
 
-  /** The same, from a snapshot. */
+  /** Restarts the shard from a snapshot. */
   void restartFromSnapshot() {
     state = SagaState.restore(settings, definitions, CLIENT, state.snapshot());
     goOn();

@@ -27,20 +27,20 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Keepers and homes become more and fewer while sagas are under way, and starts are repeated. */
+/** Changes the numbers of shards and owners while sagas are in flight and starts are retried. */
 class ShardsTest {
 
   private static final List<String> HOMES = List.of("a", "b", "c");
   private static final int AT_A_TIME = 12;
 
-  /** What each home starts with the next time. */
+  /** The layout with which each owner starts next. */
   private final Map<String, Function<NodeContext, Behavior<?>>> next = new TreeMap<>();
 
   private final List<TraceEvent> told = new ArrayList<>();
   private final List<Object> answers = new ArrayList<>();
   private final List<RequestKey> ids = new ArrayList<>();
 
-  /** A list is the letters of its homes. */
+  /** Each list is a string with one letter per owner. */
   private void set(String home, int shards, String... lists) {
     var settings =
         ShardDriver.settings(
@@ -66,7 +66,7 @@ class ShardsTest {
       world.node(home, node -> next.get(home).apply(node));
     }
     Shop.SERVICES.forEach(
-        name -> world.node(name, node -> Service.create(node, name, new Service.Troubles())));
+        name -> world.node(name, node -> Service.create(node, name, new Service.Faults())));
     var sim = world.start();
     sim.runFor(Duration.ofSeconds(1));
     return sim;
@@ -89,7 +89,7 @@ class ShardsTest {
                     .forEach(system.unsafeUpcast()::tell));
   }
 
-  /** Some new ones, and all others again. */
+  /** Starts some new sagas, and retries all earlier starts. */
   private void start(Simulation sim, String home) {
     IntStream.range(0, AT_A_TIME).forEach(i -> ids.add(RequestKey.of("client-" + ids.size())));
     ask(
@@ -100,7 +100,7 @@ class ShardsTest {
                 .map(id -> new Saga.Start(id, "order", Facts.of("item", "book"), to.narrow())));
   }
 
-  /** While its newest sagas wait for a service. */
+  /** Restarts an owner while its newest sagas wait for a service. */
   private void restart(Simulation sim, String home, int shards, String... lists) {
     sim.node("payments").pause();
     start(sim, "a");
@@ -112,7 +112,7 @@ class ShardsTest {
     sim.runFor(Duration.ofSeconds(2));
   }
 
-  /** Returns where the last ones have begun. */
+  /** Returns the owners on which the last sagas were started. */
   private List<String> assertEachIsDoneOnce(Simulation sim, String asked) {
     start(sim, asked);
     sim.runFor(Duration.ofSeconds(20));
@@ -189,7 +189,7 @@ class ShardsTest {
     }
   }
 
-  /** It would begin what it has passed on before. */
+  /** Otherwise it would start sagas that it has forwarded before. */
   @ParameterizedTest
   @ValueSource(strings = {"a", "ab", "a ba", "a abc", "b a ab"})
   void ownerDoesNotStartWithoutAListThatItHasUsed(String lists) {

@@ -7,7 +7,7 @@ import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.SimulationBuilder;
 import dev.troupe.transactions.saga.Saga.Standing;
-import dev.troupe.transactions.saga.Service.Deed;
+import dev.troupe.transactions.saga.Service.StepRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ final class Shop implements AutoCloseable {
 
   static final List<String> SERVICES = List.of("stock", "payments", "shipping");
 
-  /** Attempts that outlast any crash of these tests. */
+  /** A retry policy that outlasts any outage in these tests. */
   static final Retry PATIENT =
       Retry.of(12, Duration.ofMillis(200))
           .delays(Duration.ofMillis(50), 1.5, Duration.ofMillis(400));
@@ -42,13 +42,13 @@ final class Shop implements AutoCloseable {
           .build();
 
   final Simulation sim;
-  final Customer.Notes notes = new Customer.Notes();
-  private final Map<String, Deed> deeds = new TreeMap<>();
+  final Customer.Observations observed = new Customer.Observations();
+  private final Map<String, StepRecord> records = new TreeMap<>();
 
   /**
-   * @param onEvent is told what the nodes report, in the step that reports it
+   * @param onEvent receives each trace event synchronously
    */
-  Shop(long seed, int shards, Service.Troubles troubles, Consumer<TraceEvent> onEvent) {
+  Shop(long seed, int shards, Service.Faults faults, Consumer<TraceEvent> onEvent) {
     SagaSettings settings =
         ShardDriver.settings(
             """
@@ -61,33 +61,35 @@ final class Shop implements AutoCloseable {
         Simulation.seeded(seed)
             .onEvent(onEvent)
             .node("sagas", node -> SagaOrchestrator.create(node, settings, Definitions.of(ORDER)));
-    SERVICES.forEach(name -> builder.node(name, node -> Service.create(node, name, troubles)));
-    sim = builder.node("web", node -> Customer.create(node, notes)).start();
+    SERVICES.forEach(name -> builder.node(name, node -> Service.create(node, name, faults)));
+    sim = builder.node("web", node -> Customer.create(node, observed)).start();
   }
 
   void order(long number) {
-    notes.placed.put(ShardDriver.id(number), false); // the customer does the rest
+    observed.placed.put(ShardDriver.id(number), false); // the customer sends the start
   }
 
   /** Runs until every saga has ended or is parked. */
   void settle(Duration within) {
-    boolean rest = sim.runUntil(within, notes::atRest);
-    assertThat(rest).as("seed %d: does every saga come to rest? %s", sim.seed(), notes).isTrue();
-    assertThat(notes.lost).as("a saga that was acknowledged is lost").isFalse();
+    boolean rest = sim.runUntil(within, observed::isSettled);
+    assertThat(rest)
+        .as("seed %d: every saga finishes or is parked: %s", sim.seed(), observed)
+        .isTrue();
+    assertThat(observed.lost).as("a saga that was acknowledged is lost").isFalse();
   }
 
   Standing standing(long number) {
-    return notes.standings.get(ShardDriver.id(number));
+    return observed.standings.get(ShardDriver.id(number));
   }
 
   long parked() {
-    return notes.standings.values().stream()
+    return observed.standings.values().stream()
         .filter(saga -> saga.status() == SagaStatus.PARKED)
         .count();
   }
 
-  /** What the services have on disk, by saga and step. */
-  Map<String, Deed> deeds() {
+  /** Returns what the services have persisted, by saga and step. */
+  Map<String, StepRecord> records() {
     for (String name : SERVICES) {
       SimulatedNode node = sim.node(name);
       var answered = new boolean[1];
@@ -95,29 +97,29 @@ final class Shop implements AutoCloseable {
         node.tell(
             new Service.Show(
                 found -> {
-                  deeds.putAll(found);
+                  records.putAll(found);
                   answered[0] = true;
                 }));
         sim.runUntil(Duration.ofMillis(500), () -> answered[0]);
       }
       assertThat(answered[0]).as(name + " answers").isTrue();
     }
-    return deeds;
+    return records;
   }
 
-  Deed deed(Standing saga, String step) {
-    return deeds.getOrDefault(saga.id() + " " + step, new Deed());
+  StepRecord deed(Standing saga, String step) {
+    return records.getOrDefault(saga.id() + " " + step, new StepRecord());
   }
 
-  /** Every saga's standing and the services' effects agree. */
+  /** Checks that each saga's state agrees with the services' effects. */
   void check(boolean resumed) {
-    deeds();
-    notes.standings.values().forEach(saga -> check(saga, resumed));
+    records();
+    observed.standings.values().forEach(saga -> check(saga, resumed));
   }
 
   private void check(Standing saga, boolean resumed) {
     for (Saga.StepStanding step : saga.steps()) {
-      Deed deed = deed(saga, step.name());
+      StepRecord deed = deed(saga, step.name());
       String what = "%s of %s, %s: %s".formatted(step, saga.id(), saga.status(), deed);
       assertThat(deed.done).as(what).isLessThanOrEqualTo(1);
       assertThat(deed.undone).as(what).isLessThanOrEqualTo(deed.done);
@@ -127,15 +129,15 @@ final class Shop implements AutoCloseable {
       }
       boolean undoable = ORDER.step(step.name()).undo().isPresent();
       switch (saga.status()) {
-        case COMPLETED -> assertThat(deed.stands()).as(what).isTrue();
+        case COMPLETED -> assertThat(deed.isInEffect()).as(what).isTrue();
         case COMPENSATED ->
-            assertThat(deed.stands() && !step.name().equals("check")).as(what).isFalse();
+            assertThat(deed.isInEffect() && !step.name().equals("check")).as(what).isFalse();
         default -> {}
       }
       assertThat(deed.undoKeys.isEmpty() || undoable).as(what).isTrue();
     }
-    boolean shipped = deed(saga, "ship").stands();
-    boolean charged = deed(saga, "charge").stands();
+    boolean shipped = deed(saga, "ship").isInEffect();
+    boolean charged = deed(saga, "charge").isInEffect();
     boolean open = saga.status() == SagaStatus.PARKED;
     assertThat(!shipped || charged).as("%s: a parcel without payment", saga.id()).isTrue();
     assertThat(!charged || shipped || open).as("%s: a charge without parcel", saga.id()).isTrue();

@@ -6,27 +6,27 @@ import dev.troupe.transactions.saga.Participant.Perform;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Whole orders on simulated nodes, without crashes but for one. */
+/** Complete orders on simulated nodes, with at most one crash. */
 class ShopTest {
 
   private static final Duration SOON = Duration.ofMinutes(1);
 
   @Test
   void everyScriptedOrderHasItsExpectedOutcome() {
-    for (Story story : Story.all()) {
-      try (var shop = new Shop(1, 1, story.troubles(), event -> {})) {
+    for (Script script : Script.all()) {
+      try (var shop = new Shop(1, 1, script.faults(), event -> {})) {
         shop.order(1);
         shop.settle(SOON);
         shop.check(false);
-        assertThat(shop.standing(1).status()).as(story.name()).isEqualTo(story.end());
+        assertThat(shop.standing(1).status()).as(script.name()).isEqualTo(script.end());
       }
     }
   }
 
   @Test
   void deadlineDuringAnOutageCompensatesTheSaga() {
-    var silent = Story.all().stream().filter(s -> s.silent().contains("charge")).findFirst();
-    try (var shop = new Shop(1, 1, silent.orElseThrow().troubles(), event -> {})) {
+    var silent = Script.all().stream().filter(s -> s.silent().contains("charge")).findFirst();
+    try (var shop = new Shop(1, 1, silent.orElseThrow().faults(), event -> {})) {
       shop.order(1);
       shop.sim.runUntil(SOON, () -> shop.sim.timesReached("step-done") == 2);
       shop.sim.node("sagas").crash();
@@ -43,14 +43,14 @@ class ShopTest {
   @Test
   void parkedSagaFinishesWhenResumedAfterARepair() {
     var closed = new boolean[] {true};
-    var troubles =
-        new Service.Troubles() {
+    var faults =
+        new Service.Faults() {
           @Override
           protected boolean refuses(Perform perform) {
             return closed[0] && perform.what().equals("book");
           }
         };
-    try (var shop = new Shop(1, 1, troubles, event -> {})) {
+    try (var shop = new Shop(1, 1, faults, event -> {})) {
       shop.order(1);
       shop.settle(SOON);
       assertThat(shop.standing(1).status()).isEqualTo(SagaStatus.PARKED);
@@ -65,14 +65,14 @@ class ShopTest {
 
   @Test
   void pageCoversAllShards() {
-    try (var shop = new Shop(1, 3, new Service.Troubles(), event -> {})) {
+    try (var shop = new Shop(1, 3, new Service.Faults(), event -> {})) {
       for (int i = 1; i <= 8; i++) {
         shop.order(i);
       }
       shop.settle(SOON);
       shop.sim.node("web").tell(Customer.Operator.LIST);
-      shop.sim.runUntil(SOON, () -> shop.notes.page != null);
-      assertThat(shop.notes.page.sagas())
+      shop.sim.runUntil(SOON, () -> shop.observed.page != null);
+      assertThat(shop.observed.page.sagas())
           .extracting(Saga.Summary::id)
           .containsExactly(
               ShardDriver.id(1),
@@ -80,8 +80,8 @@ class ShopTest {
               ShardDriver.id(3),
               ShardDriver.id(4),
               ShardDriver.id(5));
-      assertThat(shop.notes.page.more()).isTrue();
-      assertThat(shop.notes.page.counts()).containsEntry(SagaStatus.COMPLETED, 8L).hasSize(1);
+      assertThat(shop.observed.page.more()).isTrue();
+      assertThat(shop.observed.page.counts()).containsEntry(SagaStatus.COMPLETED, 8L).hasSize(1);
     }
   }
 }

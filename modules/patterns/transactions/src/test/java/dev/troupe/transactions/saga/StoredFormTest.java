@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What was persisted by an earlier version can be read, and means the same. */
+/** Events and snapshots of earlier versions are read with the same meaning. */
 class StoredFormTest {
   private static final Instant AT = Instant.parse("2026-01-01T00:00:00.123Z");
   private static final RequestKey ID = new RequestKey("web", 7);

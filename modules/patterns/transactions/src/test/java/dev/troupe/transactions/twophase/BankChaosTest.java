@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 
-/** Transfers all over under every kind of fault: each is done once, on both sides, or never. */
+/** Under all kinds of fault, each transfer is applied once on both sides, or not at all. */
 class BankChaosTest {
 
   private static final List<String> OWNERS = List.of("ada", "bob", "eve");
@@ -35,8 +35,8 @@ class BankChaosTest {
             "n" + (1 + random.nextInt(4)),
             "transfer-" + i,
             List.of(
-                order(Tellers.HOMES.get(from[i]), OWNERS.get(from[i]), -(i + 1)),
-                order(Tellers.HOMES.get(to), OWNERS.get(to), i + 1)));
+                order(Tellers.OWNERS.get(from[i]), OWNERS.get(from[i]), -(i + 1)),
+                order(Tellers.OWNERS.get(to), OWNERS.get(to), i + 1)));
         sim.runFor(Duration.ofMillis(random.nextInt(1_000)));
         if (i % 5 == 0) {
           bank.readOnce();

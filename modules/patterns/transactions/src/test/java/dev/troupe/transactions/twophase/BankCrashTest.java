@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * One transfer from n1 to n2, begun on n4, and a crash of each node at every place: after each
- * thing that it reports, before anything of it is sent, and at each write to its disk.
+ * Runs one transfer from n1 to n2, coordinated by n4, and crashes each node at every point: after
+ * each trace event, before anything is sent, and at each disk write.
  */
 @Execution(ExecutionMode.CONCURRENT) // each crash is a simulation of its own
 class BankCrashTest {
@@ -25,7 +25,7 @@ class BankCrashTest {
     final String node;
     final Tellers bank;
     int reportsLeft = -1;
-    String struck = "nothing";
+    String crashedAt = "nothing";
 
     Run(String node, long seed) {
       this.node = node;
@@ -36,14 +36,14 @@ class BankCrashTest {
       if (event.node().equals(node)
           && event.what().startsWith("transaction-")
           && --reportsLeft == 0) {
-        struck = event.what();
+        crashedAt = event.what();
         bank.sim.node(node).crash();
       }
     }
 
     boolean comesBack() {
-      if (!bank.sim.node(node).isUp() && !struck.endsWith(", back")) {
-        struck += ", back";
+      if (!bank.sim.node(node).isUp() && !crashedAt.endsWith(", back")) {
+        crashedAt += ", back";
         bank.sim.after(DOWN, bank.sim.node(node)::restart);
       }
       return true;
@@ -55,10 +55,10 @@ class BankCrashTest {
       bank.begin("n4", "rent", List.of(order("n1", "ada", -300), order("n2", "bob", 300)));
       bank.sim.eventually(Duration.ofSeconds(60), "it ends", () -> bank.ends.containsKey("rent"));
       assertThat(bank.read())
-          .as("%s of %s: %s", struck, node, bank.ends.get("rent"))
+          .as("%s of %s: %s", crashedAt, node, bank.ends.get("rent"))
           .containsExactlyElementsOf(
               bank.done("rent") ? List.of(700L, 1_300L, 1_000L) : List.of(1_000L, 1_000L, 1_000L));
-      return struck.endsWith("back");
+      return crashedAt.endsWith("back");
     }
   }
 

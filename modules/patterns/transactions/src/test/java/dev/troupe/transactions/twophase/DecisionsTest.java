@@ -9,7 +9,6 @@ import dev.troupe.transactions.twophase.Decision.Acknowledge;
 import dev.troupe.transactions.twophase.Decision.Commit;
 import dev.troupe.transactions.twophase.Decision.Decided;
 import dev.troupe.transactions.twophase.Decision.Find;
-import dev.troupe.transactions.twophase.Decision.Resolve;
 import dev.troupe.transactions.twophase.Decision.Undecided;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -17,10 +16,10 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the group decides, remembers and forgets. */
+/** How the group records and expires decisions. */
 class DecisionsTest {
 
-  private static final long LIFESPAN = 15_000;
+  private static final long TTL = 15_000;
 
   private Decisions state =
       Decisions.group(
@@ -30,10 +29,10 @@ class DecisionsTest {
                       .withFallback(ConfigFactory.load())))
           .empty();
 
-  private long moment = 1;
+  private long now = 1;
 
-  private Object does(Change<?> change) {
-    var step = state.pass(moment).state().apply(change, moment);
+  private Object apply(Change<?> change) {
+    var step = state.pass(now).state().apply(change, now);
     state = step.state();
     return step.reply();
   }
@@ -43,9 +42,9 @@ class DecisionsTest {
   }
 
   private void time(long millis) {
-    moment += millis;
-    state = state.pass(moment).state();
-    assertThat(state.nextDue()).isGreaterThan(moment);
+    now += millis;
+    state = state.pass(now).state();
+    assertThat(state.nextDue()).isGreaterThan(now);
   }
 
   private static Commit commit(String transaction, String attempt, long count) {
@@ -54,66 +53,66 @@ class DecisionsTest {
 
   @Test
   void firstDecisionIsFinal() {
-    assertThat(does(new Resolve("a", "in doubt"))).isEqualTo(new Decided("a", "", "in doubt"));
-    assertThat(does(commit("a", "1", 0))).isEqualTo(new Decided("a", "", "in doubt"));
-    assertThat(does(commit("b", "1", 0))).isEqualTo(new Decided("b", "1", ""));
-    assertThat(does(commit("b", "2", 0))).isEqualTo(new Decided("b", "1", ""));
-    assertThat(does(new Resolve("b", "in doubt"))).isEqualTo(new Decided("b", "1", ""));
+    assertThat(apply(Decision.abort("a", "in doubt"))).isEqualTo(new Decided("a", "", "in doubt"));
+    assertThat(apply(commit("a", "1", 0))).isEqualTo(new Decided("a", "", "in doubt"));
+    assertThat(apply(commit("b", "1", 0))).isEqualTo(new Decided("b", "1", ""));
+    assertThat(apply(commit("b", "2", 0))).isEqualTo(new Decided("b", "1", ""));
+    assertThat(apply(Decision.abort("b", "in doubt"))).isEqualTo(new Decided("b", "1", ""));
   }
 
   @Test
   void unacknowledgedDecisionDoesNotExpire() {
-    does(commit("a", "1", 0));
-    does(new Acknowledge("n1", List.of("a", "never heard of")));
-    time(10 * LIFESPAN);
+    apply(commit("a", "1", 0));
+    apply(new Acknowledge("n1", List.of("a", "never heard of")));
+    time(10 * TTL);
     assertThat(find("a")).isEqualTo(new Decided("a", "1", ""));
-    does(new Acknowledge("n2", List.of("a")));
+    apply(new Acknowledge("n2", List.of("a")));
     assertThat(find("a")).isEqualTo(new Decided("a", "1", ""));
-    time(LIFESPAN);
+    time(TTL);
     assertThat(find("a")).isInstanceOf(Undecided.class);
   }
 
   @Test
   void lateAcknowledgementOfAnEarlierAttemptDoesNotReleaseTheDecision() {
     var first = List.of(new Decision.Applied("a", "1"));
-    does(commit("a", "1", 0));
-    does(new Decision.AcknowledgeAttempts("n1", first));
-    does(new Decision.AcknowledgeAttempts("n2", first));
-    time(LIFESPAN);
-    does(commit("a", "2", 1));
-    does(new Decision.AcknowledgeAttempts("n1", first));
-    does(new Decision.AcknowledgeAttempts("n2", List.of(new Decision.Applied("a", "2"))));
-    time(2 * LIFESPAN);
-    assertThat(does(new Resolve("a", "n1 is in doubt"))).isEqualTo(new Decided("a", "2", ""));
+    apply(commit("a", "1", 0));
+    apply(new Decision.AcknowledgeAttempts("n1", first));
+    apply(new Decision.AcknowledgeAttempts("n2", first));
+    time(TTL);
+    apply(commit("a", "2", 1));
+    apply(new Decision.AcknowledgeAttempts("n1", first));
+    apply(new Decision.AcknowledgeAttempts("n2", List.of(new Decision.Applied("a", "2"))));
+    time(2 * TTL);
+    assertThat(apply(Decision.abort("a", "n1 is in doubt"))).isEqualTo(new Decided("a", "2", ""));
   }
 
-  /** A slow coordinator comes when nobody remembers that its transaction was given up. */
+  /** A slow coordinator proposes its commit after the abort of its transaction has expired. */
   @Test
   void commitThatPredatesAnExpiredDecisionAborts() {
-    long slow = ((Undecided) find("a")).count();
-    does(new Resolve("a", "in doubt"));
-    long next = ((Undecided) find("b")).count();
-    time(LIFESPAN);
+    long slow = ((Undecided) find("a")).newest();
+    apply(Decision.abort("a", "in doubt"));
+    long next = ((Undecided) find("b")).newest();
+    time(TTL);
     assertThat(find("a")).isInstanceOf(Undecided.class);
-    assertThat(does(commit("a", "1", slow))).isEqualTo(new Decided("a", "", "it took too long"));
-    assertThat(does(commit("b", "1", next))).isEqualTo(new Decided("b", "1", ""));
+    assertThat(apply(commit("a", "1", slow))).isEqualTo(new Decided("a", "", "it took too long"));
+    assertThat(apply(commit("b", "1", next))).isEqualTo(new Decided("b", "1", ""));
   }
 
   @Test
   void newTransactionsAreRejectedAtTheLimit() {
-    does(new Resolve("a", "in doubt"));
-    does(new Resolve("b", "in doubt"));
+    apply(Decision.abort("a", "in doubt"));
+    apply(Decision.abort("b", "in doubt"));
     assertThat(find("a")).isInstanceOf(Decided.class);
     assertThat(((Ask.Refusal) find("c")).why()).contains("max-decisions");
-    time(LIFESPAN);
+    time(TTL);
     assertThat(find("c")).isInstanceOf(Undecided.class);
   }
 
   @Test
   void snapshotRestoresTheState() throws IOException {
-    does(new Resolve("a", "in doubt"));
-    time(LIFESPAN);
-    does(commit("b", "1", 1));
+    apply(Decision.abort("a", "in doubt"));
+    time(TTL);
+    apply(commit("b", "1", 1));
     var form = Decisions.group(TwoPhaseSettings.from(ConfigFactory.load())).form();
     var bytes = new ByteArrayOutputStream();
     form.write(state.image(), bytes);

@@ -18,10 +18,10 @@ class ManyTransfersTest {
 
   private static final int MANY = 150;
 
-  /** Of who is refused. */
+  /** The delay before a rejected client retries. */
   private static final Duration RETRY = Duration.ofSeconds(4);
 
-  /** At once, from accounts on n4, each to an account of its own. */
+  /** Starts concurrent transfers from accounts on n4, each to a different account. */
   private static long pay(Tellers bank, List<String> payers) {
     return pay(bank, payers, "cent-");
   }
@@ -35,7 +35,7 @@ class ManyTransfersTest {
         Duration.ofSeconds(60),
         "all end",
         () -> bank.ends.keySet().stream().filter(it -> it.startsWith(coin)).count() == MANY);
-    bank.sim.runFor(Duration.ofSeconds(1)); // participants are told
+    bank.sim.runFor(Duration.ofSeconds(1)); // participants apply the decisions
     return IntStream.range(0, MANY).filter(i -> bank.done(coin + i)).count();
   }
 
@@ -70,7 +70,9 @@ class ManyTransfersTest {
     }
   }
 
-  /** However many end between two looks: else the group would have to remember ever more. */
+  /**
+   * However many commit between two ticks; otherwise the group's state would grow without bound.
+   */
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void allCommitsAreAcknowledgedAndExpire(int featureLevel) {
@@ -82,7 +84,7 @@ class ManyTransfersTest {
       var payers = IntStream.range(0, MANY).mapToObj(i -> "payer-" + i).toList();
       open(bank, payers);
       assertThat(pay(bank, payers)).isEqualTo(MANY);
-      // One look, and a lifespan after it.
+      // One tick, and one TTL after it.
       var then = Duration.ofSeconds(30);
       bank.sim.runFor(then.minus(bank.sim.time()));
       assertThat(pay(bank, payers, "dime-")).isEqualTo(MANY);

@@ -25,27 +25,27 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * A bank on four simulated nodes, of which the first three have accounts and decide. Whoever asks
- * for something asks again until there is an answer, as every client must.
+ * A bank on four simulated nodes. The first three have accounts and record the decisions. Clients
+ * retry until they get an outcome.
  */
 final class Tellers implements AutoCloseable {
 
-  static final List<String> HOMES = List.of("n1", "n2", "n3");
+  static final List<String> OWNERS = List.of("n1", "n2", "n3");
   static final long EACH = 1_000;
 
-  /** What a client wants of a node. */
-  private record Wish(String transaction, List<Order> orders, Consumer<End> heard) {}
+  /** A client's request to a node. */
+  private record Request(String transaction, List<Order> orders, Consumer<End> onOutcome) {}
 
   final Simulation sim;
 
-  /** The last word on each transaction. */
+  /** The final outcome of each transaction. */
   final TreeMap<String, End> ends = new TreeMap<>();
 
   final TreeMap<String, TwoPhase> nodes = new TreeMap<>();
   private int reads;
 
   /**
-   * @param onEvent is told what the nodes report, in the step that reports it
+   * @param onEvent receives each trace event synchronously
    */
   Tellers(long seed, Consumer<TraceEvent> onEvent) {
     this(seed, onEvent, "");
@@ -71,29 +71,29 @@ final class Tellers implements AutoCloseable {
     open("eve", "n3");
   }
 
-  private Behavior<Wish> teller(NodeContext node) {
+  private Behavior<Request> teller(NodeContext node) {
     return Behaviors.setup(
         context -> {
           var bank = TwoPhase.start(context, node, Bank::add);
           nodes.put(node.id().name(), bank);
           return Behaviors.receiveMessage(
-              wish -> {
+              request -> {
                 ActorRef<End> replies =
                     context.spawnAnonymous(
                         Behaviors.receiveMessage(
                             end -> {
-                              wish.heard().accept(end);
+                              request.onOutcome().accept(end);
                               return Behaviors.stopped();
                             }));
                 bank.coordinator.tell(
-                    new Begin(wish.transaction(), Optional.empty(), wish.orders(), replies));
+                    new Begin(request.transaction(), Optional.empty(), request.orders(), replies));
                 return Behaviors.same();
               });
         });
   }
 
-  void open(String account, String home) {
-    begin("n4", "open-" + account, List.of(order(home, account, EACH)));
+  void open(String account, String owner) {
+    begin("n4", "open-" + account, List.of(order(owner, account, EACH)));
     sim.eventually(Duration.ofSeconds(30), account + " is there", () -> done("open-" + account));
   }
 
@@ -101,18 +101,18 @@ final class Tellers implements AutoCloseable {
     return ends.get(transaction) instanceof Committed;
   }
 
-  static Order order(String home, String account, long cents) {
-    return new Order(new NodeId(home), List.of(account), "" + cents);
+  static Order order(String owner, String account, long cents) {
+    return new Order(new NodeId(owner), List.of(account), "" + cents);
   }
 
-  /** Asks this node, and the next one when there is no answer. */
+  /** Runs a transaction on this node, and retries on the next until there is an outcome. */
   void begin(String node, String transaction, List<Order> orders) {
     if (ends.containsKey(transaction)) {
       return;
     }
     SimulatedNode asked = sim.node(node);
     asked.tell(
-        new Wish(
+        new Request(
             transaction,
             orders,
             end -> {
@@ -131,7 +131,7 @@ final class Tellers implements AutoCloseable {
         () -> begin(sim.nodes().get(next % 4).id().name(), transaction, orders));
   }
 
-  /** All balances at one moment, asked for until nothing is locked; they always have one sum. */
+  /** Reads all balances in one transaction, and retries until none is locked. */
   List<Long> read() {
     var balances = new ArrayList<Long>();
     for (int i = 0; i < 60 && balances.isEmpty(); i++) {
@@ -149,7 +149,7 @@ final class Tellers implements AutoCloseable {
     return balances;
   }
 
-  /** Asks for all balances, once. */
+  /** Starts one transaction that reads all balances. */
   String readOnce() {
     reads++;
     begin(
@@ -159,7 +159,7 @@ final class Tellers implements AutoCloseable {
     return "read-" + reads;
   }
 
-  /** Every read that was answered has seen the same sum. */
+  /** Checks that every committed read has seen the same total. */
   void check() {
     ends.forEach(
         (name, end) -> {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Transfers one at a time, and what may come in between. */
+/** Single transfers, with retries and partitions. */
 class TransferTest {
 
   private static void end(Tellers bank, String name, Order... orders) {
@@ -87,20 +87,23 @@ class TransferTest {
     return future.join();
   }
 
-  /** Two nodes are asked for the same; one is slow, and is asked a little earlier each time. */
+  /**
+   * Two nodes coordinate the same transaction. One is slow, and starts a little earlier in each
+   * round.
+   */
   @Test
   void concurrentAttemptsCommitOnce() {
-    var promised = new ArrayList<String>();
+    var prepared = new ArrayList<String>();
     try (var bank =
         new Tellers(
             2,
             event -> {
               if (event.what().equals("transaction-promised")) {
-                promised.add(event.text("transaction"));
+                prepared.add(event.text("transaction"));
               }
             })) {
       var slow = LinkSettings.LOCAL_NETWORK.withLatency(Latency.fixed(Duration.ofMillis(50)));
-      for (String other : Tellers.HOMES) {
+      for (String other : Tellers.OWNERS) {
         bank.sim.network().link(new NodeId("n4"), new NodeId(other), slow);
       }
       int done = 0;
@@ -114,11 +117,13 @@ class TransferTest {
         done += bank.done(name) ? 1 : 0;
       }
       assertThat(bank.read()).containsExactly(1_000L - done, 1_000L + done, 1_000L);
-      assertThat(promised).as("promised twice").isNotEqualTo(promised.stream().distinct().toList());
+      assertThat(prepared)
+          .as("both attempts were prepared")
+          .isNotEqualTo(prepared.stream().distinct().toList());
     }
   }
 
-  /** The coordinator is cut off from all but the participant on its own node. */
+  /** The coordinator is partitioned from all but the participant on its own node. */
   @Test
   void commitIsNotAnnouncedBeforeItIsDecided() {
     var cut = new ArrayList<Runnable>();

@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePMap;
 
-/** What was persisted by an earlier version can be read, and means the same. */
+/** Events and snapshots of earlier versions are read with the same meaning. */
 class TwoPhaseFormTest {
 
   private static final Prepared PREPARED =

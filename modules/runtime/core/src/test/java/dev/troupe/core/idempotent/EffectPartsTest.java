@@ -11,9 +11,8 @@ import org.apache.pekko.persistence.typed.javadsl.EffectFactories;
 import org.junit.jupiter.api.Test;
 
 /**
- * If these fail after an upgrade of Pekko, its effects are made of other classes: {@link
- * EffectParts} is to follow. Until then an idempotent receiver persists answers after the events,
- * not with them.
+ * If these fail after an upgrade of Pekko, its effects have other classes: {@link EffectParts} must
+ * be adapted. Until then an idempotent receiver persists replies after the events, not with them.
  */
 class EffectPartsTest {
 

@@ -69,7 +69,7 @@ class SessionsTest {
     assertThat(sessions.find(new RequestKey("client-3", 2))).isEqualTo(new Sessions.Unseen<>());
   }
 
-  /** Clients that take a new name for each request: after a while each name would be taken. */
+  /** Without eviction, clients that use a new name per request would exhaust the limit. */
   @Test
   void leastRecentlyActiveClientIsEvictedOnceItsRepliesExpire() {
     for (int i = 0; i < 10; i++) {
@@ -83,7 +83,7 @@ class SessionsTest {
 
     sessions.answered(newcomer, "ok", over.plusNanos(1));
     assertThat(sessions.find(new RequestKey("client-1", 1), over.plusSeconds(9)))
-        .as("executed anew")
+        .as("executed again")
         .isEqualTo(new Sessions.Unseen<>());
     assertThat(sessions.find(new RequestKey("client-0", 1))).isEqualTo(new Sessions.Expired<>());
     assertThat(sessions.find(new RequestKey("client-0", 2)))
@@ -92,7 +92,7 @@ class SessionsTest {
         .isEqualTo(new Sessions.Answered<>("ok"));
   }
 
-  /** One member has applied all, another began with a snapshot: they must forget the same. */
+  /** A member that started from a snapshot expires the same replies as one that replayed all. */
   @Test
   void restoredCopyEvictsTheSameClients() {
     for (int seed = 0; seed < 100; seed++) {
@@ -131,7 +131,7 @@ class SessionsTest {
     assertThat(sessions.size()).isEqualTo(1);
   }
 
-  /** Against a plain map of all that was ever executed. */
+  /** Compares with a plain map of all requests ever executed. */
   @Test
   void nothingIsEverExecutedTwiceAndARestoredCopyAnswersAlike() {
     for (int seed = 0; seed < 200; seed++) {

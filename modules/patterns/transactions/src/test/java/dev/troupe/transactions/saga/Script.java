@@ -5,14 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What goes wrong at the services, whatever else happens, and how every saga has to end.
+ * The scripted faults of the services, and the outcome that the saga must have despite any crashes.
  *
  * @param refused actions that are refused
  * @param lost actions whose first answer is lost
  * @param silent actions that are done and never answered
- * @param overloaded actions that are put off twice
+ * @param overloaded actions that get {@code Overloaded} twice
  */
-record Story(
+record Script(
     String name,
     List<String> refused,
     List<String> lost,
@@ -20,62 +20,62 @@ record Story(
     List<String> overloaded,
     SagaStatus end) {
 
-  static final Story HAPPY = of("all goes well", SagaStatus.COMPLETED);
-  static final Story NO_PARCEL = of("ship is refused", SagaStatus.COMPENSATED).refusing("ship");
+  static final Script HAPPY = of("all goes well", SagaStatus.COMPLETED);
+  static final Script NO_PARCEL = of("ship is refused", SagaStatus.COMPENSATED).refusing("ship");
 
-  /** One for each thing that can go wrong at each step. */
-  static List<Story> all() {
-    var stories = new ArrayList<Story>();
-    stories.add(HAPPY);
-    stories.add(NO_PARCEL);
+  /** Returns a script for each fault at each step. */
+  static List<Script> all() {
+    var scripts = new ArrayList<Script>();
+    scripts.add(HAPPY);
+    scripts.add(NO_PARCEL);
     for (String step : List.of("reserve", "check", "charge")) {
-      stories.add(of(step + " is refused", SagaStatus.COMPENSATED).refusing(step));
+      scripts.add(of(step + " is refused", SagaStatus.COMPENSATED).refusing(step));
     }
-    stories.add(
+    scripts.add(
         of("both of a stage are refused", SagaStatus.COMPENSATED).refusing("reserve", "check"));
-    stories.add(of("book is refused after the pivot", SagaStatus.PARKED).refusing("book"));
+    scripts.add(of("book is refused after the pivot", SagaStatus.PARKED).refusing("book"));
     for (String step : List.of("reserve", "check", "charge", "ship", "book")) {
-      stories.add(of("the answer to " + step + " is lost", SagaStatus.COMPLETED).losing(step));
+      scripts.add(of("the answer to " + step + " is lost", SagaStatus.COMPLETED).losing(step));
     }
-    stories.add(
+    scripts.add(
         of("the answers to the undoing are lost", SagaStatus.COMPENSATED)
             .refusing("ship")
             .losing("unreserve", "uncharge"));
-    stories.add(of("nobody knows about charge", SagaStatus.COMPENSATED).silencing("charge"));
-    stories.add(of("nobody knows about ship", SagaStatus.PARKED).silencing("ship"));
-    stories.add(of("uncharge is refused", SagaStatus.PARKED).refusing("ship", "uncharge"));
-    stories.add(
-        new Story(
+    scripts.add(of("charge is never answered", SagaStatus.COMPENSATED).silencing("charge"));
+    scripts.add(of("ship is never answered", SagaStatus.PARKED).silencing("ship"));
+    scripts.add(of("uncharge is refused", SagaStatus.PARKED).refusing("ship", "uncharge"));
+    scripts.add(
+        new Script(
             "all are overloaded",
             List.of(),
             List.of(),
             List.of(),
             List.of("reserve", "check", "charge", "ship", "book"),
             SagaStatus.COMPLETED));
-    return stories;
+    return scripts;
   }
 
-  private static Story of(String name, SagaStatus end) {
-    return new Story(name, List.of(), List.of(), List.of(), List.of(), end);
+  private static Script of(String name, SagaStatus end) {
+    return new Script(name, List.of(), List.of(), List.of(), List.of(), end);
   }
 
-  private Story refusing(String... what) {
-    return new Story(name, List.of(what), lost, silent, overloaded, end);
+  private Script refusing(String... what) {
+    return new Script(name, List.of(what), lost, silent, overloaded, end);
   }
 
-  private Story losing(String... what) {
-    return new Story(name, refused, List.of(what), silent, overloaded, end);
+  private Script losing(String... what) {
+    return new Script(name, refused, List.of(what), silent, overloaded, end);
   }
 
-  private Story silencing(String... what) {
-    return new Story(name, refused, lost, List.of(what), overloaded, end);
+  private Script silencing(String... what) {
+    return new Script(name, refused, lost, List.of(what), overloaded, end);
   }
 
-  /** The troubles of one run. */
-  Service.Troubles troubles() {
+  /** Returns the faults for one run. */
+  Service.Faults faults() {
     var answered = new ArrayList<String>();
     var putOff = new ArrayList<String>();
-    return new Service.Troubles() {
+    return new Service.Faults() {
       @Override
       protected boolean refuses(Perform perform) {
         return refused.contains(perform.what());

@@ -15,7 +15,7 @@ import dev.troupe.transactions.saga.Known;
 import dev.troupe.transactions.saga.SagaSettings;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.Service;
-import dev.troupe.transactions.saga.Service.Deed;
+import dev.troupe.transactions.saga.Service.StepRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +26,10 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** A shop without orchestrator: {@code sagas} is where orders begin, each service has a node. */
-final class Play implements AutoCloseable {
+/**
+ * A choreographed shop. Orders start on the node {@code sagas}, and each service has its own node.
+ */
+final class ChoreographedShop implements AutoCloseable {
 
   static final Choreography ORDER =
       Choreography.named("order", "placed")
@@ -49,23 +51,20 @@ final class Play implements AutoCloseable {
   static final List<String> SERVICES = List.of("stock", "payments", "shipping");
 
   final Simulation sim;
-  final Customer.Notes notes = new Customer.Notes();
+  final Customer.Observations observed = new Customer.Observations();
 
-  Play(
-      long seed,
-      Service.Troubles troubles,
-      UnaryOperator<Sink> sinks,
-      Consumer<TraceEvent> onEvent) {
-    this(seed, "", troubles, sinks, onEvent);
+  ChoreographedShop(
+      long seed, Service.Faults faults, UnaryOperator<Sink> sinks, Consumer<TraceEvent> onEvent) {
+    this(seed, "", faults, sinks, onEvent);
   }
 
   /**
    * @param config of all nodes
    */
-  Play(
+  ChoreographedShop(
       long seed,
       String config,
-      Service.Troubles troubles,
+      Service.Faults faults,
       UnaryOperator<Sink> sinks,
       Consumer<TraceEvent> onEvent) {
     var settings =
@@ -87,16 +86,16 @@ final class Play implements AutoCloseable {
                     + config)
             .onEvent(onEvent)
             .node("sagas", ensemble::home);
-    SERVICES.forEach(name -> builder.node(name, node -> service(ensemble, node, name, troubles)));
-    sim = builder.node("web", node -> Customer.create(node, notes)).start();
+    SERVICES.forEach(name -> builder.node(name, node -> service(ensemble, node, name, faults)));
+    sim = builder.node("web", node -> Customer.create(node, observed)).start();
   }
 
   private static Behavior<Service.Command> service(
-      Ensemble ensemble, NodeContext node, String name, Service.Troubles troubles) {
+      Ensemble ensemble, NodeContext node, String name, Service.Faults faults) {
     return Behaviors.setup(
         context -> {
           ActorRef<Service.Command> service =
-              context.spawn(Service.create(node, name, troubles), name);
+              context.spawn(Service.create(node, name, faults), name);
           context.watch(service);
           context.watch(context.spawn(ensemble.participant(node, name), "choreography"));
           return Behaviors.receiveMessage(
@@ -112,33 +111,36 @@ final class Play implements AutoCloseable {
   }
 
   void order(long number) {
-    notes.placed.put(id(number), false); // the customer does the rest
+    observed.placed.put(id(number), false); // the customer sends the start
   }
 
   SagaStatus status(long number) {
-    return notes.standings.get(id(number)).status();
+    return observed.standings.get(id(number)).status();
   }
 
-  /** Until the view says that all have ended. Then the services have done what it says. */
+  /**
+   * Runs until the owner reports all sagas as finished, then checks the services' effects against
+   * that.
+   */
   void check() {
-    boolean rest = sim.runUntil(Duration.ofMinutes(3), notes::atRest);
-    assertThat(rest).as("does every saga end? %s", notes).isTrue();
-    assertThat(notes.lost).as("a saga that was acknowledged is lost").isFalse();
-    var deeds = deeds();
-    notes.standings.forEach(
+    boolean rest = sim.runUntil(Duration.ofMinutes(3), observed::isSettled);
+    assertThat(rest).as("every saga finishes: %s", observed).isTrue();
+    assertThat(observed.lost).as("a saga that was acknowledged is lost").isFalse();
+    var records = records();
+    observed.standings.forEach(
         (id, standing) -> {
-          String what = "%s: %s".formatted(standing, deeds);
+          String what = "%s: %s".formatted(standing, records);
           boolean completed = standing.status() == SagaStatus.COMPLETED;
           for (String step : List.of("reserve", "charge", "book", "ship")) {
-            var deed = deeds.getOrDefault(id + " " + step, new Deed());
+            var deed = records.getOrDefault(id + " " + step, new StepRecord());
             assertThat(deed.done).as(what).isLessThanOrEqualTo(1);
-            assertThat(deed.stands()).as(what).isEqualTo(completed);
+            assertThat(deed.isInEffect()).as(what).isEqualTo(completed);
           }
         });
   }
 
-  private Map<String, Deed> deeds() {
-    var deeds = new TreeMap<String, Deed>();
+  private Map<String, StepRecord> records() {
+    var records = new TreeMap<String, StepRecord>();
     for (String name : SERVICES) {
       var answered = new boolean[1];
       for (int i = 0; i < 20 && !answered[0]; i++) {
@@ -146,14 +148,14 @@ final class Play implements AutoCloseable {
             .tell(
                 new Service.Show(
                     found -> {
-                      deeds.putAll(found);
+                      records.putAll(found);
                       answered[0] = true;
                     }));
         sim.runUntil(Duration.ofMillis(500), () -> answered[0]);
       }
       assertThat(answered[0]).as(name + " answers").isTrue();
     }
-    return deeds;
+    return records;
   }
 
   @Override

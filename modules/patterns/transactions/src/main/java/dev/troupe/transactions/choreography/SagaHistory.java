@@ -18,21 +18,21 @@ import java.util.stream.Stream;
  * @param events in the order of their arrival
  * @param begun the actions that this node's participant has been asked to perform
  */
-record Story(RequestKey saga, List<Happened> events, List<String> begun) {
+record SagaHistory(RequestKey saga, List<DomainEvent> events, List<String> begun) {
 
-  static Story empty(RequestKey saga) {
-    return new Story(saga, List.of(), List.of());
+  static SagaHistory empty(RequestKey saga) {
+    return new SagaHistory(saga, List.of(), List.of());
   }
 
   /** Adds an event, unless it is a duplicate. */
-  Story with(Happened event) {
+  SagaHistory with(DomainEvent event) {
     return find(event.what()).isPresent()
         ? this
-        : new Story(saga, Stream.concat(events.stream(), Stream.of(event)).toList(), begun);
+        : new SagaHistory(saga, Stream.concat(events.stream(), Stream.of(event)).toList(), begun);
   }
 
-  Story withBegun(String action) {
-    return new Story(saga, events, Stream.concat(begun.stream(), Stream.of(action)).toList());
+  SagaHistory withBegun(String action) {
+    return new SagaHistory(saga, events, Stream.concat(begun.stream(), Stream.of(action)).toList());
   }
 
   Set<String> names() {
@@ -41,7 +41,7 @@ record Story(RequestKey saga, List<Happened> events, List<String> begun) {
     return names;
   }
 
-  Optional<Happened> find(String what) {
+  Optional<DomainEvent> find(String what) {
     return events.stream().filter(event -> event.what().equals(what)).findFirst();
   }
 
@@ -56,11 +56,11 @@ record Story(RequestKey saga, List<Happened> events, List<String> begun) {
 
   /** Returns the data with which the saga was started. */
   Facts facts(Choreography choreography) {
-    return find(choreography.first()).map(Happened::facts).orElse(Facts.NONE);
+    return find(choreography.first()).map(DomainEvent::facts).orElse(Facts.NONE);
   }
 
   int version() {
-    return events.stream().mapToInt(Happened::version).reduce(1, Math::max);
+    return events.stream().mapToInt(DomainEvent::version).reduce(1, Math::max);
   }
 
   Instant began() {

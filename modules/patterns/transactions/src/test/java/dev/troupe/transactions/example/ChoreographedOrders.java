@@ -9,10 +9,10 @@ import dev.troupe.transactions.saga.SagaSettings;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
-/** The same order, and nobody tells the services what to do. */
-final class PlayedOrders {
+/** The same order as a choreography, without an orchestrator. */
+final class ChoreographedOrders {
 
-  private PlayedOrders() {}
+  private ChoreographedOrders() {}
 
   static final Choreography ORDER =
       Choreography.named("order", "placed")

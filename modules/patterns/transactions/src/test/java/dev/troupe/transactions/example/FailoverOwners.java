@@ -11,16 +11,16 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ShardedDaemonProcess;
 
-/** Sagas and services that are at home in the cluster, and on no particular node. */
-public final class MovingHomes {
+/** Orchestrators and services that fail over between the nodes of a cluster. */
+public final class FailoverOwners {
 
-  private MovingHomes() {}
+  private FailoverOwners() {}
 
   /**
-   * Called on every node. Each home is on one of them, and on another when that one is gone.
+   * Call it on every node. Each owner runs on one of them, and restarts on another if that is lost.
    *
-   * @param names of the homes: what is stored is found by them
-   * @param trace of what they do
+   * @param names of the owners, which must be stable because they identify stored data
+   * @param trace receives their trace events
    */
   public static void start(
       ActorSystem<?> system,

@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param version of the saga's choreography; 0 in events from before choreographies had versions
  * @param checksum of that version's reactions
  */
-record Happened(
+record DomainEvent(
     RequestKey saga,
     String what,
     Facts facts,
@@ -32,7 +32,7 @@ record Happened(
 
   /** A journal event that contains a domain event. The outbox publishes those with a tag. */
   interface Publishable extends Wire {
-    Happened event();
+    DomainEvent event();
 
     /** From 1 to {@link #LANES}; 0 in events from before there were lanes. */
     int lane();
@@ -59,9 +59,9 @@ record Happened(
   private static final ObjectMapper JSON =
       JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
-  static Happened in(
+  static DomainEvent in(
       Choreography choreography, RequestKey saga, String what, Facts facts, String why, long at) {
-    return new Happened(
+    return new DomainEvent(
         saga, what, facts, why, at, choreography.version(), choreography.checksum());
   }
 
@@ -78,9 +78,9 @@ record Happened(
   }
 
   /** Returns empty if the text is not a saga event. */
-  static Optional<Happened> parse(String json) {
+  static Optional<DomainEvent> parse(String json) {
     try {
-      return Optional.ofNullable(JSON.readValue(json, Happened.class))
+      return Optional.ofNullable(JSON.readValue(json, DomainEvent.class))
           .filter(it -> it.saga != null && it.what != null && it.facts != null && it.why != null);
     } catch (JsonProcessingException e) {
       return Optional.empty();
