@@ -15,6 +15,7 @@ import org.apache.pekko.actor.NoSerializationVerificationNeeded;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -57,7 +58,11 @@ final class Claims {
 
   Claims(ActorSystem<?> system, ActorClaim.Groups groups) {
     this.groups = groups;
-    this.watcher = system.systemActorOf(watching(), "claims", Props.empty());
+    this.watcher =
+        system.systemActorOf(
+            Behaviors.supervise(watching()).onFailure(SupervisorStrategy.resume()),
+            "claims",
+            Props.empty());
   }
 
   private Behavior<Watch> watching() {

@@ -20,6 +20,8 @@ import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.Patterns;
 
 /**
@@ -60,7 +62,10 @@ final class GroupClients implements Splitter.Groups {
     String name = ClusterJournalSettings.group(group) + "-client";
     var actor =
         system.systemActorOf(
-            GroupClient.create(node, settings, placement, group), name, Props.empty());
+            Behaviors.supervise(GroupClient.create(node, settings, placement, group))
+                .onFailure(SupervisorStrategy.resume()),
+            name,
+            Props.empty());
     var config = system.settings().config();
     var batches =
         new Batches(

@@ -37,6 +37,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * The extension that runs this node's members of the groups, and routes its requests to all groups.
@@ -121,15 +123,17 @@ public final class JournalGroups implements Extension {
     var compaction = new LocalCompaction(system, clients);
     var agent =
         system.systemActorOf(
-            NodeAgent.create(node.id(), hosted, placement, compaction),
+            Behaviors.supervise(NodeAgent.create(node.id(), hosted, placement, compaction))
+                .onFailure(SupervisorStrategy.resume()),
             "cluster-journal-agent",
             Props.empty());
     var shared = new JournalNode.Shared(node, settings, placement, agent, compaction);
     for (int group : hosted) {
       settings.log(system.settings().config(), group); // rejects bad settings at the node's start
       var splitter = new Splitter(clients, group, settings.groups(), maxBytes() / 4 * 3);
-      system.systemActorOf(
-          JournalNode.create(shared, splitter), ClusterJournalSettings.group(group), Props.empty());
+      String name = ClusterJournalSettings.group(group);
+      var member = JournalNode.create(shared, splitter);
+      system.systemActorOf(JournalNode.watching(member, name), name + "-watcher", Props.empty());
     }
   }
 

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -33,6 +34,7 @@ import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -118,6 +120,25 @@ final class JournalNode {
                     return fail(context, "the folder of " + group + " cannot be opened", e);
                   }
                 }));
+  }
+
+  /** Starts a member as a system actor, and fails the node's journal if that actor stops. */
+  static Behavior<Void> watching(Behavior<Message> member, String name) {
+    Behavior<Void> watcher =
+        Behaviors.setup(
+            context -> {
+              context.watch(context.getSystem().systemActorOf(member, name, Props.empty()));
+              var shutdown = CoordinatedShutdown.get(context.getSystem());
+              return Behaviors.receive(Void.class)
+                  .onSignal(
+                      Terminated.class,
+                      stopped ->
+                          shutdown.getShutdownReason().isPresent()
+                              ? Behaviors.stopped()
+                              : fail(context, "the actor of " + name + " has stopped", null))
+                  .build();
+            });
+    return Behaviors.supervise(watcher).onFailure(SupervisorStrategy.resume());
   }
 
   private static Optional<JournalStorageSetup> setup(ActorSystem<?> system) {
@@ -363,7 +384,7 @@ final class JournalNode {
     }
   }
 
-  private static Behavior<Message> fail(ActorContext<?> context, String what, Throwable cause) {
+  private static <T> Behavior<T> fail(ActorContext<?> context, String what, Throwable cause) {
     var failure =
         new IllegalStateException(
             what + ", so this node no longer holds a replica of that group. Restart the node",

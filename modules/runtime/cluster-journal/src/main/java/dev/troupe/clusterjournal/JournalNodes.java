@@ -25,6 +25,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Replaces a node of the cluster journal that is permanently lost. */
@@ -68,7 +69,10 @@ public final class JournalNodes {
                   group,
                   done);
           system.systemActorOf(
-              replacing.behavior(patience), group + "-without-" + gone, Props.empty());
+              Behaviors.supervise(replacing.behavior(patience))
+                  .onFailure(SupervisorStrategy.resume()),
+              group + "-without-" + gone,
+              Props.empty());
           return done;
         });
   }

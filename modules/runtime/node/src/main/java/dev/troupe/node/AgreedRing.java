@@ -13,6 +13,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Keeps the store's ring in the keys of the group {@code coordination}. */
 final class AgreedRing implements Agreement {
@@ -30,7 +32,10 @@ final class AgreedRing implements Agreement {
     coordination.thenAccept(
         group ->
             system.systemActorOf(
-                Watcher.all(group, StoreRole.RING, listener), "ring-watcher", Props.empty()));
+                Behaviors.supervise(Watcher.all(group, StoreRole.RING, listener))
+                    .onFailure(SupervisorStrategy.restart()),
+                "ring-watcher",
+                Props.empty()));
   }
 
   @Override

@@ -13,6 +13,7 @@ import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** A restart-safe {@code ask} for local and remote actors. Thread-safe. */
@@ -57,7 +58,8 @@ public final class Asks implements Extension {
     var answer = new CompletableFuture<R>();
     try {
       system.systemActorOf(
-          asking(target, question, timeout, answer),
+          Behaviors.supervise(asking(target, question, timeout, answer))
+              .onFailure(SupervisorStrategy.resume()),
           "ask-" + asked.incrementAndGet(),
           Props.empty());
     } catch (IllegalStateException e) { // the actor system is terminating

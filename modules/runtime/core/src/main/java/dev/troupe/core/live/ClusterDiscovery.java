@@ -15,6 +15,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -46,7 +47,11 @@ public final class ClusterDiscovery implements Discovery {
     ServiceKey<M> key = serviceKey(protocol, self);
     String name = "announce-%s-%d".formatted(key.id(), actor.path().uid());
     if (watchers.announced.add(name)) {
-      system.systemActorOf(announcement(key, actor, name), name, Props.empty());
+      system.systemActorOf(
+          Behaviors.supervise(announcement(key, actor, name))
+              .onFailure(SupervisorStrategy.resume()),
+          name,
+          Props.empty());
     }
   }
 
@@ -126,7 +131,11 @@ public final class ClusterDiscovery implements Discovery {
 
     private <M> Watcher<M> watch(ServiceKey<M> key) {
       var watcher = new Watcher<M>();
-      var listener = system.systemActorOf(watcher.behavior(key), "find-" + key.id(), Props.empty());
+      var listener =
+          system.systemActorOf(
+              Behaviors.supervise(watcher.behavior(key)).onFailure(SupervisorStrategy.resume()),
+              "find-" + key.id(),
+              Props.empty());
       system.receptionist().tell(Receptionist.subscribe(key, listener));
       return watcher;
     }

@@ -13,6 +13,7 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -87,7 +88,10 @@ public final class Formation {
    * @param config the configuration with the full list of contacts
    */
   public static void start(ActorSystem<?> system, Config config) {
-    system.systemActorOf(behavior(config), NAME, Props.empty());
+    system.systemActorOf(
+        Behaviors.supervise(behavior(config)).onFailure(SupervisorStrategy.resume()),
+        NAME,
+        Props.empty());
   }
 
   private static Behavior<Message> behavior(Config config) {
