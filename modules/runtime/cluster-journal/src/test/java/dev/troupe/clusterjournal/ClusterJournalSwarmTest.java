@@ -93,6 +93,7 @@ class ClusterJournalSwarmTest {
               .config(SHORT_LOGS)
               .idlePeriod(QUIET_TIME)
               .longAbsence(QUIET_TIME)
+              .instantTestDiskAccess()
               .allowFailure(EventRejectedException.class)
               .onExit(this::exited);
       try (var started = builder.start()) {

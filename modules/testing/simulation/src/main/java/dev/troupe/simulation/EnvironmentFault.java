@@ -6,7 +6,7 @@ package dev.troupe.simulation;
  * them. Pass them to {@link Simulation#nemesis(Nemesis, java.util.Set)}.
  *
  * <p>Each injected fault counts as {@linkplain Simulation#reached reached} under the name of its
- * constant.
+ * constant. A fault of application code counts only when a callback or actor is actually affected.
  */
 public enum EnvironmentFault {
   /** One bit flips in one file of a node. The node counts as damaged. */

@@ -6,6 +6,7 @@ import dev.troupe.simulation.pekko.Life;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -16,6 +17,14 @@ final class EnvironmentFaultInjector {
   private static final int MAX_FREE_BYTES = 4096;
   private static final Duration SHORTEST_FULL_DISK = Duration.ofMillis(10);
   private static final Duration YEAR = Duration.ofDays(365);
+  private static final Set<EnvironmentFault> STOPPING =
+      EnumSet.of(
+          EnvironmentFault.EMPTY_DISK,
+          EnvironmentFault.OLD_DISK,
+          EnvironmentFault.CHANGED_SETTINGS,
+          EnvironmentFault.LONG_ABSENCE);
+  private static final Set<EnvironmentFault> DAMAGING =
+      EnumSet.of(EnvironmentFault.BIT_ROT, EnvironmentFault.EMPTY_DISK, EnvironmentFault.OLD_DISK);
 
   private final Simulation simulation;
   private final Nemesis nemesis;
@@ -30,6 +39,34 @@ final class EnvironmentFaultInjector {
     this.faults = faults;
     this.servers = simulation.servers();
     this.settingsChanges = new ArrayDeque<>(simulation.settings().settingsChanges);
+  }
+
+  /** Rejects faults that the limits would never allow, so that no test passes without them. */
+  static void requirePossible(Simulation simulation, Nemesis nemesis, Set<EnvironmentFault> kinds) {
+    int servers = simulation.servers().size();
+    for (EnvironmentFault kind : EnvironmentFault.values()) {
+      if (!kinds.contains(kind)) {
+        continue;
+      }
+      if (servers == 0) {
+        throw new IllegalArgumentException(
+            kind + " needs a node that is not a client: add one, or leave the fault out");
+      }
+      if (STOPPING.contains(kind) && nemesis.maxDownOf(servers) == 0) {
+        throw new IllegalArgumentException(
+            "%s stops a node, but this nemesis allows 0 of %d to be down: set its mostDown(1), or leave the fault out"
+                .formatted(kind, servers));
+      }
+      if (DAMAGING.contains(kind) && maxDamaged(simulation) == 0) {
+        throw new IllegalArgumentException(
+            "%s destroys data, but 0 of %d nodes may lose data: set the builder's maxDamagedNodes(1), or leave the fault out"
+                .formatted(kind, servers));
+      }
+    }
+  }
+
+  private static int maxDamaged(Simulation simulation) {
+    return simulation.settings().maxDamagedNodes.orElse((simulation.servers().size() - 1) / 2);
   }
 
   void begin(Set<EnvironmentFault> kinds) {
@@ -71,37 +108,40 @@ final class EnvironmentFaultInjector {
       case CHANGED_SETTINGS -> deploy(time, choice % 3 == 0, record);
       case WRONG_CLOCK -> setClockWrong(victim, time, fraction, choice, record);
       case CALLBACK_THROWS ->
-          faults.once(
+          once(
               kind + " " + victim,
               time,
-              both(record, () -> code.throwing(true)),
+              () -> code.startThrowing(record),
               () -> code.throwing(false));
       case CALLBACK_HANGS ->
-          faults.once(
+          once(
               kind + " " + victim,
               time,
-              both(record, () -> code.hanging(true)),
+              () -> code.startHanging(record),
               () -> code.hanging(false));
-      case SUPERVISOR_RESTART -> {
-        if (code.failActor(choice)) {
-          record.run();
-        }
-      }
+      case SUPERVISOR_RESTART -> code.failActor(choice, record);
       case IDLE_PERIOD -> pause(List.of(), simulation.settings().idlePeriod, record);
-      case LONG_ABSENCE -> {
-        // With as many nodes down as may be, one of those is the absent node.
-        var absent = faults.mayStop(victim) ? List.of(victim) : List.<SimulatedNode>of();
-        pause(absent, simulation.settings().longAbsence, record);
-      }
+      case LONG_ABSENCE ->
+          pause(List.of(absentNode(victim)), simulation.settings().longAbsence, record);
       case LONG_OUTAGE ->
           pause(simulation.nodes(), Duration.ofHours(24 + (long) (fraction * 6 * 24)), record);
     }
   }
 
+  /** If no further node may stop, one that already counts as down stays away. */
+  private SimulatedNode absentNode(SimulatedNode victim) {
+    List<SimulatedNode> unfit = faults.unfitServers();
+    return faults.mayStop(victim) || unfit.contains(victim) ? victim : unfit.getFirst();
+  }
+
+  /** All nemeses share the active faults: a second one would save the faulty state as the usual. */
+  private void once(String place, Duration time, Runnable fault, Runnable remedy) {
+    faults.once(simulation.activeEnvironmentFaults(), place, time, fault, remedy);
+  }
+
   private boolean mayDamage(SimulatedNode victim) {
-    int limit = simulation.settings().maxDamagedNodes.orElse((servers.size() - 1) / 2);
     var damaged = simulation.damagedNodes();
-    return damaged.contains(victim.id()) || damaged.size() < limit;
+    return damaged.contains(victim.id()) || damaged.size() < maxDamaged(simulation);
   }
 
   /** The duration is log-uniform: a moment is as likely as a long time. */
@@ -110,15 +150,14 @@ final class EnvironmentFaultInjector {
     long capacity = disk.settings().capacityBytes();
     double shortest = SHORTEST_FULL_DISK.toNanos();
     double span = Math.max(1, 10 * nemesis.lasting().toNanos() / shortest);
-    faults.once(
+    once(
         "fills " + victim,
         Duration.ofNanos((long) (shortest * StrictMath.pow(span, fraction))),
-        both(
-            record,
-            () ->
-                disk.settings(
-                    disk.settings()
-                        .withCapacity(Math.min(capacity, disk.usedBytes() + freeBytes)))),
+        () -> {
+          record.run();
+          disk.settings(
+              disk.settings().withCapacity(Math.min(capacity, disk.usedBytes() + freeBytes)));
+        },
         () -> {
           disk.settings(disk.settings().withCapacity(capacity));
           faults.restartUnlessHeldDown(victim);
@@ -182,7 +221,7 @@ final class EnvironmentFaultInjector {
       SimulatedNode victim, Duration time, double fraction, int choice, Runnable record) {
     Duration size = (choice & 1) == 0 ? YEAR : Duration.ofMinutes(2 + (long) (fraction * 58));
     Duration error = (choice & 2) == 0 ? size : size.negated();
-    faults.once(
+    once(
         "clock " + victim,
         time,
         () -> {
@@ -201,13 +240,7 @@ final class EnvironmentFaultInjector {
   private void pause(List<SimulatedNode> down, Duration time, Runnable record) {
     record.run();
     down.forEach(SimulatedNode::crash);
-    faults.suspend(time, () -> down.forEach(faults::restartUnlessHeldDown));
-  }
-
-  private static Runnable both(Runnable first, Runnable second) {
-    return () -> {
-      first.run();
-      second.run();
-    };
+    simulation.suspendFaults(time);
+    simulation.after(time, () -> down.forEach(faults::restartUnlessHeldDown));
   }
 }

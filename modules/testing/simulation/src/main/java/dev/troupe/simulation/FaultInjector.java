@@ -41,6 +41,7 @@ final class FaultInjector {
   }
 
   void begin(Set<EnvironmentFault> more) {
+    EnvironmentFaultInjector.requirePossible(simulation, nemesis, more);
     if (!nemesis.kinds().isEmpty() && nemesis.kinds().stream().allMatch(Fault::needsCluster)) {
       simulation.cluster(); // fails if there is none
     }
@@ -100,11 +101,10 @@ final class FaultInjector {
   }
 
   /** Postpones everything that is scheduled, including the end of current faults. */
-  void suspend(Duration time, Runnable then) {
+  void suspend(Duration time) {
     suspendedFor = suspendedFor.plus(time);
     suspendedUntil = simulation.time().plus(time);
     end = end.plus(time);
-    simulation.after(time, then);
   }
 
   static Duration around(Duration mean, RandomGenerator random) {
@@ -180,7 +180,12 @@ final class FaultInjector {
   }
 
   boolean mayStop(SimulatedNode node) {
-    return isFit(node) && simulation.nodes().stream().filter(n -> !isFit(n)).count() < mostDown();
+    return isFit(node) && unfitServers().size() < mostDown();
+  }
+
+  /** Returns the servers that are down, paused or about to stop. Clients never count. */
+  List<SimulatedNode> unfitServers() {
+    return simulation.servers().stream().filter(node -> !isFit(node)).toList();
   }
 
   /** Starts a node that is down, unless another fault keeps it down and will start it. */
@@ -192,10 +197,10 @@ final class FaultInjector {
 
   /** Like an orchestrator, restarts the next node only when this one has rejoined the cluster. */
   private void restartFrom(int first, Duration startTime) {
-    if (first == simulation.nodes().size()) {
+    if (first == simulation.servers().size()) {
       return;
     }
-    SimulatedNode node = simulation.nodes().get(first);
+    SimulatedNode node = simulation.servers().get(first);
     if (mayStop(node)) {
       Life old = node.life();
       unfit.add(node.id());
@@ -241,7 +246,7 @@ final class FaultInjector {
   }
 
   private void loseSingleton(long detail, Duration time) {
-    List<SimulatedNode> hosts = simulation.cluster().ofSingletons();
+    List<SimulatedNode> hosts = withoutClients(simulation.cluster().ofSingletons());
     if (hosts.isEmpty()) {
       return;
     }
@@ -259,7 +264,8 @@ final class FaultInjector {
   }
 
   private void restartSeeds(Duration time) {
-    List<SimulatedNode> seeds = simulation.cluster().seeds().stream().filter(this::isFit).toList();
+    List<SimulatedNode> seeds =
+        withoutClients(simulation.cluster().seeds()).stream().filter(this::isFit).toList();
     seeds.forEach(SimulatedNode::kill);
     seeds.forEach(seed -> unfit.add(seed.id()));
     during(
@@ -270,12 +276,16 @@ final class FaultInjector {
         });
   }
 
+  private List<SimulatedNode> withoutClients(List<SimulatedNode> nodes) {
+    return nodes.stream().filter(node -> !simulation.isClient(node)).toList();
+  }
+
   private boolean isFit(SimulatedNode node) {
     return node.isUp() && !node.isPaused() && !unfit.contains(node.id());
   }
 
   private int mostDown() {
-    return nemesis.mostDown() < 0 ? (simulation.servers().size() - 1) / 2 : nemesis.mostDown();
+    return nemesis.maxDownOf(simulation.servers().size());
   }
 
   private void partition(List<SimulatedNode> nodes, long sides, Duration time) {
@@ -300,14 +310,19 @@ final class FaultInjector {
   }
 
   /** Skips a fault that is already active at this place: undoing the first would undo both. */
-  void once(String place, Duration time, Runnable fault, Runnable remedy) {
-    if (struck.add(place)) {
+  private void once(String place, Duration time, Runnable fault, Runnable remedy) {
+    once(struck, place, time, fault, remedy);
+  }
+
+  /** Skips a fault whose place is in the set of active faults. */
+  void once(Set<String> active, String place, Duration time, Runnable fault, Runnable remedy) {
+    if (active.add(place)) {
       fault.run();
       during(
           time,
           () -> {
             remedy.run();
-            struck.remove(place);
+            active.remove(place);
           });
     }
   }

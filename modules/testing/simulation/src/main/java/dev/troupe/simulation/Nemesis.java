@@ -14,7 +14,8 @@ import java.util.Set;
  * @param lasting the mean duration of a fault
  * @param until how long the nemesis runs; it then undoes all remaining faults and starts the nodes
  *     that are down
- * @param mostDown how many nodes may be down or paused at once; a negative value means a minority
+ * @param mostDown how many nodes may be down or paused at once; a negative value means a minority,
+ *     which is none of one or two nodes. Clients do not count
  */
 public record Nemesis(
     Set<Fault> kinds, Duration interval, Duration lasting, Duration until, int mostDown) {
@@ -73,5 +74,9 @@ public record Nemesis(
   /** Returns a nemesis that keeps at most this many nodes down at once. */
   public Nemesis maxDown(int nodes) {
     return mostDown(nodes);
+  }
+
+  int maxDownOf(int servers) {
+    return mostDown < 0 ? (servers - 1) / 2 : mostDown;
   }
 }

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -65,6 +66,7 @@ public final class Simulation implements AutoCloseable {
   private final Invariants invariants = new Invariants(this);
   private final HealthChecks health = new HealthChecks(this);
   private final List<FaultInjector> injectors = new ArrayList<>();
+  private final Set<String> activeEnvironmentFaults = new HashSet<>(); // never iterated
   private final Set<NodeId> damaged = new LinkedHashSet<>();
   private final List<TraceEvent> events = new ArrayList<>();
   private final Map<String, Long> reached = new TreeMap<>();
@@ -75,6 +77,7 @@ public final class Simulation implements AutoCloseable {
     seeds = new Seeds(settings.seed);
     loop = new Loop(seeds.stream("schedule"), trace);
     loop.virtualise(settings.virtualised);
+    loop.spendOnlyInSteps(settings.hasInstantTestDiskAccess);
     world = new World(loop, seeds.stream("world"));
     var database = new DatabaseSetup(loop, world, seeds.stream("database"));
     var checks =
@@ -250,7 +253,12 @@ public final class Simulation implements AutoCloseable {
     return nemesis(nemesis, Set.of());
   }
 
-  /** Starts a nemesis that also injects these faults, as often and as long as its own. */
+  /**
+   * Starts a nemesis that also injects these faults, as often and as long as its own.
+   *
+   * @throws IllegalArgumentException if a fault can never occur because no node may stop or lose
+   *     data, which is the default for one or two nodes
+   */
   public Simulation nemesis(Nemesis nemesis, Set<EnvironmentFault> more) {
     var injector = new FaultInjector(nemesis, this);
     injector.begin(more);
@@ -396,6 +404,14 @@ public final class Simulation implements AutoCloseable {
   /** The nodes that are not clients. */
   List<SimulatedNode> servers() {
     return nodes.values().stream().filter(node -> !isClient(node)).toList();
+  }
+
+  Set<String> activeEnvironmentFaults() {
+    return activeEnvironmentFaults;
+  }
+
+  void suspendFaults(Duration time) {
+    injectors.forEach(injector -> injector.suspend(time));
   }
 
   void damaged(SimulatedNode node) {

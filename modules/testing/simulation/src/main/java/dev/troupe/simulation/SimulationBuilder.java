@@ -32,6 +32,7 @@ public final class SimulationBuilder {
   final Set<Check> checks = Check.defaults();
   final List<String> settingsChanges = new ArrayList<>();
   OptionalInt maxDamagedNodes = OptionalInt.empty();
+  boolean hasInstantTestDiskAccess;
   Duration idlePeriod = Duration.ofHours(1);
   Duration longAbsence = Duration.ofDays(2);
   Consumer<TraceEvent> onEvent = event -> {};
@@ -146,6 +147,16 @@ public final class SimulationBuilder {
   /** Sets the initial settings of all disks; default {@link DiskSettings#SOLID_STATE}. */
   public SimulationBuilder disks(DiskSettings settings) {
     disks = settings;
+    return this;
+  }
+
+  /**
+   * Lets the test itself read and write a node's files in no time. Otherwise the latency of such
+   * access, which belongs to no step, is added to every later step of all nodes. That remains the
+   * default only so that the seeds of existing tests keep their traces.
+   */
+  public SimulationBuilder instantTestDiskAccess() {
+    hasInstantTestDiskAccess = true;
     return this;
   }
 

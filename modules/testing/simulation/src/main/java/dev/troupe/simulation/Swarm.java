@@ -6,11 +6,13 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Chooses the faults, workload features and limits of one seed. Runs that each leave out a random
@@ -28,7 +30,8 @@ import java.util.random.RandomGenerator;
  *
  * <p>Each choice depends only on the seed and its name, so adding or excluding one changes no
  * other. A failure in a {@link Sweep} prints the choices. To find out which of them it needs,
- * replay it with {@code -Dtroupe.swarm.without=BIT_ROT,long-keys}.
+ * replay it with {@code -Dtroupe.swarm.without=BIT_ROT,long-keys}. A sweep fails if that property
+ * names something that is neither a fault nor a feature of its seeds.
  */
 public final class Swarm {
 
@@ -36,18 +39,19 @@ public final class Swarm {
 
   private final Seeds seeds;
   private final SortedSet<String> excluded = new TreeSet<>();
+  private final SortedSet<String> features = new TreeSet<>();
   private final SortedSet<String> enabled = new TreeSet<>();
   private final Map<String, Object> values = new TreeMap<>();
 
   private Swarm(long seed) {
     seeds = new Seeds(seed);
-    without(System.getProperty(WITHOUT, "").split("\\s*,\\s*"));
+    excluded.addAll(excludedByProperty());
   }
 
   /** Returns the choices of this seed. */
   public static Swarm of(long seed) {
     var swarm = new Swarm(seed);
-    Sweep.describeRun(swarm::toString);
+    Sweep.uses(swarm);
     return swarm;
   }
 
@@ -64,6 +68,7 @@ public final class Swarm {
 
   /** Returns whether a feature is on. It is on in this fraction of all seeds. */
   public boolean enabled(String feature, double probability) {
+    features.add(feature);
     boolean on = random(feature).nextDouble() < probability && !excluded.contains(feature);
     if (on) {
       enabled.add(feature);
@@ -97,6 +102,7 @@ public final class Swarm {
    * subset is varies from seed to seed: on average 15, 30 or 60 % of the kinds.
    */
   public void injectFaults(Simulation simulation, Nemesis nemesis, Set<EnvironmentFault> more) {
+    EnvironmentFaultInjector.requirePossible(simulation, nemesis, more); // in every seed
     double density = pick("fault density", 0.15, 0.3, 0.6);
     var possible =
         nemesis.kinds().stream().filter(kind -> simulation.isCluster() || !kind.needsCluster());
@@ -121,9 +127,36 @@ public final class Swarm {
     return value;
   }
 
+  private static List<String> excludedByProperty() {
+    return Arrays.stream(System.getProperty(WITHOUT, "").split(","))
+        .map(String::strip)
+        .filter(name -> !name.isEmpty())
+        .toList();
+  }
+
+  /** Returns the names that {@link #enabled} was asked for. */
+  Set<String> features() {
+    return features;
+  }
+
+  /** Describes the names in the system property that are neither a fault nor such a feature. */
+  static Optional<String> unknownExclusions(Set<String> features) {
+    var unknown = new TreeSet<>(excludedByProperty());
+    unknown.removeAll(features);
+    Stream.of(Fault.values(), EnvironmentFault.values())
+        .flatMap(Stream::of)
+        .forEach(kind -> unknown.remove(kind.name()));
+    return unknown.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "-D%s names %s, which had no effect. Use the name of a fault, or one of %s"
+                .formatted(WITHOUT, unknown, features));
+  }
+
   /** Lists the choices made so far. */
   @Override
   public String toString() {
-    return "Enabled: %s; chosen: %s".formatted(List.copyOf(enabled), values);
+    return "Enabled: %s; chosen: %s".formatted(List.copyOf(enabled), values)
+        + unknownExclusions(features).map(problem -> "; " + problem).orElse("");
   }
 }

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
-import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /**
@@ -25,8 +24,7 @@ public final class Sweep {
   private static final ThreadLocal<Run> RUNNING = new ThreadLocal<>();
 
   /** The context of one seed, for the simulations that the test creates. */
-  private record Run(
-      Set<String> reached, LongFunction<String> replay, List<Supplier<String>> notes) {}
+  private record Run(Set<String> reached, LongFunction<String> replay, List<Swarm> swarms) {}
 
   private final Set<Long> seeds;
   private final List<String> mustReach;
@@ -114,10 +112,11 @@ public final class Sweep {
   public Coverage run(LongConsumer test) {
     Coverage coverage = new Coverage();
     Findings findings = new Findings();
+    Set<String> features = new TreeSet<>();
     Progress progress = news();
     for (long seed : chosen()) {
       try {
-        runOne(seed, test, coverage);
+        runOne(seed, test, coverage, features);
         findings.held();
       } catch (SimulationFailure | IllegalStateException failed) {
         if (!toTheEnd) {
@@ -139,6 +138,13 @@ public final class Sweep {
       System.out.print(coverage);
     }
     findings.check();
+    if (!features.isEmpty()) {
+      Swarm.unknownExclusions(features)
+          .ifPresent(
+              problem -> {
+                throw new IllegalArgumentException(problem);
+              });
+    }
     check(coverage);
     return coverage;
   }
@@ -154,7 +160,7 @@ public final class Sweep {
     Progress progress = news();
     for (long seed : chosen()) {
       try {
-        runOne(seed, test, new Coverage());
+        runOne(seed, test, new Coverage(), new TreeSet<>());
       } catch (SimulationFailure failure) {
         failures.add(failure);
       }
@@ -163,7 +169,7 @@ public final class Sweep {
     return failures;
   }
 
-  private void runOne(long seed, LongConsumer test, Coverage coverage) {
+  private void runOne(long seed, LongConsumer test, Coverage coverage, Set<String> features) {
     Run outer = RUNNING.get();
     Run run = new Run(new TreeSet<>(), replay, new ArrayList<>());
     RUNNING.set(run);
@@ -177,6 +183,7 @@ public final class Sweep {
       throw new IllegalStateException(describe(seed, broken), broken);
     } finally {
       coverage.add(run.reached());
+      run.swarms().forEach(swarm -> features.addAll(swarm.features()));
       RUNNING.set(outer);
     }
   }
@@ -218,15 +225,15 @@ public final class Sweep {
       return replayInCode(seed);
     }
     var text = new StringBuilder(run.replay().apply(seed));
-    run.notes().forEach(note -> text.append(System.lineSeparator()).append(note.get()));
+    run.swarms().forEach(swarm -> text.append(System.lineSeparator()).append(swarm));
     return text.toString();
   }
 
-  /** Adds a line to the message of a failure of the run on this thread. */
-  static void describeRun(Supplier<String> line) {
+  /** Registers a swarm of the run on this thread, so that a failure lists its choices. */
+  static void uses(Swarm swarm) {
     Run run = RUNNING.get();
     if (run != null) {
-      run.notes().add(line);
+      run.swarms().add(swarm);
     }
   }
 

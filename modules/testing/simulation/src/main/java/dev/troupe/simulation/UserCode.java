@@ -9,6 +9,8 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.Signal;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -29,12 +31,16 @@ public final class UserCode {
     }
   }
 
-  private record Fail() {}
+  private record Fail(Runnable onEffect) {}
+
+  private static final Runnable NOTHING = () -> {};
 
   private final SimulatedNode node;
   private final List<ActorRef<Object>> supervised = new ArrayList<>();
   private boolean throwing;
   private boolean hanging;
+  private Runnable onFirstThrow = NOTHING;
+  private Runnable onFirstHang = NOTHING;
 
   UserCode(SimulatedNode node) {
     this.node = node;
@@ -56,6 +62,8 @@ public final class UserCode {
   /** Runs a callback, or throws {@link InjectedFailure} without running it. */
   public <T> T call(Supplier<T> callback) {
     if (throwing) {
+      onFirstThrow.run();
+      onFirstThrow = NOTHING;
       throw new InjectedFailure(node.toString());
     }
     return callback.get();
@@ -63,7 +71,12 @@ public final class UserCode {
 
   /** Like {@link #call}, but can also skip the callback and return a stage that never completes. */
   public <T> CompletionStage<T> callAsync(Supplier<? extends CompletionStage<T>> callback) {
-    return hanging ? new CompletableFuture<>() : call(callback);
+    if (hanging) {
+      onFirstHang.run();
+      onFirstHang = NOTHING;
+      return new CompletableFuture<>();
+    }
+    return call(callback);
   }
 
   /**
@@ -84,25 +97,41 @@ public final class UserCode {
   /** Sets whether wrapped callbacks throw. The setting survives restarts of the node. */
   public void throwing(boolean on) {
     throwing = on;
+    onFirstThrow = NOTHING;
   }
 
   /** Sets whether asynchronous calls hang. A call that hangs does so permanently. */
   public void hanging(boolean on) {
     hanging = on;
+    onFirstHang = NOTHING;
   }
 
   /**
    * Makes one {@linkplain #supervised supervised} actor fail.
    *
    * @param index which of the actors, in the order of their start, modulo their number
-   * @return false if the node is down or has started no such actor
+   * @return false if the node is down or runs no such actor
    */
   public boolean failActor(int index) {
+    return failActor(index, NOTHING);
+  }
+
+  boolean failActor(int index, Runnable onEffect) {
     if (supervised.isEmpty()) {
       return false;
     }
     ActorRef<Object> actor = supervised.get(Math.floorMod(index, supervised.size()));
-    return node.call("fail an actor", system -> actor.tell(new Fail()));
+    return node.call("fail an actor", system -> actor.tell(new Fail(onEffect)));
+  }
+
+  void startThrowing(Runnable onEffect) {
+    throwing = true;
+    onFirstThrow = onEffect;
+  }
+
+  void startHanging(Runnable onEffect) {
+    hanging = true;
+    onFirstHang = onEffect;
   }
 
   void nodeRestarted() {
@@ -118,10 +147,20 @@ public final class UserCode {
     @SuppressWarnings("unchecked") // only Fail is sent through the widened reference
     public Behavior<T> aroundReceive(
         TypedActorContext<Object> context, Object message, ReceiveTarget<T> target) {
-      if (message instanceof Fail) {
+      if (message instanceof Fail(Runnable onEffect)) {
+        onEffect.run();
         throw new InjectedFailure(node.toString());
       }
       return target.apply(context, (T) message);
+    }
+
+    @Override
+    public Behavior<T> aroundSignal(
+        TypedActorContext<Object> context, Signal signal, SignalTarget<T> target) {
+      if (signal instanceof PostStop) {
+        supervised.remove(context.asJava().getSelf());
+      }
+      return target.apply(context, signal);
     }
   }
 }

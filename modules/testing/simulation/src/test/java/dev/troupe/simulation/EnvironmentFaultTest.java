@@ -184,6 +184,7 @@ class EnvironmentFaultTest {
         sim.runFor(Duration.ofMillis(100));
       }
       assertThat(outcomes).containsOnly("completed", "threw", "hangs");
+      sim.mustReach("CALLBACK_THROWS", "CALLBACK_HANGS");
       sim.runUntilFaultsEnd();
       assertThat(outcome(code)).isEqualTo("completed");
     }
@@ -263,6 +264,85 @@ class EnvironmentFaultTest {
           () -> sim.nodes().stream().filter(n -> !n.isUp()).count() < 2);
       sim.nemesis(Nemesis.chaos().every(SECOND), EnumSet.range(BIT_ROT, OLD_DISK))
           .runUntilFaultsEnd();
+    }
+  }
+
+  @Test
+  void stoppedClientDoesNotCountAsANodeThatIsDown() {
+    try (Simulation sim = three(1).client("client", node -> Behaviors.empty()).start()) {
+      sim.node("client").kill();
+      sim.nemesis(Nemesis.chaos().with(Fault.CRASH)).runUntilFaultsEnd().mustReach("crash");
+    }
+  }
+
+  @SimulationTest(seeds = 3)
+  void longAbsenceStopsANodeThatIsPausedWhenNoOtherMayStop(long seed) {
+    try (Simulation sim = three(seed).start()) {
+      sim.node("n2").pause();
+      sim.nemesis(NO_OTHER_FAULTS, Set.of(LONG_ABSENCE)).runFor(Duration.ofDays(1));
+      assertThat(sim.nodes().stream().filter(node -> !node.isUp())).containsExactly(sim.node("n2"));
+    }
+  }
+
+  @Test
+  void longFaultSuspendsOtherNemesesToo() {
+    try (Simulation sim = three(1).start()) {
+      sim.nemesis(Nemesis.chaos().with(Fault.CLOCK_JUMP));
+      sim.nemesis(NO_OTHER_FAULTS, Set.of(LONG_OUTAGE)).runFor(Duration.ofDays(1));
+      assertThat(sim.nodes()).noneMatch(SimulatedNode::isUp);
+    }
+  }
+
+  @Test
+  void faultsOfApplicationCodeAreNotReachedWithoutAnEffect() {
+    Behavior<String> stopping = Behaviors.receiveMessage(message -> Behaviors.stopped());
+    var world =
+        Simulation.seeded(1)
+            .node(
+                "n1",
+                node ->
+                    Behaviors.setup(
+                        context -> {
+                          context
+                              .spawnAnonymous(UserCode.of(node).supervised(stopping))
+                              .tell("stop");
+                          return Behaviors.empty();
+                        }));
+    try (Simulation sim = world.start()) {
+      var kinds = EnumSet.of(CALLBACK_THROWS, CALLBACK_HANGS, SUPERVISOR_RESTART);
+      sim.nemesis(NO_OTHER_FAULTS, kinds).runUntilFaultsEnd();
+      assertThat(kinds).allMatch(kind -> sim.timesReached(kind.name()) == 0);
+      assertThat(UserCode.of(sim.node("n1")).failActor(0)).isFalse();
+    }
+  }
+
+  @Test
+  void faultThatTheLimitsNeverAllowIsRejected() {
+    try (Simulation sim = Simulation.seeded(1).nodes(2, node -> Behaviors.empty()).start()) {
+      assertThatThrownBy(() -> sim.nemesis(NO_OTHER_FAULTS, Set.of(CHANGED_SETTINGS)))
+          .hasMessageContainingAll("CHANGED_SETTINGS stops a node", "0 of 2", "mostDown(1)");
+      assertThatThrownBy(() -> sim.nemesis(NO_OTHER_FAULTS.mostDown(1), Set.of(EMPTY_DISK)))
+          .hasMessageContainingAll("EMPTY_DISK destroys data", "maxDamagedNodes(1)");
+    }
+  }
+
+  @SimulationTest(seeds = 3, mustReach = "DISK_FILLS")
+  void twoNemesesLeaveNoDiskFull(long seed) {
+    try (Simulation sim = three(seed).disks(DiskSettings.INSTANT).start()) {
+      sim.nemesis(NO_OTHER_FAULTS, Set.of(DISK_FILLS)).nemesis(NO_OTHER_FAULTS, Set.of(DISK_FILLS));
+      assertThat(sim.runUntilFaultsEnd().nodes())
+          .allMatch(node -> node.disk().settings().equals(DiskSettings.INSTANT));
+    }
+  }
+
+  @Test
+  void diskAccessOfTheTestDelaysNoLaterStep() throws IOException {
+    try (Simulation sim = three(1).instantTestDiskAccess().start()) {
+      append(sim.node("n1"), 1000);
+      List<Duration> times = new ArrayList<>();
+      sim.node("n2").call("now", system -> times.add(sim.time()));
+      sim.runFor(SECOND);
+      assertThat(times).containsExactly(Duration.ZERO);
     }
   }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.stream.javadsl.Source;
@@ -113,6 +114,21 @@ class StreamsTest {
       sim.runFor(Duration.ofSeconds(1));
     }
     assertThat(notes).hasSize(2).allMatch(note -> !note.endsWith(" 0 ms"));
+  }
+
+  /** The step of the system guardian, which starts the stream's actors, waits for the CPU. */
+  @Test
+  void streamStartsOnASlowCpu() {
+    List<String> notes = new ArrayList<>();
+    try (Simulation sim = Simulation.seeded(1).nodes(1, node -> Behaviors.empty()).start()) {
+      SimulatedNode node = sim.runFor(Duration.ofSeconds(1)).node("n1");
+      node.slowCpu(Duration.ofMillis(10));
+      node.call("spawn", system -> system.systemActorOf(Behaviors.empty(), "other", Props.empty()));
+      sim.runFor(Duration.ofMillis(1));
+      node.call("stream", system -> Source.single("element").runForeach(notes::add, system));
+      sim.runFor(Duration.ofSeconds(2));
+    }
+    assertThat(notes).containsExactly("element");
   }
 
   private static Behavior<Object> writingFirst(NodeContext node, List<String> notes) {

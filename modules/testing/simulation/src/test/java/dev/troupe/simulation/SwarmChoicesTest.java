@@ -86,6 +86,20 @@ class SwarmChoicesTest {
   }
 
   @Test
+  void misspeltExclusionFailsTheSweep() {
+    Runnable sweep = () -> Sweep.seeds(1, 1).run(seed -> Swarm.of(seed).enabled("long-keys"));
+    try {
+      System.setProperty("troupe.swarm.without", "BIT_ROT, long-keys");
+      sweep.run();
+      System.setProperty("troupe.swarm.without", "BIT_ROT,long-key");
+      assertThatThrownBy(sweep::run)
+          .hasMessageContainingAll("names [long-key]", "one of [long-keys]");
+    } finally {
+      System.clearProperty("troupe.swarm.without");
+    }
+  }
+
+  @Test
   void hostileInputReachesBothSidesOfEachLimit() {
     HostileInput input = Swarm.of(1).input("keys");
     Set<Integer> lengths = new TreeSet<>();

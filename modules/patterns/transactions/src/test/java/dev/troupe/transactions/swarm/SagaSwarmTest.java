@@ -76,10 +76,6 @@ class SagaSwarmTest {
           case "choreography" -> new SagaWorkload(swarm, true, evicts);
           default -> new OutboxWorkload(swarm);
         };
-    if (!pattern.equals("orchestration")) {
-      // Pekko Streams blocks while it starts, which a simulated node cannot do on a slow CPU.
-      swarm.without(Fault.SLOW_CPU.name());
-    }
     try (var started = world(seed, swarm, evicts).start()) {
       sim = started;
       workload.attach(sim);

@@ -1,8 +1,8 @@
 package dev.troupe.simulation.kernel;
 
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.IdentityHashMap;
-import java.util.Set;
+import java.util.Map;
 import org.apiguardian.api.API;
 
 /**
@@ -12,8 +12,15 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class Cpu {
 
+  private record Queued(Task task, Alarm alarm, long number) {}
+
+  private static final Comparator<Queued> GUARDIANS_FIRST =
+      Comparator.comparingInt((Queued queued) -> queued.task().subject().length())
+          .thenComparingLong(Queued::number);
+
   private final Loop loop;
-  private final Set<Task> due = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Map<Task, Queued> due = new IdentityHashMap<>();
+  private long queuedSoFar;
   private long nanosPerStep;
   private long freeAt;
 
@@ -31,17 +38,34 @@ public final class Cpu {
     if (nanosPerStep == 0 && freeAt <= loop.stepBegan()) {
       return true;
     }
-    if (due.remove(task)) {
+    if (due.remove(task) != null) {
       return true;
     }
     freeAt = Math.max(freeAt, loop.stepBegan()) + nanosPerStep;
-    due.add(task);
-    loop.at(freeAt, task);
+    due.put(task, new Queued(task, loop.at(freeAt, task), queuedSoFar++));
     return false;
   }
 
   /** Removes a task of a paused host from the queue. It queues again after the pause. */
   public void forget(Task task) {
     due.remove(task);
+  }
+
+  /**
+   * Removes the queued step of a system actor, or returns {@code null}. A step that blocks until a
+   * new system actor responds needs that actor's guardian, whose mailbox can be in this queue.
+   */
+  public Task takeSystemActor() {
+    return due.values().stream()
+        .filter(queued -> queued.alarm().isSet() && queued.task().kind().equals("actor"))
+        .filter(queued -> queued.task().subject().toString().startsWith("/system"))
+        .min(GUARDIANS_FIRST)
+        .map(
+            first -> {
+              first.alarm().cancel();
+              due.remove(first.task());
+              return first.task();
+            })
+        .orElse(null);
   }
 }

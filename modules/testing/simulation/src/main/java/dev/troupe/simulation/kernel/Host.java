@@ -25,6 +25,11 @@ public interface Host {
   /** Returns whether a step can run now. If not, it is resubmitted when the processor is free. */
   boolean admits(Task task);
 
+  /** Removes a step that waits for the processor, for {@link Loop#await}, or returns null. */
+  default Task takeQueued() {
+    return null;
+  }
+
   /** Returns the host's monotonic clock, in nanoseconds. */
   long monotonicNanos();
 

@@ -36,6 +36,7 @@ public final class Loop {
   private boolean entered; // caches RUNNING.get() == this, which costs as much as a small step
   private long now;
   private long spent;
+  private boolean spendsOnlyInSteps;
   private long stepsNow;
   // There is one writer, and the watchdog's thread needs only opaque reads.
   private final AtomicLong steps = new AtomicLong();
@@ -75,7 +76,14 @@ public final class Loop {
 
   /** Spends time in the current step, which delays its further effects. */
   public void spend(long nanos) {
-    spent += nanos;
+    if (!spendsOnlyInSteps || inStep.getPlain()) {
+      spent += nanos;
+    }
+  }
+
+  /** Sets whether time spent outside a step is ignored. Otherwise it delays all later steps. */
+  public void spendOnlyInSteps(boolean only) {
+    spendsOnlyInSteps = only;
   }
 
   /** Returns the number of steps so far. Thread-safe. */
@@ -199,6 +207,9 @@ public final class Loop {
       Task task = takeReady(waiting);
       if (task == null) {
         task = alarms.takeDue(waiting, nanos()); // submitted after this step spent time
+      }
+      if (task == null) {
+        task = waiting.takeQueued();
       }
       if (task == null) {
         return;

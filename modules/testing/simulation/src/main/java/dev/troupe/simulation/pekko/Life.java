@@ -18,7 +18,9 @@ import dev.troupe.simulation.kernel.Task;
 import dev.troupe.simulation.network.Parcel;
 import dev.troupe.simulation.network.Way;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -85,6 +87,7 @@ public final class Life extends Label implements Host {
   private final Failures failures;
   private final List<Task> held = new ArrayList<>();
   private final Watches watches = new Watches(this);
+  private Map<ActorRef, String> systemSpawnSites; // never iterated; null until first used
   private Cpu cpu; // null unless the node has been slowed down
   private boolean dead;
   private boolean paused;
@@ -165,6 +168,14 @@ public final class Life extends Label implements Host {
 
   Failures failures() {
     return failures;
+  }
+
+  /** Returns the lines that spawned system actors which have not started yet. */
+  Map<ActorRef, String> systemSpawnSites() {
+    if (systemSpawnSites == null) {
+      systemSpawnSites = new IdentityHashMap<>(4);
+    }
+    return systemSpawnSites;
   }
 
   Surroundings node() {
@@ -356,6 +367,11 @@ public final class Life extends Label implements Host {
   @Override
   public boolean admits(Task task) {
     return cpu == null || cpu.admits(task);
+  }
+
+  @Override
+  public Task takeQueued() {
+    return cpu == null ? null : cpu.takeSystemActor();
   }
 
   /** Sets the duration of each further step; 0 is the default. */

@@ -2,6 +2,7 @@ package dev.troupe.simulation.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.core.node.NodeContext;
 import dev.troupe.simulation.Fault;
 import dev.troupe.simulation.Nemesis;
 import dev.troupe.simulation.SimulatedNode;
@@ -9,6 +10,11 @@ import dev.troupe.simulation.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.typed.ClusterSingleton;
+import org.apache.pekko.cluster.typed.SingletonActor;
 import org.junit.jupiter.api.Test;
 
 /** What a nemesis does to nodes that form a Pekko Cluster. */
@@ -85,6 +91,31 @@ class ClusterNemesisTest {
           .startsWith("kill n1", "kill n2", "kill n3", "start n1", "start n2", "start n3");
       sim.runFor(Duration.ofMinutes(1)); // n4 and n5 are the minority
       Shop.untilWhole(sim);
+    }
+  }
+
+  @Test
+  void clusterFaultsSpareAClientThatIsASeedAndHostsASingleton() {
+    Function<NodeContext, Behavior<?>> guardian =
+        node ->
+            Behaviors.setup(
+                context -> {
+                  ClusterSingleton.get(context.getSystem())
+                      .init(SingletonActor.of(Behaviors.empty(), "only"));
+                  return Behaviors.empty();
+                });
+    var world = Simulation.seeded(1).config("pekko.actor.provider = cluster");
+    try (var sim = world.client("client", guardian).nodes(3, guardian).start()) {
+      SimulatedNode client = sim.node("client");
+      sim.eventually(Duration.ofMinutes(1), "whole", sim.cluster()::isWhole);
+      assertThat(sim.cluster().singleton("only")).containsExactly(client);
+      sim.always("the client runs", () -> client.isUp() && !client.isPaused());
+      for (Fault fault :
+          List.of(Fault.SINGLETON_LOST, Fault.ROLLING_RESTART, Fault.SEEDS_RESTART)) {
+        var nemesis = Nemesis.cluster().with(fault).every(Duration.ofSeconds(2));
+        sim.nemesis(nemesis.until(Duration.ofSeconds(15))).runUntilFaultsEnd();
+      }
+      sim.mustReach("stop", "kill");
     }
   }
 

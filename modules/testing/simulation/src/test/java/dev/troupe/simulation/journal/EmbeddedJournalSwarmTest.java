@@ -69,6 +69,7 @@ class EmbeddedJournalSwarmTest {
                 "troupe.journal.segment-size = 4KiB", "troupe.journal.checkpoint-interval = 2KiB")
             .disks(DiskSettings.SOLID_STATE.withCapacity(isDiskSmall ? 224 << 10 : 1 << 30))
             .maxDamagedNodes(1)
+            .instantTestDiskAccess()
             .allowFailure(IOException.class)
             .onExit((exited, reason) -> hasExited = true)
             .node("n1", context -> start());
@@ -88,6 +89,7 @@ class EmbeddedJournalSwarmTest {
                   Fault.FULL_DISK,
                   Fault.SLOW_DISK,
                   Fault.PAUSE,
+                  Fault.SLOW_CPU,
                   Fault.CLOCK_JUMP)
               .every(Duration.ofSeconds(3))
               .lasting(Duration.ofMillis(200))
