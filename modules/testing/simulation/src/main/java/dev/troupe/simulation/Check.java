@@ -11,22 +11,30 @@ import java.util.Set;
  */
 public enum Check {
   /**
-   * Every event and snapshot is read back through its serializer when it is written, and must equal
-   * the original. Records, arrays, collections and classes without {@code equals} are compared by
-   * their contents; transient fields and the order of sets and maps are ignored.
+   * Every event, snapshot and durable state is read back through its serializer when it is written,
+   * and must equal the original. Records, arrays, collections and classes without {@code equals}
+   * are compared by their contents; transient fields and the order of sets and maps are ignored. A
+   * snapshot that cannot be serialized fails the run too, since Pekko would only log that.
    */
   READ_BACK,
   /**
-   * Every typed child actor that Troupe itself spawns is watched, or has a supervisor that restarts
-   * or resumes it after a {@link RuntimeException}. Otherwise it could stop unnoticed.
+   * Every typed child or system actor that Troupe itself spawns is watched, or has a supervisor
+   * that restarts or resumes it after a {@link RuntimeException}, without a restart limit.
+   * Otherwise it could stop unnoticed.
    */
   CHILDREN_WATCHED,
   /**
-   * Every serialized message between nodes fits {@code
-   * pekko.remote.artery.advanced.maximum-frame-size} (by default 256 KiB). Nodes that form a Pekko
-   * Cluster always check this.
+   * Every message between nodes fits {@code pekko.remote.artery.advanced.maximum-frame-size} (by
+   * default 256 KiB), or {@code maximum-large-frame-size} if its recipient is among the {@code
+   * large-message-destinations}. Nodes that form a Pekko Cluster always check the messages that
+   * they serialize.
    */
-  FRAME_SIZE;
+  FRAME_SIZE,
+  /**
+   * No timer or timeout is longer than a real Pekko scheduler accepts: 2<sup>31</sup> - 1 times
+   * {@code pekko.scheduler.tick-duration}, by default 248 days.
+   */
+  TIMER_LIMIT;
 
   private static final String PROPERTY = "troupe.simulation.checks";
 

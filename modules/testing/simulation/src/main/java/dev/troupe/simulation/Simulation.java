@@ -84,7 +84,8 @@ public final class Simulation implements AutoCloseable {
         new Checks(
             settings.checks.contains(Check.READ_BACK),
             settings.checks.contains(Check.CHILDREN_WATCHED),
-            settings.checks.contains(Check.FRAME_SIZE));
+            settings.checks.contains(Check.FRAME_SIZE),
+            settings.checks.contains(Check.TIMER_LIMIT));
     commons = new Commons(settings.messages, settings.allowedFailures, checks, database);
     network =
         new Network(loop, world, seeds, settings.links, settings.guardians.keySet(), this::lifeOf);

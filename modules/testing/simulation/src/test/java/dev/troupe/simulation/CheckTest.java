@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.troupe.core.Wire;
-import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.ProtocolKey;
+import dev.troupe.simulation.network.Messages;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +25,7 @@ import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 import org.junit.jupiter.api.Test;
 
 /** Each check fails a run that violates it, and only when it is on. */
@@ -39,7 +41,34 @@ class CheckTest {
 
   public record Unreadable(Map<Point, String> byPoint) implements Wire {}
 
-  private static final ProtocolKey<Blob> BLOBS = new ProtocolKey<>("blobs", Blob.class);
+  public record Unwritable() implements Wire {
+    @JsonProperty
+    public String broken() {
+      throw new IllegalStateException("this property cannot be written");
+    }
+  }
+
+  public record Text(List<String> lines) implements Wire {}
+
+  private static final ProtocolKey<Wire> MESSAGES = new ProtocolKey<>("messages", Wire.class);
+
+  /** Persists each command as its state. */
+  private static final class Register extends DurableStateBehavior<Wire, Wire> {
+    Register() {
+      super(PersistenceId.ofUniqueId("register"));
+    }
+
+    @Override
+    public Wire emptyState() {
+      return blob(0);
+    }
+
+    @Override
+    public org.apache.pekko.persistence.typed.state.javadsl.CommandHandler<Wire, Wire>
+        commandHandler() {
+      return (state, command) -> Effect().persist(command);
+    }
+  }
 
   /** Persists each command as an event, and then saves a fixed snapshot. */
   private static final class Recorder extends EventSourcedBehavior<Wire, Wire, Wire> {
@@ -129,23 +158,86 @@ class CheckTest {
   }
 
   @Test
+  void snapshotThatCannotBeSerializedFailsTheRun() {
+    assertViolates(
+        Check.READ_BACK,
+        recorder(new Unwritable()),
+        blob(1),
+        "a snapshot of class",
+        "cannot be serialized");
+  }
+
+  @Test
+  void durableStateThatLosesAFieldFailsTheRun() {
+    var world =
+        Simulation.seeded(1)
+            .config(
+                "pekko.persistence.state.plugin = states, states.class = "
+                    + StateOnDisk.class.getName())
+            .node("n1", node -> new Register());
+    assertThatNoException().isThrownBy(() -> run(world.check(Check.READ_BACK), blob(1)));
+    assertViolates(
+        Check.READ_BACK, world, new Forgetful("a", "b"), "a durable state of class", "value.lost");
+  }
+
+  /** The guardian of n1 forwards each message to the guardian of n2. */
+  private static SimulationBuilder forwarding() {
+    return Simulation.seeded(1)
+        .nodes(
+            2,
+            node ->
+                Behaviors.<Wire>setup(
+                    context -> {
+                      node.discovery().announce(MESSAGES, context.getSelf());
+                      return Behaviors.receiveMessage(
+                          message -> {
+                            if (node.id().name().equals("n1")) {
+                              node.discovery().peers(MESSAGES).tell(new NodeId("n2"), message);
+                            }
+                            return Behaviors.same();
+                          });
+                    }));
+  }
+
+  @Test
   void messageLargerThanTheFrameFailsTheRun() {
-    Function<NodeContext, Behavior<?>> forwarder =
-        node ->
-            Behaviors.<Blob>setup(
-                context -> {
-                  node.discovery().announce(BLOBS, context.getSelf());
-                  return Behaviors.receiveMessage(
-                      blob -> {
-                        if (node.id().name().equals("n1")) {
-                          node.discovery().peers(BLOBS).tell(new NodeId("n2"), blob);
-                        }
-                        return Behaviors.same();
-                      });
-                });
-    var world = Simulation.seeded(1).nodes(2, forwarder);
+    var world = forwarding();
     assertThatNoException().isThrownBy(() -> run(world.check(Check.FRAME_SIZE), blob(250_000)));
     assertViolates(Check.FRAME_SIZE, world, blob(270_000), "maximum-frame-size");
+  }
+
+  @Test
+  void copiedMessageLargerThanTheFrameFailsTheRun() {
+    var world = forwarding().messages(Messages.COPIED).check(Check.FRAME_SIZE);
+    assertThatNoException().isThrownBy(() -> run(world, new Text(List.of("x".repeat(250_000)))));
+    assertViolates(
+        Check.FRAME_SIZE, world, new Text(List.of("x".repeat(270_000))), "maximum-frame-size");
+  }
+
+  @Test
+  void largeFrameAppliesOnlyToLargeMessageDestinations() {
+    String destinations = "pekko.remote.artery.large-message-destinations = [\"%s\"]";
+    var large = forwarding().config(destinations.formatted("/user")).check(Check.FRAME_SIZE);
+    assertThatNoException().isThrownBy(() -> run(large, blob(270_000)));
+    assertViolates(Check.FRAME_SIZE, large, blob(2_200_000), "maximum-large-frame-size");
+    var other = forwarding().config(destinations.formatted("/user/other/*"));
+    assertViolates(Check.FRAME_SIZE, other, blob(270_000), "maximum-frame-size");
+  }
+
+  private static SimulationBuilder timer(Duration delay) {
+    return parent(
+        context -> {
+          context.scheduleOnce(delay, context.getSelf(), blob(1));
+          return idle();
+        });
+  }
+
+  @Test
+  void timerAboveTheLimitOfPekkosSchedulerFailsTheRun() {
+    assertThatNoException()
+        .isThrownBy(() -> run(timer(Duration.ofDays(248)).check(Check.TIMER_LIMIT), blob(1)));
+    assertViolates(
+        Check.TIMER_LIMIT, timer(Duration.ofDays(249)), blob(1), "of 249 days", "above 248 days");
   }
 
   private static SimulationBuilder parent(Function<ActorContext<Wire>, Behavior<Wire>> setup) {
@@ -167,12 +259,15 @@ class CheckTest {
   }
 
   @Test
-  void supervisorThatStopsOrHandlesOneExceptionIsNotEnough() {
+  void supervisorThatCanLetTheChildStopIsNotEnough() {
     var stopping = Behaviors.supervise(idle()).onFailure(SupervisorStrategy.stop());
     var narrow =
         Behaviors.supervise(idle())
             .onFailure(IllegalStateException.class, SupervisorStrategy.restart());
-    for (Behavior<Wire> child : List.of(stopping, narrow)) {
+    var limit = SupervisorStrategy.restart().withLimit(3, Duration.ofMinutes(1));
+    var limited = Behaviors.supervise(idle()).onFailure(RuntimeException.class, limit);
+    var limitedInside = Behaviors.supervise(limited).onFailure(SupervisorStrategy.restart());
+    for (Behavior<Wire> child : List.of(stopping, narrow, limited, limitedInside)) {
       assertViolates(
           Check.CHILDREN_WATCHED,
           parent(context -> TroupeLibrary.spawn(context, child, false)),
@@ -182,12 +277,23 @@ class CheckTest {
   }
 
   @Test
+  void unsupervisedSystemActorOfTroupeFailsTheRun() {
+    assertViolates(
+        Check.CHILDREN_WATCHED,
+        parent(context -> TroupeLibrary.spawnSystemActor(context, idle(), false)),
+        blob(1),
+        "/system/extension on n1, spawned at TroupeLibrary.java:");
+  }
+
+  @Test
   void watchedAndRestartedChildrenAndThoseOfTheApplicationPass() {
     var restarted = Behaviors.supervise(idle()).onFailure(SupervisorStrategy.restart());
     for (SimulationBuilder world :
         List.of(
             parent(context -> TroupeLibrary.spawn(context, idle(), true)),
             parent(context -> TroupeLibrary.spawn(context, restarted, false)),
+            parent(context -> TroupeLibrary.spawnSystemActor(context, idle(), true)),
+            parent(context -> TroupeLibrary.spawnSystemActor(context, restarted, false)),
             parent(
                 context -> {
                   context.spawn(idle(), "child");

@@ -3,6 +3,7 @@ package dev.troupe.simulation;
 import java.io.IOException;
 import java.io.InputStream;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -15,6 +16,14 @@ public final class TroupeLibrary {
   public static final class Spawner {
     public static <T> void spawn(ActorContext<T> context, Behavior<T> child, boolean watch) {
       var actor = context.spawn(child, "child");
+      if (watch) {
+        context.watch(actor);
+      }
+    }
+
+    public static <T> void spawnSystemActor(
+        ActorContext<T> context, Behavior<T> child, boolean watch) {
+      var actor = context.getSystem().systemActorOf(child, "extension", Props.empty());
       if (watch) {
         context.watch(actor);
       }
@@ -36,10 +45,20 @@ public final class TroupeLibrary {
   }
 
   static <T> Behavior<T> spawn(ActorContext<T> context, Behavior<T> child, boolean watch) {
+    return call("spawn", context, child, watch);
+  }
+
+  static <T> Behavior<T> spawnSystemActor(
+      ActorContext<T> context, Behavior<T> child, boolean watch) {
+    return call("spawnSystemActor", context, child, watch);
+  }
+
+  private static <T> Behavior<T> call(
+      String method, ActorContext<T> context, Behavior<T> child, boolean watch) {
     try {
       new Loader()
           .copyOf(Spawner.class)
-          .getMethod("spawn", ActorContext.class, Behavior.class, boolean.class)
+          .getMethod(method, ActorContext.class, Behavior.class, boolean.class)
           .invoke(null, context, child, watch);
     } catch (IOException | ReflectiveOperationException e) {
       throw new IllegalStateException(e);

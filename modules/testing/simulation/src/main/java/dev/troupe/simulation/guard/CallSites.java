@@ -35,6 +35,12 @@ final class CallSites extends ClassVisitor {
   private static final String PERSISTENCE = "org/apache/pekko/persistence/Persistence";
   private static final String MERGE = "dev/troupe/simulation/pekko/ConfigMerge";
 
+  private static final String READ_BACK = "dev/troupe/simulation/pekko/ReadBackCheck";
+  private static final Set<String> UPSERTS =
+      Set.of(
+          "org/apache/pekko/persistence/state/scaladsl/DurableStateUpdateStore.upsertObject",
+          "org/apache/pekko/persistence/state/javadsl/DurableStateUpdateStore.upsertObject");
+
   private static final Handle LINK_OF =
       new Handle(
           Opcodes.H_INVOKESTATIC,
@@ -70,6 +76,7 @@ final class CallSites extends ClassVisitor {
   private boolean counts;
   private boolean isProvider;
   private boolean startsPlugins;
+  private boolean isReadBackCheck;
   private boolean changed;
 
   /**
@@ -92,6 +99,7 @@ final class CallSites extends ClassVisitor {
     canLink = (version & 0xFFFF) >= Opcodes.V1_7;
     isProvider = name.equals("org/apache/pekko/remote/RemoteActorRefProvider");
     startsPlugins = name.equals(PERSISTENCE) || name.startsWith(PERSISTENCE + "$");
+    isReadBackCheck = name.equals(READ_BACK);
     counts = COUNTING.stream().anyMatch(name::startsWith);
     super.visit(version, access, name, signature, parent, interfaces);
   }
@@ -168,6 +176,10 @@ final class CallSites extends ClassVisitor {
         call(TARGETS, "address", withReceiver(owner, descriptor));
       } else if (startsPlugins && method.equals("com/typesafe/config/Config.withFallback")) {
         call(MERGE, name, withReceiver(owner, descriptor));
+      } else if (opcode == Opcodes.INVOKEINTERFACE
+          && UPSERTS.contains(method)
+          && !isReadBackCheck) {
+        call(READ_BACK, name, withReceiver(owner, descriptor));
       } else if (method.equals("scala/util/Random.self")) {
         ambient(name, withReceiver(owner, descriptor));
       } else if (method.equals("org/apache/pekko/util/WallClock.currentTimeMillis")) {

@@ -45,9 +45,11 @@ final class Codec {
   }
 
   private final Messages messages;
+  private final boolean checksSize;
   private final Map<Class<?>, Form> forms = new HashMap<>(); // never iterated
 
-  Codec(Messages messages) {
+  Codec(Messages messages, boolean checksSize) {
+    this.checksSize = checksSize;
     this.messages = messages;
   }
 
@@ -55,7 +57,9 @@ final class Codec {
    * @throws Exception any exception of the serializer, declared or not
    */
   Crossing encode(Object message, Life sender) throws Exception {
-    return messages == Messages.COPIED && Copies.areKnownOf(message)
+    return messages == Messages.COPIED
+            && Copies.areKnownOf(message)
+            && !(checksSize && SizeEstimate.mayExceedAFrame(message))
         ? new Crossing.Shown(message, sender)
         : written(message, sender);
   }

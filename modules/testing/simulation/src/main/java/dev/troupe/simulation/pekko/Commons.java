@@ -36,7 +36,7 @@ public final class Commons {
       DatabaseSetup database) {
     this.checks = checks;
     this.database = database;
-    codec = new Codec(messages);
+    codec = new Codec(messages, checks.frameSize());
     this.allowedFailures = List.copyOf(allowedFailures);
   }
 

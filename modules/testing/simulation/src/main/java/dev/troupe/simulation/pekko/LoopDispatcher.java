@@ -11,6 +11,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.ActorCell;
+import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.dispatch.Dispatcher;
 import org.apache.pekko.dispatch.Envelope;
 import org.apache.pekko.dispatch.ExecutorServiceFactory;
@@ -19,6 +21,7 @@ import org.apache.pekko.dispatch.Mailbox;
 import org.apache.pekko.dispatch.MessageDispatcherConfigurator;
 import org.apache.pekko.dispatch.TaskInvocation;
 import org.apache.pekko.dispatch.sysmsg.Failed;
+import org.apache.pekko.dispatch.sysmsg.Supervise;
 import org.apache.pekko.dispatch.sysmsg.SystemMessage;
 import org.apache.pekko.event.EventStreamUnsubscriber;
 import scala.concurrent.duration.Duration;
@@ -87,6 +90,12 @@ final class LoopDispatcher extends Dispatcher {
     if (mayWork(Names.of(message))) {
       if (message instanceof Failed failed) {
         failures.ended(failed.child(), failed.cause());
+      } else if (checks.childrenWatched()
+          && message instanceof Supervise spawn
+          && isSystemActor(spawn.child().path())) {
+        // Its cell is created in a later step of the guardian, when the spawning line is unknown.
+        WatchCheck.systemSpawnSite()
+            .ifPresent(site -> life.systemSpawnSites().put(spawn.child(), site));
       }
       super.systemDispatch(receiver, message);
     }
@@ -164,8 +173,8 @@ final class LoopDispatcher extends Dispatcher {
   @Override
   public void register(ActorCell actor) {
     var station = new Station(pathOf(actor));
-    if (checks.childrenWatched() && isChild(actor)) {
-      station.spawnSite = WatchCheck.spawnSite().orElse(null);
+    if (checks.childrenWatched()) {
+      station.spawnSite = spawnSiteOf(actor.self());
     }
     stations.put(actor, station);
     newestCell = null;
@@ -173,10 +182,17 @@ final class LoopDispatcher extends Dispatcher {
     super.register(actor);
   }
 
-  /** Guardians and the system actors of extensions have no parent that could watch them. */
-  private static boolean isChild(ActorCell actor) {
-    var parent = actor.self().path().parent();
-    return !parent.equals(parent.root()) && !parent.toStringWithoutAddress().equals("/system");
+  private String spawnSiteOf(ActorRef actor) {
+    ActorPath path = actor.path();
+    if (isSystemActor(path)) {
+      return life.systemSpawnSites().remove(actor);
+    }
+    boolean isGuardian = path.parent().equals(path.root());
+    return isGuardian ? null : WatchCheck.childSpawnSite().orElse(null);
+  }
+
+  private static boolean isSystemActor(ActorPath path) {
+    return path.parent().name().equals("system") && path.parent().parent().equals(path.root());
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.troupe.simulation.kernel.Loop;
 import dev.troupe.simulation.kernel.Names;
 import dev.troupe.simulation.kernel.Task;
 import java.io.Closeable;
+import java.time.Duration;
 import java.util.concurrent.ThreadFactory;
 import org.apache.pekko.actor.AbstractScheduler;
 import org.apache.pekko.actor.Cancellable;
@@ -23,13 +24,18 @@ public final class LoopScheduler extends AbstractScheduler implements Closeable 
 
   private final Loop loop = Loop.running();
   private final Host host = loop.host();
+  private final long tickNanos; // 0 if delays are not checked
   private boolean closed;
 
   /** Called by Pekko in a step of the starting node. */
-  public LoopScheduler(Config config, LoggingAdapter log, ThreadFactory threads) {}
+  public LoopScheduler(Config config, LoggingAdapter log, ThreadFactory threads) {
+    boolean isChecked = ((Life) host).node().commons().checks().timerLimit();
+    tickNanos = isChecked ? config.getDuration("pekko.scheduler.tick-duration").toNanos() : 0;
+  }
 
   @Override
   public Cancellable scheduleOnce(FiniteDuration delay, Runnable body, ExecutionContext executor) {
+    checkLimit(delay);
     Entry entry = new Entry(Long.MIN_VALUE, body, executor);
     entry.arm(delay.toNanos());
     return entry;
@@ -43,9 +49,23 @@ public final class LoopScheduler extends AbstractScheduler implements Closeable 
       FiniteDuration interval,
       Runnable body,
       ExecutionContext executor) {
+    checkLimit(initialDelay);
+    checkLimit(interval);
     Entry entry = new Entry(interval.toNanos(), body, executor);
     entry.arm(initialDelay.toNanos());
     return entry;
+  }
+
+  private void checkLimit(FiniteDuration delay) {
+    if (tickNanos > 0 && delay.toNanos() / tickNanos > Integer.MAX_VALUE) {
+      loop.fail(
+          "a timer of %s has a delay of %d days, but a real Pekko scheduler throws above %d days. Cap the delay, and set the timer again when it fires"
+              .formatted(
+                  host.name(),
+                  delay.toDays(),
+                  Duration.ofNanos(tickNanos).multipliedBy(Integer.MAX_VALUE).toDays()),
+          new Throwable("the timer was set here"));
+    }
   }
 
   @Override

@@ -1,17 +1,26 @@
 package dev.troupe.simulation.pekko;
 
+import dev.troupe.simulation.kernel.Loop;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.JournalProtocol;
 import org.apache.pekko.persistence.SnapshotProtocol;
 import org.apache.pekko.persistence.journal.Tagged;
+import org.apache.pekko.persistence.state.scaladsl.DurableStateUpdateStore;
 import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.Serializer;
 import org.apache.pekko.serialization.Serializers;
+import org.apiguardian.api.API;
+import scala.concurrent.Future;
 import scala.jdk.javaapi.CollectionConverters;
 import scala.util.Try;
 
-/** Fails the run when an event or snapshot does not survive its serializer. */
-final class ReadBackCheck {
+/** Fails the run when an event, snapshot or durable state does not survive its serializer. */
+@API(status = API.Status.INTERNAL)
+public final class ReadBackCheck {
+
+  private static final String SNAPSHOT = "a snapshot";
 
   private ReadBackCheck() {}
 
@@ -27,7 +36,35 @@ final class ReadBackCheck {
         }
       }
     } else if (message instanceof SnapshotProtocol.SaveSnapshot request) {
-      check(node, "a snapshot", request.metadata().persistenceId(), request.snapshot());
+      check(node, SNAPSHOT, request.metadata().persistenceId(), request.snapshot());
+    }
+  }
+
+  /** Replaces the call of a durable state store, which is no actor and so receives no message. */
+  public static Future<Done> upsertObject(
+      DurableStateUpdateStore<Object> store, String id, long revision, Object state, String tag) {
+    checkState(id, state);
+    return store.upsertObject(id, revision, state, tag);
+  }
+
+  /** The same for a store that is called through Pekko's Java API. */
+  public static CompletionStage<Done> upsertObject(
+      org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore<Object> store,
+      String id,
+      long revision,
+      Object state,
+      String tag) {
+    checkState(id, state);
+    return store.upsertObject(id, revision, state, tag);
+  }
+
+  private static void checkState(String id, Object state) {
+    Loop loop = Loop.running();
+    if (loop != null
+        && state != null
+        && loop.host() instanceof Life node
+        && node.node().commons().checks().readBack()) {
+      check(node, "a durable state", id, state);
     }
   }
 
@@ -35,7 +72,12 @@ final class ReadBackCheck {
     Serialization serialization = node.serialization();
     Try<byte[]> bytes = serialization.serialize(written);
     if (bytes.isFailure()) {
-      return; // The plugin rejects the write, and so nothing unreadable is stored.
+      // A rejected event or state stops its actor, but a failed snapshot is only logged.
+      if (kind.equals(SNAPSHOT)) {
+        Throwable cause = bytes.failed().get();
+        fail(node, kind, persistenceId, written, "cannot be serialized: " + cause, cause);
+      }
+      return;
     }
     Serializer serializer = serialization.findSerializerFor(written);
     Try<Object> read =
@@ -62,7 +104,7 @@ final class ReadBackCheck {
       Life node, String kind, String id, Object written, String problem, Throwable cause) {
     node.loop()
         .fail(
-            "%s of class %s, written by '%s' on %s, %s. The actor would not recover its state"
+            "%s of class %s, written by '%s' on %s, %s. The actor could not recover from it"
                 .formatted(
                     kind, written.getClass().getName(), Difference.show(id), node.name(), problem),
             cause);

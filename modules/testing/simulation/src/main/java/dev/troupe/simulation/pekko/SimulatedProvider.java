@@ -1,6 +1,5 @@
 package dev.troupe.simulation.pekko;
 
-import com.typesafe.config.Config;
 import dev.troupe.simulation.kernel.Loop;
 import org.apache.pekko.actor.ActorCell;
 import org.apache.pekko.actor.ActorPath;
@@ -27,13 +26,10 @@ public final class SimulatedProvider extends LocalActorRefProvider implements Re
   static final String PROTOCOL = "pekko";
   static final int PORT = 25520;
 
-  private static final String FRAME_SIZE = "pekko.remote.artery.advanced.maximum-frame-size";
-  private static final long DEFAULT_FRAME_SIZE = 256 * 1024;
-
   private final Life life = (Life) Loop.running().host();
   private final Address address;
   private final String prefix;
-  private final long maxMessageBytes;
+  private final FrameLimits frames; // null if sizes are not checked
   private ActorSystemImpl system;
   private Serialization.Information information;
 
@@ -43,18 +39,12 @@ public final class SimulatedProvider extends LocalActorRefProvider implements Re
     super(name, settings, events, access);
     address = addressOf(name);
     prefix = address.toString();
-    maxMessageBytes =
-        life.node().commons().checks().frameSize() ? frameSize(settings.config()) : Long.MAX_VALUE;
-  }
-
-  /** The setting is missing if Pekko's remoting is not on the class path. */
-  private static long frameSize(Config config) {
-    return config.hasPath(FRAME_SIZE) ? config.getBytes(FRAME_SIZE) : DEFAULT_FRAME_SIZE;
+    frames = life.node().commons().checks().frameSize() ? new FrameLimits(settings.config()) : null;
   }
 
   @Override
   public String limit(int length, ActorPath recipient) {
-    return length > maxMessageBytes ? FRAME_SIZE : null;
+    return frames == null ? null : frames.exceededBy(length, recipient);
   }
 
   /** Returns the address of the node with this system name. */

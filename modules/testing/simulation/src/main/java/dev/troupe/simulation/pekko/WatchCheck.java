@@ -2,15 +2,20 @@ package dev.troupe.simulation.pekko;
 
 import java.lang.StackWalker.StackFrame;
 import java.lang.reflect.Field;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorCell;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.internal.AbstractSupervisor;
 import org.apache.pekko.actor.typed.internal.InterceptorImpl;
 import org.apache.pekko.actor.typed.internal.RestartSupervisor;
 import org.apache.pekko.actor.typed.internal.ResumeSupervisor;
 import org.apache.pekko.actor.typed.internal.adapter.ActorAdapter;
+import org.apache.pekko.actor.typed.internal.adapter.ActorSystemAdapter;
 
 /**
  * Fails the run when Troupe spawns a child that could stop without anybody noticing. A typed actor
@@ -32,25 +37,54 @@ final class WatchCheck {
   private static final String PART_OF_THE_SIMULATION =
       "dev.troupe.simulation.SimulatedReceptionist";
 
-  /** Pekko does not expose which exceptions a supervisor handles. */
-  private static final Field HANDLED_EXCEPTIONS = handledExceptions();
+  /** Pekko does not expose which exceptions a supervisor handles, or how. */
+  private static final Field HANDLED_EXCEPTIONS = field(AbstractSupervisor.class, Class.class);
+
+  private static final Field RESTART_STRATEGY =
+      field(RestartSupervisor.class, SupervisorStrategy.RestartOrBackoff.class);
 
   private WatchCheck() {}
 
-  /** Returns the line of Troupe's own code that is spawning an actor now, if there is one. */
-  static Optional<String> spawnSite() {
+  /** Returns the line of Troupe's own code that is spawning a child now, if there is one. */
+  static Optional<String> childSpawnSite() {
+    return site(
+        frames ->
+            frames
+                .takeWhile(frame -> !frame.getMethodName().equals("systemInvoke"))
+                .dropWhile(WatchCheck::isPartOfSpawning));
+  }
+
+  /**
+   * The same for a system actor. Only the direct caller counts: Pekko spawns the actors of its own
+   * extensions on the stack of whichever code uses them first.
+   */
+  static Optional<String> systemSpawnSite() {
+    return site(
+        frames -> {
+          Iterator<StackFrame> stack = frames.iterator();
+          for (var frame = stack.next(); isPartOfSpawning(frame); frame = stack.next()) {
+            if (isTypedSystemActorOf(frame)) {
+              return Stream.of(stack.next());
+            }
+          }
+          return Stream.empty();
+        });
+  }
+
+  private static Optional<String> site(UnaryOperator<Stream<StackFrame>> fromTheCaller) {
     return STACK
-        .walk(
-            frames ->
-                frames
-                    .takeWhile(frame -> !frame.getMethodName().equals("systemInvoke"))
-                    .filter(
-                        frame ->
-                            BETWEEN_SPAWN_AND_DISPATCHER.stream()
-                                .noneMatch(frame.getClassName()::startsWith))
-                    .findFirst())
+        .walk(frames -> fromTheCaller.apply(frames).findFirst())
         .filter(WatchCheck::isTroupes)
         .map(frame -> frame.getFileName() + ":" + frame.getLineNumber());
+  }
+
+  private static boolean isPartOfSpawning(StackFrame frame) {
+    return BETWEEN_SPAWN_AND_DISPATCHER.stream().anyMatch(frame.getClassName()::startsWith);
+  }
+
+  private static boolean isTypedSystemActorOf(StackFrame frame) {
+    return frame.getDeclaringClass() == ActorSystemAdapter.class
+        && frame.getMethodName().equals("systemActorOf");
   }
 
   /** Troupe's tests share its packages, but come from other directories and jars. */
@@ -75,35 +109,47 @@ final class WatchCheck {
       node.loop()
           .fail(
               ("actor %s on %s, spawned at %s, is neither watched nor supervised: an exception would"
-                      + " stop it unnoticed. Watch it, or let a supervisor restart it")
+                      + " stop it unnoticed. Watch it, or let a supervisor restart it without a limit")
                   .formatted(child.self().path().toStringWithoutAddress(), node.name(), spawnSite),
               null);
     }
   }
 
   private static boolean isSupervised(Behavior<?> behavior) {
-    if (!(behavior instanceof InterceptorImpl<?, ?> outer)) {
-      return false;
-    }
-    Object interceptor = outer.interceptor();
-    boolean keepsAlive =
-        interceptor instanceof RestartSupervisor || interceptor instanceof ResumeSupervisor;
-    return keepsAlive && handlesRuntimeExceptions(interceptor)
-        || isSupervised(outer.nestedBehavior());
+    Object supervisor = decidingSupervisor(behavior);
+    return supervisor instanceof ResumeSupervisor
+        || supervisor instanceof RestartSupervisor
+            && ((SupervisorStrategy.RestartOrBackoff) read(RESTART_STRATEGY, supervisor))
+                .unlimitedRestarts();
   }
 
-  private static boolean handlesRuntimeExceptions(Object supervisor) {
+  /** Returns the innermost supervisor that handles runtime exceptions, or {@code null}. */
+  private static Object decidingSupervisor(Behavior<?> behavior) {
+    Object deciding = null;
+    Behavior<?> next = behavior;
+    while (next instanceof InterceptorImpl<?, ?> outer) {
+      Object interceptor = outer.interceptor();
+      if (interceptor instanceof AbstractSupervisor
+          && ((Class<?>) read(HANDLED_EXCEPTIONS, interceptor))
+              .isAssignableFrom(RuntimeException.class)) {
+        deciding = interceptor;
+      }
+      next = outer.nestedBehavior();
+    }
+    return deciding;
+  }
+
+  private static Object read(Field field, Object supervisor) {
     try {
-      return ((Class<?>) HANDLED_EXCEPTIONS.get(supervisor))
-          .isAssignableFrom(RuntimeException.class);
+      return field.get(supervisor);
     } catch (IllegalAccessException impossible) {
       throw new IllegalStateException(impossible);
     }
   }
 
-  private static Field handledExceptions() {
-    for (Field field : AbstractSupervisor.class.getDeclaredFields()) {
-      if (field.getName().endsWith("throwableClass") && field.trySetAccessible()) {
+  private static Field field(Class<?> owner, Class<?> type) {
+    for (Field field : owner.getDeclaredFields()) {
+      if (field.getType() == type && field.trySetAccessible()) {
         return field;
       }
     }
