@@ -4,14 +4,12 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigRenderOptions;
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.core.node.NodeId;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.world.DiskChange;
 import dev.troupe.harness.world.DiskCondition;
 import dev.troupe.harness.world.LinkRule;
 import dev.troupe.harness.world.Traffic;
-import dev.troupe.harness.world.TrafficLog;
 import dev.troupe.harness.world.UserCodeFault;
 import dev.troupe.harness.world.World;
 import dev.troupe.harness.world.WorldException;
@@ -20,24 +18,12 @@ import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.SimulationBuilder;
 import dev.troupe.simulation.UserCode;
-import dev.troupe.simulation.disk.DiskImage;
-import dev.troupe.simulation.disk.DiskSettings;
-import dev.troupe.simulation.disk.SimulatedDisk;
-import dev.troupe.simulation.network.Latency;
 import dev.troupe.simulation.network.LinkSettings;
 import dev.troupe.simulation.network.Messages;
-import dev.troupe.simulation.network.Network;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -50,24 +36,21 @@ import org.apache.pekko.actor.typed.Behavior;
 public final class SimulatedWorld implements World {
 
   /** How long nodes may take to form a cluster. */
-  private static final Duration FORMATION = Duration.ofSeconds(30);
+  private static final Duration FORMATION_TIMEOUT = Duration.ofSeconds(30);
 
   /** How long a node that exited stays down. */
-  private static final Duration SUPERVISION = Duration.ofMillis(500);
+  private static final Duration RESTART_DELAY = Duration.ofMillis(500);
 
   private final List<String> names;
-  private final LinkSettings links;
+  private final TraceRelay trace = new TraceRelay();
+  private final DiskFaults disks = new DiskFaults();
+  private final LinkFaults links;
   private final SimulationBuilder builder;
-  private final List<Consumer<TraceEvent>> listeners = new ArrayList<>();
-  private final List<TraceEvent> early = new ArrayList<>();
-  private final Queue<TraceEvent> unheard = new ArrayDeque<>();
   private final Set<String> crashed = new TreeSet<>();
   private final Set<String> members = new TreeSet<>();
-  private final Map<String, DiskImage> backups = new TreeMap<>();
   private BiFunction<String, Config, Config> reconfiguration = (node, settings) -> settings;
   private boolean idle;
   private boolean isCluster;
-  private Optional<TrafficLog> traffic = Optional.empty();
   private Simulation simulation;
 
   /**
@@ -82,12 +65,12 @@ public final class SimulatedWorld implements World {
       Messages messages,
       Map<String, Function<NodeContext, Behavior<?>>> guardians) {
     this.names = List.copyOf(guardians.keySet());
-    this.links = links;
+    this.links = new LinkFaults(links, trace);
     this.builder =
         Simulation.seeded(seed)
             .links(links)
             .messages(messages)
-            .onEvent(this::reported)
+            .onEvent(trace::reportFromNode)
             .onExit(this::exited);
     guardians.forEach(builder::node);
   }
@@ -98,7 +81,7 @@ public final class SimulatedWorld implements World {
   }
 
   /**
-   * The nodes form a Pekko cluster, each by its {@link Formation}.
+   * Makes the nodes form a Pekko Cluster, each through its {@link Formation}.
    *
    * @param settings besides those of {@link #configure}
    */
@@ -130,7 +113,7 @@ public final class SimulatedWorld implements World {
     return names;
   }
 
-  /** A node, with its ports and its clocks. */
+  /** Returns a simulated node. */
   public SimulatedNode node(String name) {
     return running().node(name);
   }
@@ -143,9 +126,7 @@ public final class SimulatedWorld implements World {
   @Override
   public void start() {
     simulation = builder.start();
-    traffic.ifPresent(this::watch);
-    early.forEach(this::report);
-    early.clear();
+    trace.attach(simulation);
     if (isCluster) {
       join();
     }
@@ -158,10 +139,10 @@ public final class SimulatedWorld implements World {
             members.add(event.node());
           }
         });
-    if (!runUntil(() -> members.size() == names.size(), FORMATION)) {
+    if (!runUntil(() -> members.size() == names.size(), FORMATION_TIMEOUT)) {
       throw new WorldException(
           "of the nodes %s, only %s had joined the cluster after %d s"
-              .formatted(names, members, FORMATION.toSeconds()));
+              .formatted(names, members, FORMATION_TIMEOUT.toSeconds()));
     }
   }
 
@@ -169,7 +150,7 @@ public final class SimulatedWorld implements World {
   public void crash(String node) {
     crashed.add(node);
     node(node).crash();
-    report(node, "crashed");
+    trace.report(node, "crashed");
   }
 
   /** In the simulation, a crash already discards the data that was not fsynced. */
@@ -187,7 +168,7 @@ public final class SimulatedWorld implements World {
                 system ->
                     CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.jvmExitReason()));
     if (isAsked) {
-      report(node, "asked-to-leave");
+      trace.report(node, "asked-to-leave");
     }
   }
 
@@ -195,7 +176,7 @@ public final class SimulatedWorld implements World {
   public void restart(String node) {
     crashed.remove(node);
     if (!node(node).isUp()) {
-      report(node, "restarted");
+      trace.report(node, "restarted");
       node(node).restart();
     }
   }
@@ -208,100 +189,45 @@ public final class SimulatedWorld implements World {
     }
     if (!target.isPaused()) {
       target.pause();
-      report(node, "paused");
+      trace.report(node, "paused");
     }
   }
 
   @Override
   public void resume(String node) {
     if (node(node).isPaused()) {
-      report(node, "resumed");
+      trace.report(node, "resumed");
       node(node).resume();
     }
   }
 
   @Override
   public void link(String from, String to, LinkRule rule) {
-    Network network = running().network();
-    var source = new NodeId(from);
-    var target = new NodeId(to);
-    network.heal(source, target);
-    network.release(source, target);
-    network.link(source, target, links);
-    switch (rule) {
-      case LinkRule.Pass pass -> report(from, "link", "to", to, "rule", "pass");
-      case LinkRule.Stall stall -> {
-        network.hold(source, target);
-        report(from, "link", "to", to, "rule", "stall");
-      }
-      case LinkRule.Drop drop -> {
-        network.cut(source, target);
-        report(from, "link", "to", to, "rule", "drop");
-      }
-      case LinkRule.Refuse refuse -> {
-        network.cut(source, target);
-        report(from, "link", "to", to, "rule", "refuse");
-      }
-      case LinkRule.Reset reset -> {
-        network.cut(source, target); // messages in flight are lost
-        network.heal(source, target);
-        report(from, "link", "to", to, "rule", "reset");
-      }
-      case LinkRule.Slow(var latency, var jitter) -> {
-        network.link(
-            source, target, links.withLatency(Latency.between(latency, latency.plus(jitter))));
-        report(
-            from,
-            "link",
-            "to",
-            to,
-            "rule",
-            "slow",
-            "latency-ms",
-            latency.toMillis(),
-            "jitter-ms",
-            jitter.toMillis());
-      }
-    }
+    links.apply(running().network(), from, to, rule);
   }
 
   @Override
   public void jumpClock(String node, Duration by) {
     node(node).clocks().jump(by);
-    report(node, "clock-jumped", "by-ms", by.toMillis());
+    trace.report(node, "clock-jumped", "by-ms", by.toMillis());
   }
 
   @Override
   public void driftClocks(String node, double rate) {
     node(node).clocks().drift(rate - 1);
-    report(node, "clocks-drift", "rate", Double.toString(rate));
+    trace.report(node, "clocks-drift", "rate", Double.toString(rate));
   }
 
   @Override
   public void disk(String node, DiskCondition condition) {
-    SimulatedDisk disk = node(node).disk();
-    disk.full(condition.full());
-    disk.failForces(condition.failing());
-    Latency usual = DiskSettings.SOLID_STATE.force();
-    long later = condition.latency().toNanos();
-    disk.settings(DiskSettings.SOLID_STATE.withForce(random -> usual.nanos(random) + later));
-    report(node, "disk", condition.details());
+    DiskFaults.apply(node(node).disk(), condition);
+    trace.report(node, "disk", condition.details());
   }
 
   @Override
   public void changeDisk(String node, DiskChange change) {
-    SimulatedDisk disk = node(node).disk();
-    switch (change) {
-      case BIT_ROT -> {
-        if (!disk.rotAnyFile()) {
-          throw new WorldException(node + " has no data on its disk");
-        }
-      }
-      case BACKUP -> backups.put(node, disk.backup());
-      case EMPTY_DISK -> disk.replace();
-      case OLD_DISK -> disk.restore(backups.get(node));
-    }
-    report(node, "disk-changed", "change", change.key());
+    disks.change(node, node(node).disk(), change);
+    trace.report(node, "disk-changed", "change", change.key());
   }
 
   @Override
@@ -312,7 +238,7 @@ public final class SimulatedWorld implements World {
     } catch (SettingsException | ConfigException e) {
       throw new WorldException("%s rejects the settings: %s".formatted(node, e.getMessage()), e);
     }
-    report(node, "reconfigured");
+    trace.report(node, "reconfigured");
   }
 
   @Override
@@ -327,7 +253,7 @@ public final class SimulatedWorld implements World {
         }
       }
     }
-    report(node, "user-code", "fault", fault.key(), "on", on);
+    trace.report(node, "user-code", "fault", fault.key(), "on", on);
   }
 
   @Override
@@ -347,7 +273,7 @@ public final class SimulatedWorld implements World {
 
   @Override
   public long traceMicros() {
-    return ChronoUnit.MICROS.between(Instant.EPOCH, running().instant());
+    return TraceRelay.micros(running());
   }
 
   @Override
@@ -363,31 +289,17 @@ public final class SimulatedWorld implements World {
 
   @Override
   public void onTrace(Consumer<TraceEvent> listener) {
-    listeners.add(listener);
+    trace.subscribe(listener);
   }
 
   @Override
   public void watchMessages() {
-    traffic = Optional.of(new TrafficLog());
+    trace.recordTraffic();
   }
 
   @Override
   public Traffic traffic() {
-    return traffic.map(TrafficLog::traffic).orElseGet(Traffic::none);
-  }
-
-  private void watch(TrafficLog log) {
-    simulation
-        .network()
-        .observe(
-            (from, to, what) -> {
-              var sent = log.sent(from.name(), to.name(), simpleName(what), traceMicros());
-              return () -> sent.received(traceMicros());
-            });
-  }
-
-  private static String simpleName(String type) {
-    return type.substring(1 + Math.max(type.lastIndexOf('.'), type.lastIndexOf('$')));
+    return trace.traffic();
   }
 
   @Override
@@ -409,46 +321,16 @@ public final class SimulatedWorld implements World {
     return simulation;
   }
 
-  /** Replaces the event's timestamp, because a script may have skewed the node's clock. */
-  private void reported(TraceEvent event) {
-    report(
-        simulation == null
-            ? event
-            : new TraceEvent(traceMicros(), event.node(), event.what(), event.details()));
-  }
-
-  private void report(String node, String what, Object... details) {
-    report(TraceEvent.of(traceMicros(), node, what, details));
-  }
-
-  /**
-   * Delivers the event in a separate step, because a listener may crash the reporting node. The
-   * queue keeps simultaneous events in order, whatever the order of those steps.
-   */
-  private void report(TraceEvent event) {
-    if (simulation == null) {
-      early.add(event);
-    } else {
-      unheard.add(event);
-      post(this::hear);
-    }
-  }
-
   /** Restarts the node like a process supervisor, unless the script has crashed it meanwhile. */
-  private void exited(SimulatedNode ended, String why) {
-    String node = ended.id().name();
-    report(node, "node-exited", "cause", why);
+  private void exited(SimulatedNode exited, String reason) {
+    String node = exited.id().name();
+    trace.report(node, "node-exited", "cause", reason);
     after(
-        SUPERVISION,
+        RESTART_DELAY,
         () -> {
           if (!crashed.contains(node)) {
             restart(node);
           }
         });
-  }
-
-  private void hear() {
-    TraceEvent event = unheard.remove();
-    listeners.forEach(listener -> listener.accept(event));
   }
 }
