@@ -76,6 +76,7 @@ class GroupSimulationTest {
           .as("commands applied in a sound world")
           .isGreaterThan(before);
       judge(sim, deeds);
+      GroupHealth.await(sim, "test");
     }
   }
 

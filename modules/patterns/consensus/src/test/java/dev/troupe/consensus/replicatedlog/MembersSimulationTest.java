@@ -85,6 +85,7 @@ class MembersSimulationTest {
       sim.runFor(Duration.ofSeconds(3));
       assertThat(deeds.applied.size()).as("commands applied by the new").isGreaterThan(before);
       assertThat(new GroupProbe(sim).leader().orElseThrow()).isIn("n4", "n5", "n6");
+      GroupHealth.await(sim, "test");
       var linear = new Linearizability(LinearModels.named("cas-register").orElseThrow());
       var verdict = linear.check(deeds.history.history());
       assertThat(verdict.verdict())

@@ -2,6 +2,7 @@ package dev.troupe.consensus.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.consensus.replicatedlog.GroupHealth;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.state.Outcome.Answered;
 import dev.troupe.consensus.state.Outcome.NotDone;
@@ -214,6 +215,7 @@ class StateGroupTest {
           assertThat(sim.time().minus(asked)).isGreaterThanOrEqualTo(Duration.ofMillis(millis));
         }
       }
+      GroupHealth.await(sim, "seats");
     }
   }
 
@@ -250,6 +252,7 @@ class StateGroupTest {
           default -> assertThat(done).as(one.getKey()).isFalse();
         }
       }
+      GroupHealth.await(sim, "seats");
     }
   }
 }
