@@ -37,6 +37,7 @@ class ShardedCartsTest {
               .until(Duration.ofSeconds(150)));
       carts.fill(sim, Duration.ofSeconds(150));
       sim.runFor(Duration.ofSeconds(240));
+      new SimulatedJournal(sim).awaitHealth("n1", 2, Duration.ofSeconds(10));
       int underFaults = carts.answers;
       carts.assertAllGoOn(sim);
       assertThat(underFaults).as("answers under faults").isGreaterThan(200);

@@ -95,10 +95,15 @@ final class SimulatedJournal {
 
   /** Waits until each group has a leader and three voters that are up to date and can vote. */
   void awaitHealth(int groups, Duration timeout) {
+    awaitHealth("app", groups, timeout);
+  }
+
+  /** The same for a cluster without the node {@code app}: the given node queries the members. */
+  void awaitHealth(String node, int groups, Duration timeout) {
     long deadline = sim.time().plus(timeout).toNanos();
     do {
       leaders.clear();
-      sim.node("app").call("status", system -> askForStatus(system, groups));
+      sim.node(node).call("status", system -> askForStatus(system, groups));
       sim.runFor(POLL_INTERVAL);
     } while (problem(groups).isPresent() && sim.time().toNanos() < deadline);
     problem(groups).ifPresent(it -> sim.eventually(Duration.ZERO, it, () -> false));
