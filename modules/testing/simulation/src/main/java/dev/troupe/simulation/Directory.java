@@ -73,7 +73,7 @@ final class Directory {
           .put(
               protocol.name(),
               new Announcement(
-                  announcements++, simulation.loop().nanos(), self.life().publish(actor)));
+                  announcements++, simulation.loop().nanos(), self.incarnation().publish(actor)));
     }
 
     @Override
@@ -93,7 +93,7 @@ final class Directory {
       Map<String, Known> ofNode = known.computeIfAbsent(from, node -> new HashMap<>());
       Known before = ofNode.get(protocol);
       if ((before == null || before.number() < newest.number()) && hasHeard(from, newest)) {
-        ofNode.put(protocol, new Known(newest.number(), self.life().find(newest.path())));
+        ofNode.put(protocol, new Known(newest.number(), self.incarnation().find(newest.path())));
       }
       return Optional.ofNullable(ofNode.get(protocol)).map(Known::actor);
     }

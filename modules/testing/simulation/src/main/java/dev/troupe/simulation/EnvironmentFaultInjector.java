@@ -2,7 +2,7 @@ package dev.troupe.simulation;
 
 import dev.troupe.simulation.disk.DiskImage;
 import dev.troupe.simulation.disk.SimulatedDisk;
-import dev.troupe.simulation.pekko.Life;
+import dev.troupe.simulation.pekko.Incarnation;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -130,7 +130,7 @@ final class EnvironmentFaultInjector {
 
   /** If no further node may stop, one that already counts as down stays away. */
   private SimulatedNode absentNode(SimulatedNode victim) {
-    List<SimulatedNode> unfit = faults.unfitServers();
+    List<SimulatedNode> unfit = faults.unavailableServers();
     return faults.mayStop(victim) || unfit.contains(victim) ? victim : unfit.getFirst();
   }
 
@@ -188,12 +188,12 @@ final class EnvironmentFaultInjector {
     isDeploying = true;
     String change = settingsChanges.remove();
     servers.forEach(node -> node.configure(change));
-    List<Life> outdated = servers.stream().map(SimulatedNode::life).toList();
+    List<Incarnation> outdated = servers.stream().map(SimulatedNode::incarnation).toList();
     Runnable finish =
         faults.atTheEnd(
             () -> {
               servers.stream()
-                  .filter(n -> outdated.contains(n.life()))
+                  .filter(n -> outdated.contains(n.incarnation()))
                   .forEach(SimulatedNode::kill);
               servers.forEach(faults::restartUnlessHeldDown);
               isDeploying = false;
@@ -205,9 +205,9 @@ final class EnvironmentFaultInjector {
     }
   }
 
-  private void restartNext(List<Life> outdated, Duration downtime, Runnable finish) {
+  private void restartNext(List<Incarnation> outdated, Duration downtime, Runnable finish) {
     servers.stream()
-        .filter(node -> node.isUp() && outdated.contains(node.life()))
+        .filter(node -> node.isUp() && outdated.contains(node.incarnation()))
         .findFirst()
         .ifPresentOrElse(
             node -> {

@@ -5,7 +5,7 @@ import dev.troupe.simulation.network.Cut;
 import dev.troupe.simulation.network.Latency;
 import dev.troupe.simulation.network.LinkSettings;
 import dev.troupe.simulation.network.Network;
-import dev.troupe.simulation.pekko.Life;
+import dev.troupe.simulation.pekko.Incarnation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,9 +26,9 @@ final class FaultInjector {
 
   private final Nemesis nemesis;
   private final Simulation simulation;
-  private final Set<String> struck = new HashSet<>(); // never iterated
-  private final Set<NodeId> unfit = new HashSet<>(); // never iterated
-  private final Set<Runnable> remedies = new LinkedHashSet<>();
+  private final Set<String> activeFaults = new HashSet<>(); // never iterated
+  private final Set<NodeId> unavailable = new HashSet<>(); // never iterated
+  private final Set<Runnable> undoActions = new LinkedHashSet<>();
   private Duration end;
   private Duration suspendedFor = Duration.ZERO;
   private Duration suspendedUntil = Duration.ZERO;
@@ -48,7 +48,7 @@ final class FaultInjector {
     for (Fault kind : Fault.values()) {
       if (nemesis.kinds().contains(kind) && (simulation.isCluster() || !kind.needsCluster())) {
         RandomGenerator random = simulation.seeds().stream("faults/" + kind);
-        repeat(random, () -> strike(kind, random));
+        repeat(random, () -> inject(kind, random));
       }
     }
     new EnvironmentFaultInjector(simulation, nemesis, this).begin(more);
@@ -65,7 +65,7 @@ final class FaultInjector {
 
   private void undoAll() {
     isOver = true;
-    List.copyOf(remedies).forEach(this::undo);
+    List.copyOf(undoActions).forEach(this::undo);
     simulation.nodes().forEach(SimulatedNode::restart);
   }
 
@@ -112,7 +112,7 @@ final class FaultInjector {
   }
 
   /** Makes all random choices first, so that the state of the nodes cannot shift later ones. */
-  private void strike(Fault kind, RandomGenerator random) {
+  private void inject(Fault kind, RandomGenerator random) {
     List<SimulatedNode> nodes = simulation.nodes();
     Duration time = around(nemesis.lasting(), random);
     SimulatedNode victim = nodes.get(random.nextInt(nodes.size()));
@@ -165,32 +165,32 @@ final class FaultInjector {
   }
 
   /** Injects a fault that stops its node or may do so, unless too many nodes are down already. */
-  void outage(SimulatedNode victim, Duration time, Runnable fault, Runnable remedy) {
+  void outage(SimulatedNode victim, Duration time, Runnable fault, Runnable undoAction) {
     if (mayStop(victim)) {
-      unfit.add(victim.id());
+      unavailable.add(victim.id());
       fault.run();
       during(
           time,
           () -> {
-            remedy.run();
-            unfit.remove(victim.id());
+            undoAction.run();
+            unavailable.remove(victim.id());
             victim.restart();
           });
     }
   }
 
   boolean mayStop(SimulatedNode node) {
-    return isFit(node) && unfitServers().size() < mostDown();
+    return isAvailable(node) && unavailableServers().size() < mostDown();
   }
 
   /** Returns the servers that are down, paused or about to stop. Clients never count. */
-  List<SimulatedNode> unfitServers() {
-    return simulation.servers().stream().filter(node -> !isFit(node)).toList();
+  List<SimulatedNode> unavailableServers() {
+    return simulation.servers().stream().filter(node -> !isAvailable(node)).toList();
   }
 
   /** Starts a node that is down, unless another fault keeps it down and will start it. */
   void restartUnlessHeldDown(SimulatedNode node) {
-    if (!unfit.contains(node.id())) {
+    if (!unavailable.contains(node.id())) {
       node.restart();
     }
   }
@@ -202,45 +202,45 @@ final class FaultInjector {
     }
     SimulatedNode node = simulation.servers().get(first);
     if (mayStop(node)) {
-      Life old = node.life();
-      unfit.add(node.id());
+      Incarnation old = node.incarnation();
+      unavailable.add(node.id());
       node.stop();
       during(GRACE, () -> end(node, old));
       poll(
-          () -> node.life() != old || !node.isUp(),
+          () -> node.incarnation() != old || !node.isUp(),
           () -> {
             during(
                 startTime,
                 () -> {
-                  unfit.remove(node.id());
+                  unavailable.remove(node.id());
                   node.restart();
                 });
             poll(
                 () -> simulation.cluster().isMember(node), () -> restartFrom(first + 1, startTime));
           });
     } else {
-      poll(() -> isFit(node), () -> restartFrom(first, startTime));
+      poll(() -> isAvailable(node), () -> restartFrom(first, startTime));
     }
   }
 
-  private static void end(SimulatedNode node, Life old) {
-    if (node.life() == old) {
+  private static void end(SimulatedNode node, Incarnation old) {
+    if (node.incarnation() == old) {
       node.kill();
     }
   }
 
   /** Continues once the condition holds, unless the nemesis ends first. */
-  private void poll(BooleanSupplier isSo, Runnable then) {
+  private void poll(BooleanSupplier condition, Runnable then) {
     after(
         POLL,
         () -> {
           if (simulation.time().compareTo(end) >= 0) {
             return;
           }
-          if (isSo.getAsBoolean()) {
+          if (condition.getAsBoolean()) {
             then.run();
           } else {
-            poll(isSo, then);
+            poll(condition, then);
           }
         });
   }
@@ -265,13 +265,13 @@ final class FaultInjector {
 
   private void restartSeeds(Duration time) {
     List<SimulatedNode> seeds =
-        withoutClients(simulation.cluster().seeds()).stream().filter(this::isFit).toList();
+        withoutClients(simulation.cluster().seeds()).stream().filter(this::isAvailable).toList();
     seeds.forEach(SimulatedNode::kill);
-    seeds.forEach(seed -> unfit.add(seed.id()));
+    seeds.forEach(seed -> unavailable.add(seed.id()));
     during(
         time,
         () -> {
-          seeds.forEach(seed -> unfit.remove(seed.id()));
+          seeds.forEach(seed -> unavailable.remove(seed.id()));
           seeds.forEach(SimulatedNode::restart);
         });
   }
@@ -280,8 +280,8 @@ final class FaultInjector {
     return nodes.stream().filter(node -> !simulation.isClient(node)).toList();
   }
 
-  private boolean isFit(SimulatedNode node) {
-    return node.isUp() && !node.isPaused() && !unfit.contains(node.id());
+  private boolean isAvailable(SimulatedNode node) {
+    return node.isUp() && !node.isPaused() && !unavailable.contains(node.id());
   }
 
   private int mostDown() {
@@ -310,36 +310,36 @@ final class FaultInjector {
   }
 
   /** Skips a fault that is already active at this place: undoing the first would undo both. */
-  private void once(String place, Duration time, Runnable fault, Runnable remedy) {
-    once(struck, place, time, fault, remedy);
+  private void once(String place, Duration time, Runnable fault, Runnable undoAction) {
+    once(activeFaults, place, time, fault, undoAction);
   }
 
   /** Skips a fault whose place is in the set of active faults. */
-  void once(Set<String> active, String place, Duration time, Runnable fault, Runnable remedy) {
+  void once(Set<String> active, String place, Duration time, Runnable fault, Runnable undoAction) {
     if (active.add(place)) {
       fault.run();
       during(
           time,
           () -> {
-            remedy.run();
+            undoAction.run();
             active.remove(place);
           });
     }
   }
 
-  private void during(Duration time, Runnable remedy) {
-    after(time, atTheEnd(remedy));
+  private void during(Duration time, Runnable undoAction) {
+    after(time, atTheEnd(undoAction));
   }
 
-  /** Registers a remedy for the end of the nemesis, and returns a way to run it earlier instead. */
-  Runnable atTheEnd(Runnable remedy) {
-    remedies.add(remedy);
-    return () -> undo(remedy);
+  /** Registers an undo action for the end of the nemesis. The result runs it earlier instead. */
+  Runnable atTheEnd(Runnable undoAction) {
+    undoActions.add(undoAction);
+    return () -> undo(undoAction);
   }
 
-  private void undo(Runnable remedy) {
-    if (remedies.remove(remedy)) {
-      remedy.run();
+  private void undo(Runnable undoAction) {
+    if (undoActions.remove(undoAction)) {
+      undoAction.run();
     }
   }
 }

@@ -1,6 +1,6 @@
 package dev.troupe.simulation;
 
-import dev.troupe.simulation.pekko.Places;
+import dev.troupe.simulation.pekko.ActorLocations;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,12 +19,12 @@ import org.apache.pekko.cluster.MemberStatus;
 public final class SimulatedCluster {
 
   private final Simulation simulation;
-  private final Places places;
+  private final ActorLocations locations;
   private final List<String> seeds;
 
-  SimulatedCluster(Simulation simulation, Places places, List<String> seeds) {
+  SimulatedCluster(Simulation simulation, ActorLocations locations, List<String> seeds) {
     this.simulation = simulation;
-    this.places = places;
+    this.locations = locations;
     this.seeds = seeds;
   }
 
@@ -32,7 +32,7 @@ public final class SimulatedCluster {
   public boolean isWhole() {
     List<SimulatedNode> nodes = simulation.nodes();
     for (SimulatedNode node : nodes) {
-      if (!node.isUp() || node.isPaused() || !seesAll(node.life().system(), nodes.size())) {
+      if (!node.isUp() || node.isPaused() || !seesAll(node.incarnation().system(), nodes.size())) {
         return false;
       }
     }
@@ -43,7 +43,7 @@ public final class SimulatedCluster {
   boolean isMember(SimulatedNode node) {
     return node.isUp()
         && !node.isPaused()
-        && Cluster.get(Adapter.toClassic(node.life().system()))
+        && Cluster.get(Adapter.toClassic(node.incarnation().system()))
             .selfMember()
             .status()
             .equals(MemberStatus.up());
@@ -69,7 +69,7 @@ public final class SimulatedCluster {
    *     Coordinator}, such as {@code cartCoordinator}
    */
   public List<SimulatedNode> singleton(String name) {
-    return nodes(places.ofSingleton(name));
+    return nodes(locations.ofSingleton(name));
   }
 
   /**
@@ -78,13 +78,13 @@ public final class SimulatedCluster {
    */
   public Map<String, List<SimulatedNode>> entitiesRunningTwice() {
     var found = new TreeMap<String, List<SimulatedNode>>();
-    places.ofEntitiesOnSeveral().forEach((entity, nodes) -> found.put(entity, nodes(nodes)));
+    locations.ofEntitiesOnSeveral().forEach((entity, nodes) -> found.put(entity, nodes(nodes)));
     return found;
   }
 
   /** Returns the nodes that host a singleton or a shard coordinator. */
   List<SimulatedNode> ofSingletons() {
-    return nodes(places.ofSingletons());
+    return nodes(locations.ofSingletons());
   }
 
   List<SimulatedNode> seeds() {

@@ -10,7 +10,7 @@ import dev.troupe.core.node.WallClock;
 import dev.troupe.core.trace.Trace;
 import dev.troupe.simulation.disk.SimulatedDisk;
 import dev.troupe.simulation.kernel.Task;
-import dev.troupe.simulation.pekko.Life;
+import dev.troupe.simulation.pekko.Incarnation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -36,10 +36,10 @@ public final class SimulatedNode implements NodeContext {
   private final Clocks clocks;
   private final SimulatedDisk disk;
   private final Directory.View discovery;
-  private final Map<String, Integer> drawn = new TreeMap<>();
+  private final Map<String, Integer> streamsByPurpose = new TreeMap<>();
   private final UserCode userCode = new UserCode(this);
-  private Life life;
-  private int lives;
+  private Incarnation incarnation;
+  private int incarnations;
   private long nanosPerStep;
 
   SimulatedNode(
@@ -76,8 +76,8 @@ public final class SimulatedNode implements NodeContext {
     return systemName;
   }
 
-  Life life() {
-    return life;
+  Incarnation incarnation() {
+    return incarnation;
   }
 
   UserCode userCode() {
@@ -88,11 +88,11 @@ public final class SimulatedNode implements NodeContext {
 
   /** Returns whether the process exists. A paused node is up. */
   public boolean isUp() {
-    return life != null && life.alive();
+    return incarnation != null && incarnation.alive();
   }
 
   public boolean isPaused() {
-    return isUp() && life.paused();
+    return isUp() && incarnation.paused();
   }
 
   /**
@@ -131,8 +131,8 @@ public final class SimulatedNode implements NodeContext {
   }
 
   /** Records that the process has exited on its own. No write is lost. */
-  void ended(Life ending, String why) {
-    if (ending == life && isUp()) {
+  void ended(Incarnation ending, String why) {
+    if (ending == incarnation && isUp()) {
       String reason = why.lines().findFirst().orElse("");
       simulation.fault("ended", reason);
       end();
@@ -142,7 +142,7 @@ public final class SimulatedNode implements NodeContext {
   }
 
   private void end() {
-    Life dead = life;
+    Incarnation dead = incarnation;
     dead.die();
     simulation.afterDeath(dead);
   }
@@ -180,7 +180,7 @@ public final class SimulatedNode implements NodeContext {
     simulation.fault("cpu", id.name() + " " + perStep);
     nanosPerStep = perStep.toNanos();
     if (isUp()) {
-      life.nanosPerStep(nanosPerStep);
+      incarnation.nanosPerStep(nanosPerStep);
     }
   }
 
@@ -188,7 +188,7 @@ public final class SimulatedNode implements NodeContext {
   public void pause() {
     if (isUp()) {
       simulation.fault("pause", id.name());
-      life.pause();
+      incarnation.pause();
     }
   }
 
@@ -196,7 +196,7 @@ public final class SimulatedNode implements NodeContext {
   public void resume() {
     if (isPaused()) {
       simulation.fault("resume", id.name());
-      life.resume();
+      incarnation.resume();
     }
   }
 
@@ -214,7 +214,7 @@ public final class SimulatedNode implements NodeContext {
    */
   public <M> void tell(M message) {
     if (isUp()) {
-      Life target = life;
+      Incarnation target = incarnation;
       simulation.loop().as(target, () -> target.system().<M>unsafeUpcast().tell(message));
     }
   }
@@ -229,28 +229,28 @@ public final class SimulatedNode implements NodeContext {
     if (!isUp()) {
       return false;
     }
-    Life target = life;
+    Incarnation target = incarnation;
     simulation.loop().submit(new Task(target, "call", what, () -> action.accept(target.system())));
     return true;
   }
 
   void start() {
-    if (life != null) {
-      life.mourn(); // a new incarnation tells the cluster that the old one is gone
+    if (incarnation != null) {
+      incarnation.notifyWatchers(); // a new incarnation tells the cluster that the old one is gone
     }
-    lives++;
+    incarnations++;
     discovery.forget();
-    drawn.clear();
+    streamsByPurpose.clear();
     userCode.nodeRestarted();
-    life =
-        new Life(
-            simulation.loop(), new NodeSurroundings(simulation, this), systemName, stream("pekko"));
-    life.nanosPerStep(nanosPerStep);
-    life.start(guardian.apply(this), config);
+    incarnation =
+        new Incarnation(
+            simulation.loop(), new NodeEnvironment(simulation, this), systemName, stream("pekko"));
+    incarnation.nanosPerStep(nanosPerStep);
+    incarnation.start(guardian.apply(this), config);
   }
 
   private RandomGenerator stream(String purpose) {
-    return simulation.seeds().stream("node/" + id + "/" + lives + "/" + purpose);
+    return simulation.seeds().stream("node/" + id + "/" + incarnations + "/" + purpose);
   }
 
   // The NodeContext.
@@ -273,7 +273,7 @@ public final class SimulatedNode implements NodeContext {
   /** Returns a stream that is specific to the purpose, the incarnation and the call. */
   @Override
   public RandomGenerator random(String purpose) {
-    return stream("own/" + purpose + "/" + drawn.merge(purpose, 1, Integer::sum));
+    return stream("own/" + purpose + "/" + streamsByPurpose.merge(purpose, 1, Integer::sum));
   }
 
   @Override

@@ -15,8 +15,8 @@ import dev.troupe.simulation.kernel.Task;
 import dev.troupe.simulation.kernel.World;
 import dev.troupe.simulation.network.Network;
 import dev.troupe.simulation.pekko.Checks;
-import dev.troupe.simulation.pekko.Commons;
-import dev.troupe.simulation.pekko.Life;
+import dev.troupe.simulation.pekko.Incarnation;
+import dev.troupe.simulation.pekko.SharedState;
 import dev.troupe.simulation.pekko.SystemConfig;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,7 +57,7 @@ public final class Simulation implements AutoCloseable {
   private final Loop loop;
   private final World world;
   private final Directory directory;
-  private final Commons commons;
+  private final SharedState sharedState;
   private final Network network;
   private final SimulatedCluster cluster; // null without Pekko Cluster
   private final Watchdog watchdog;
@@ -86,9 +86,10 @@ public final class Simulation implements AutoCloseable {
             settings.checks.contains(Check.CHILDREN_WATCHED),
             settings.checks.contains(Check.FRAME_SIZE),
             settings.checks.contains(Check.TIMER_LIMIT));
-    commons = new Commons(settings.messages, settings.allowedFailures, checks, database);
+    sharedState = new SharedState(settings.messages, settings.allowedFailures, checks, database);
     network =
-        new Network(loop, world, seeds, settings.links, settings.guardians.keySet(), this::lifeOf);
+        new Network(
+            loop, world, seeds, settings.links, settings.guardians.keySet(), this::incarnationOf);
     directory = new Directory(this);
     watchdog = new Watchdog(loop, settings.blockedAfter);
     Config config =
@@ -97,7 +98,7 @@ public final class Simulation implements AutoCloseable {
             settings.guardians.keySet().stream().map(SimulatedNode::systemName).toList());
     cluster =
         SystemConfig.isCluster(config)
-            ? new SimulatedCluster(this, commons.places(), SystemConfig.seedHosts(config))
+            ? new SimulatedCluster(this, sharedState.locations(), SystemConfig.seedHosts(config))
             : null;
     settings.guardians.forEach(
         (id, guardian) -> {
@@ -150,7 +151,7 @@ public final class Simulation implements AutoCloseable {
    * {@code troupe.journal}, which is on each node's disk.
    */
   public SimulatedDatabase database() {
-    return commons.database().database();
+    return sharedState.database().database();
   }
 
   /**
@@ -388,7 +389,7 @@ public final class Simulation implements AutoCloseable {
   @Override
   public void close() {
     watchdog.close();
-    nodes.values().stream().filter(SimulatedNode::isUp).forEach(node -> node.life().die());
+    nodes.values().stream().filter(SimulatedNode::isUp).forEach(node -> node.incarnation().die());
     loop.leave();
   }
 
@@ -431,16 +432,16 @@ public final class Simulation implements AutoCloseable {
     return directory;
   }
 
-  Commons commons() {
-    return commons;
+  SharedState sharedState() {
+    return sharedState;
   }
 
   SimulatedNode named(String systemName) {
     return bySystemName.get(systemName);
   }
 
-  private Optional<Life> lifeOf(NodeId id) {
-    return Optional.of(nodes.get(id)).filter(SimulatedNode::isUp).map(SimulatedNode::life);
+  private Optional<Incarnation> incarnationOf(NodeId id) {
+    return Optional.of(nodes.get(id)).filter(SimulatedNode::isUp).map(SimulatedNode::incarnation);
   }
 
   /** Records a fault in the trace and as reached, so that a test can require it. */
@@ -449,8 +450,8 @@ public final class Simulation implements AutoCloseable {
     reached(kind);
   }
 
-  void afterDeath(Life dead) {
-    after(settings.deathNoticedAfter, dead::mourn);
+  void afterDeath(Incarnation dead) {
+    after(settings.deathNoticedAfter, dead::notifyWatchers);
   }
 
   void report(SimulatedNode node, String what, Object... details) {

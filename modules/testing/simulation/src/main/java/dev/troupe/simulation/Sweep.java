@@ -20,7 +20,7 @@ import java.util.stream.LongStream;
 public final class Sweep {
 
   private static final String PROPERTY = "troupe.seed";
-  private static final Duration NEWS_EVERY = Duration.ofSeconds(10);
+  private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
   private static final ThreadLocal<Run> RUNNING = new ThreadLocal<>();
 
   /** The context of one seed, for the simulations that the test creates. */
@@ -111,21 +111,21 @@ public final class Sweep {
    */
   public Coverage run(LongConsumer test) {
     Coverage coverage = new Coverage();
-    Findings findings = new Findings();
+    SweepResults results = new SweepResults();
     Set<String> features = new TreeSet<>();
-    Progress progress = news();
+    Progress progress = progress();
     for (long seed : chosen()) {
       try {
         runOne(seed, test, coverage, features);
-        findings.held();
+        results.passed();
       } catch (SimulationFailure | IllegalStateException failed) {
         if (!toTheEnd) {
           throw failed;
         }
-        findings.failed(seed, failed);
+        results.failed(seed, failed);
         if (timeBudget.isPresent()) {
           System.out.printf(
-              "Failed: seed %d: %s%n%s%n", seed, Findings.whatOf(failed), replay.apply(seed));
+              "Failed: seed %d: %s%n%s%n", seed, SweepResults.whatOf(failed), replay.apply(seed));
         }
       }
       progress.another();
@@ -134,10 +134,10 @@ public final class Sweep {
       }
     }
     if (toTheEnd) {
-      System.out.println(findings);
+      System.out.println(results);
       System.out.print(coverage);
     }
-    findings.check();
+    results.check();
     if (!features.isEmpty()) {
       Swarm.unknownExclusions(features)
           .ifPresent(
@@ -157,7 +157,7 @@ public final class Sweep {
    */
   public List<SimulationFailure> failures(LongConsumer test) {
     List<SimulationFailure> failures = new ArrayList<>();
-    Progress progress = news();
+    Progress progress = progress();
     for (long seed : chosen()) {
       try {
         runOne(seed, test, new Coverage(), new TreeSet<>());
@@ -206,8 +206,8 @@ public final class Sweep {
     return only == null ? seeds : Set.of(only);
   }
 
-  private Progress news() {
-    return new Progress(chosen().size(), NEWS_EVERY, System.out::println);
+  private Progress progress() {
+    return new Progress(chosen().size(), REPORT_INTERVAL, System.out::println);
   }
 
   private static Long replayed() {

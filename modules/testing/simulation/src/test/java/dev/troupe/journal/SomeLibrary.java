@@ -3,7 +3,7 @@ package dev.troupe.journal;
 import java.security.SecureRandom;
 import java.util.UUID;
 
-/** Code of a library's package: it is given the seed's chance without being asked to change. */
+/** Stands in for a library, which gets seeded randomness instead of failing the run. */
 public final class SomeLibrary {
 
   private SomeLibrary() {}

@@ -14,24 +14,26 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
-/** Adds, every 100 ms, on all counters; an operation is acknowledged when a majority says so. */
+/**
+ * Sends an addition to all counters every 100 ms. It is acknowledged once a majority has replied.
+ */
 public final class Client extends AbstractBehavior<Object> {
 
   private enum Tick {
     ADD
   }
 
-  /** Ask every counter what it has counted. */
+  /** Reads all counters. */
   public record Read() {}
 
-  /** What the test sees of the client. */
+  /** The client's observations, for the test. */
   public static final class Results {
     public final TreeSet<Long> acknowledged = new TreeSet<>();
     public final Map<String, TreeSet<Long>> counted = new TreeMap<>();
     private final TreeSet<Long> acknowledgedBeforeReading = new TreeSet<>();
     private long operations;
 
-    /** Those that a majority did not have when it was read, though it was said to before. */
+    /** Returns the acknowledged operations that were missing on a majority at the last read. */
     public List<Long> lost(int replicas) {
       return acknowledgedBeforeReading.stream()
           .filter(
@@ -81,7 +83,7 @@ public final class Client extends AbstractBehavior<Object> {
   }
 
   private Behavior<Object> add() {
-    long operation = results.operations++; // no life repeats another's
+    long operation = results.operations++; // unique across incarnations
     acks.put(operation, new TreeSet<>());
     return send(new Counter.Add(operation, self()));
   }
@@ -91,7 +93,7 @@ public final class Client extends AbstractBehavior<Object> {
     return send(new Counter.Get(self()));
   }
 
-  /** An answer to a former life comes too late. */
+  /** Ignores replies to a previous incarnation. */
   private Behavior<Object> acknowledged(Counter.Ack ack) {
     TreeSet<String> heard = acks.get(ack.operation());
     if (heard != null && heard.add(ack.node()) && heard.size() == replicas.size() / 2 + 1) {

@@ -15,7 +15,7 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 
-/** A counter that remembers what it counted, so that a repetition counts once. */
+/** A counter that stores the ids of its operations, so that duplicates count once. */
 public final class Counter
     extends EventSourcedBehavior<Counter.Command, Counter.Added, Counter.Counted> {
 
@@ -33,7 +33,7 @@ public final class Counter
 
   public static final ProtocolKey<Command> KEY = new ProtocolKey<>("counter", Command.class);
 
-  /** When the answer is given: the one difference between the counter and its broken twin. */
+  /** When the counter replies, which is the only difference from its naive twin. */
   public enum Answers {
     WHEN_PERSISTED,
     AT_ONCE

@@ -12,7 +12,7 @@ import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
-/** An actor that fails and is missing from then on fails the run, unless somebody expects it. */
+/** An actor that an exception stops fails the run, unless the test allows that exception. */
 class FailuresTest {
 
   static final class Broken extends RuntimeException {
@@ -85,7 +85,7 @@ class FailuresTest {
         .hasRootCauseInstanceOf(Broken.class);
   }
 
-  /** As a sharded entity or a singleton, whose parent is not told. */
+  /** Like a sharded entity or a singleton, it has a parent that is not notified. */
   @Test
   void failingSystemActorFailsTheRun() {
     Behavior<Object> guardian =

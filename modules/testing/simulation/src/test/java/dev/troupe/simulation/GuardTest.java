@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each thing that no seed decides is refused by name and line, or gets an answer of the seed's. */
+/** Each nondeterministic call either fails the run with its source line or gets a seeded result. */
 @Timeout(60)
 class GuardTest {
 
@@ -59,16 +59,16 @@ class GuardTest {
 
   @ParameterizedTest
   @EnumSource
-  void aCulpritIsNamedWithItsLine(Culprits culprit) {
+  void forbiddenCallIsReportedWithItsLine(ForbiddenCall culprit) {
     assertThatThrownBy(() -> inAStep(culprit.call::get))
         .isInstanceOf(SimulationFailure.class)
         .hasMessageContaining(culprit.named + " was called in a step of n1")
-        .hasMessageContaining("dev.troupe.simulation.Culprits")
-        .hasMessageContaining("(Culprits.java:");
+        .hasMessageContaining("dev.troupe.simulation.ForbiddenCall")
+        .hasMessageContaining("(ForbiddenCall.java:");
   }
 
-  /** As Scala's futures for Java do. */
-  static final class Patient extends CompletableFuture<String> {
+  /** Calls its superclass, like Scala's futures for Java. */
+  static final class DelegatingFuture extends CompletableFuture<String> {
     @Override
     public String get(long time, TimeUnit unit)
         throws InterruptedException, ExecutionException, TimeoutException {
@@ -79,7 +79,7 @@ class GuardTest {
   @Test
   void futureSubclassCallingSuperDoesNotRecurse() throws Exception {
     Guard.install();
-    var patient = new Patient();
+    var patient = new DelegatingFuture();
     patient.complete("done");
     assertThat(patient.get(1, TimeUnit.SECONDS)).isEqualTo("done");
   }
@@ -95,7 +95,7 @@ class GuardTest {
   }
 
   @Test
-  void waitingWithATimeOutIsRefusedToo() {
+  void waitingWithATimeoutFailsTheRun() {
     assertThatThrownBy(() -> inAStep(() -> new CompletableFuture<>().get(1, TimeUnit.HOURS)))
         .hasMessageContaining("waits for a future")
         .hasMessageContaining("(GuardTest.java:");
@@ -129,7 +129,7 @@ class GuardTest {
   }
 
   @Test
-  void setsAndMapsAreInTheOrderInWhichTheyWereFilled() {
+  void setsAndMapsKeepInsertionOrder() {
     List<Collection<String>> orders =
         inAStep(
             () ->
@@ -182,7 +182,7 @@ class GuardTest {
     assertThat(orders.getLast()).containsExactlyInAnyOrderElementsOf(keys);
   }
 
-  /** It cannot be given another parent, and works as it did. */
+  /** The guard cannot replace its superclass, so it must work unchanged. */
   private static final class Sub extends HashSet<Object> {
     private static final long serialVersionUID = 1;
 
@@ -192,7 +192,7 @@ class GuardTest {
   }
 
   @Test
-  void orderedSetsAndMapsRefuseWhatTheOriginalsRefuse() {
+  void orderedSetsAndMapsRejectTheSameInputAsTheOriginals() {
     String twice = LETTERS.getFirst();
     List<Throwable> refusals =
         inAStep(

@@ -19,6 +19,6 @@ final class HashMain {
   static List<String> hashes(long seed) {
     return List.of(
         ReplicatedCounterTest.run(seed, Counter.Answers.WHEN_PERSISTED, null),
-        Shop.inTrouble(seed, Duration.ofMinutes(2)));
+        Shop.runWithFaults(seed, Duration.ofMinutes(2)));
   }
 }

@@ -16,7 +16,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
-/** A reference to an actor that is gone never reaches a later one of the same name. */
+/** A reference to a stopped actor never reaches a later actor of the same name. */
 class IncarnationTest {
 
   record Hello() implements Wire {}
@@ -32,7 +32,7 @@ class IncarnationTest {
         .start();
   }
 
-  /** Knows a name, and no uid. */
+  /** Addresses an actor by a path without a uid. */
   private Behavior<Object> namer(NodeContext node) {
     return Behaviors.setup(
         context -> {
@@ -53,14 +53,14 @@ class IncarnationTest {
     return Behaviors.receiveMessage(
         message -> {
           if (known.isEmpty()) {
-            known.add(node.discovery().peers(Strays.KEY).find(new NodeId("to")).orElseThrow());
+            known.add(node.discovery().peers(UntypedKey.KEY).find(new NodeId("to")).orElseThrow());
           }
           known.getFirst().tell(message);
           return Behaviors.same();
         });
   }
 
-  /** A child at a time, all of one name. */
+  /** Runs one child at a time, always under the same name. */
   private Behavior<Object> parent(NodeContext node) {
     return Behaviors.setup(
         context -> {
@@ -87,7 +87,7 @@ class IncarnationTest {
                 }),
             "child");
     context.watch(child);
-    node.discovery().announce(Strays.KEY, child);
+    node.discovery().announce(UntypedKey.KEY, child);
   }
 
   private static void hello(Simulation sim) {

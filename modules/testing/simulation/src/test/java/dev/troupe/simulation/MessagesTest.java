@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Copied or serialized: what happens is the same, and no node gets at another's memory. */
+/** Copied and serialized messages give the same run, and nodes share no mutable state. */
 class MessagesTest {
 
   record Answer(String node, int size) implements Wire {}
@@ -61,13 +61,13 @@ class MessagesTest {
   }
 
   private static void send(NodeContext node, Object message) {
-    node.discovery().peers(Strays.KEY).tell(new NodeId("to"), message);
+    node.discovery().peers(UntypedKey.KEY).tell(new NodeId("to"), message);
   }
 
   private Behavior<Object> receiver(NodeContext node) {
     return Behaviors.setup(
         context -> {
-          node.discovery().announce(Strays.KEY, context.getSelf());
+          node.discovery().announce(UntypedKey.KEY, context.getSelf());
           return Behaviors.receiveMessage(
               message -> {
                 got.add(message);
@@ -107,7 +107,7 @@ class MessagesTest {
   }
 
   @Test
-  void anImmutableRecordPassesAsItIs() {
+  void immutableRecordIsPassedByReference() {
     Note sent = new Note("x", 7);
     tell(Messages.COPIED, sent);
     tell(Messages.SERIALIZED, sent);
@@ -116,7 +116,7 @@ class MessagesTest {
   }
 
   @Test
-  void aSeedHasTheSameTraceBothWays() {
+  void copiedAndSerializedMessagesGiveTheSameTrace() {
     Map<Messages, Object> outcomes = new TreeMap<>();
     for (Messages messages : Messages.values()) {
       outcomes.put(messages, outcome(messages));

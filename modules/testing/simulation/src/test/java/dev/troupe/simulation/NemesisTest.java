@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Faults happen, overlap, keep to a minority, and are all undone. */
+/** Faults occur, overlap, stop at most a minority, and are all undone. */
 class NemesisTest {
 
   private static Simulation five(long seed) {
@@ -41,7 +41,7 @@ class NemesisTest {
     return true;
   }
 
-  /** All of them write to their disks, so that a faulty disk stops them. */
+  /** All nodes write to their disks, so that disk faults stop them. */
   private static Simulation busy(long seed) {
     return Simulation.seeded(seed)
         .nodes(5, node -> Counter.create(node, Counter.Answers.WHEN_PERSISTED))
@@ -49,7 +49,7 @@ class NemesisTest {
         .start();
   }
 
-  /** Everything at once, each kind every second for four: nothing but overlaps. */
+  /** Each kind occurs every second and lasts four, so faults always overlap. */
   @SimulationTest(
       seeds = 20,
       mustReach = {"two down", "not whole", "crash", "kill", "pause", "cpu", "ended"})
@@ -76,7 +76,7 @@ class NemesisTest {
     }
   }
 
-  /** How the trace shows that a kind of fault begins, and that it is over. */
+  /** Returns the trace entries for the start and the end of a fault. */
   private static String[] signs(Fault kind) {
     return switch (kind) {
       case CRASH -> new String[] {"fault crash n", "fault start n"};
@@ -121,7 +121,7 @@ class NemesisTest {
   }
 
   @Test
-  void leavingAKindOutDoesNotMoveTheOthers() {
+  void omittingAFaultKindDoesNotShiftTheOthers() {
     assertThat(crashes(EnumSet.of(Fault.CRASH)))
         .isNotEmpty()
         .isEqualTo(crashes(EnumSet.of(Fault.CRASH, Fault.PARTITION, Fault.SLOW_LINK)));
@@ -156,7 +156,7 @@ class NemesisTest {
   }
 
   @Test
-  void aPartitionsHealingLeavesTheTestsOwnCutAlone() {
+  void healingAPartitionKeepsTheTestsOwnCut() {
     NodeId one = new NodeId("n1");
     NodeId two = new NodeId("n2");
     try (Simulation sim = five(1)) {

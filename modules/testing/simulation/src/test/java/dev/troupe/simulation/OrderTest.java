@@ -15,7 +15,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
-/** Messages of a pair keep their order, also through a pause, unless the link may reorder. */
+/** Messages between two actors stay ordered, also across a pause, unless the link reorders. */
 class OrderTest {
 
   record Numbered(int number) implements Wire {}
@@ -39,7 +39,7 @@ class OrderTest {
     return Behaviors.receiveMessage(
         message -> {
           for (int i = 0; i < MESSAGES; i++) {
-            node.discovery().peers(Strays.KEY).tell(new NodeId("to"), new Numbered(i));
+            node.discovery().peers(UntypedKey.KEY).tell(new NodeId("to"), new Numbered(i));
           }
           return Behaviors.same();
         });
@@ -48,7 +48,7 @@ class OrderTest {
   private Behavior<Object> receiver(NodeContext node) {
     return Behaviors.setup(
         context -> {
-          node.discovery().announce(Strays.KEY, context.getSelf());
+          node.discovery().announce(UntypedKey.KEY, context.getSelf());
           return Behaviors.receiveMessage(
               message -> {
                 arrived.add(((Numbered) message).number());
@@ -58,9 +58,9 @@ class OrderTest {
   }
 
   @Test
-  void aPairKeepsItsOrder() {
+  void messagesBetweenTwoActorsStayOrdered() {
     try (Simulation sim = start(UNEVEN)) {
-      sim.runFor(Duration.ofMillis(100)); // they find each other
+      sim.runFor(Duration.ofMillis(100)); // discovery
       sim.node("from").tell("go");
       sim.runFor(Duration.ofSeconds(1));
       assertThat(arrived).isEqualTo(numbers());
@@ -68,9 +68,9 @@ class OrderTest {
   }
 
   @Test
-  void aPairKeepsItsOrderThroughAPause() {
+  void messagesStayOrderedAcrossAPause() {
     try (Simulation sim = start(UNEVEN)) {
-      sim.runFor(Duration.ofMillis(100)); // they find each other
+      sim.runFor(Duration.ofMillis(100)); // discovery
       sim.node("from").tell("go");
       sim.runFor(Duration.ofMillis(10));
       sim.node("to").pause();
@@ -83,9 +83,9 @@ class OrderTest {
   }
 
   @Test
-  void aLinkThatMayReorderDoes() {
+  void reorderingLinkReordersMessages() {
     try (Simulation sim = start(UNEVEN.withReordering(true))) {
-      sim.runFor(Duration.ofMillis(100)); // they find each other
+      sim.runFor(Duration.ofMillis(100)); // discovery
       sim.node("from").tell("go");
       sim.runFor(Duration.ofSeconds(1));
       assertThat(arrived).isNotEqualTo(numbers()).containsExactlyInAnyOrderElementsOf(numbers());
@@ -93,16 +93,16 @@ class OrderTest {
   }
 
   @Test
-  void aLinkLosesAndDuplicatesItsShare() {
+  void linkLosesAndDuplicatesAtTheConfiguredRates() {
     try (Simulation sim = start(UNEVEN.withLoss(0.5))) {
-      sim.runFor(Duration.ofMillis(100)); // they find each other
+      sim.runFor(Duration.ofMillis(100)); // discovery
       sim.node("from").tell("go");
       sim.runFor(Duration.ofSeconds(1));
       assertThat(arrived).hasSizeBetween(10, 40);
     }
     arrived.clear();
     try (Simulation sim = start(UNEVEN.withDuplication(0.5))) {
-      sim.runFor(Duration.ofMillis(100)); // they find each other
+      sim.runFor(Duration.ofMillis(100)); // discovery
       sim.node("from").tell("go");
       sim.runFor(Duration.ofSeconds(1));
       assertThat(arrived).hasSizeBetween(60, 90).containsAll(numbers());

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Nothing of the JVM shows in a run: not its collector, its compiler, nor its identity hashes. */
+/** A run does not depend on the JVM's garbage collector, compiler or identity hashes. */
 @Timeout(300)
 class OtherJvmTest {
 
@@ -43,7 +43,7 @@ class OtherJvmTest {
             "-XX:+UseParallelGC",
             "-Xmx400m",
             "-XX:+UnlockExperimentalVMOptions",
-            "-XX:hashCode=2", // all alike: the worst that can be
+            "-XX:hashCode=2", // all identity hashes are equal
             "-Xshare:off",
             "-cp",
             System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),

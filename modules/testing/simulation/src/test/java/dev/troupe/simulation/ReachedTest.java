@@ -8,7 +8,7 @@ import java.time.Duration;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
-/** A check that never met its situation proves nothing, and says so. */
+/** A test fails if it never reaches the situation that it is meant to check. */
 class ReachedTest {
 
   private static Simulation start(long seed) {
@@ -24,7 +24,7 @@ class ReachedTest {
         .start();
   }
 
-  /** Every third seed meets the rare thing. */
+  /** Reaches the situation "rare" in every third seed. */
   private static void rarely(long seed) {
     try (Simulation sim = start(seed)) {
       if (seed % 3 == 0) {
@@ -34,7 +34,7 @@ class ReachedTest {
   }
 
   @Test
-  void aRunCountsWhatItReachedAndWhatItsNodesReported() {
+  void runCountsReachedSituationsAndTraceEvents() {
     try (Simulation sim = start(1)) {
       sim.runFor(Duration.ofSeconds(1));
       sim.reached("overlap").reached("overlap");
@@ -46,7 +46,7 @@ class ReachedTest {
   }
 
   @Test
-  void aRunThatDidNotReachWhatItMustFailsWithItsSeed() {
+  void runThatMissesARequiredSituationFails() {
     try (Simulation sim = start(17)) {
       sim.runFor(Duration.ofSeconds(1));
       assertThatThrownBy(() -> sim.mustReach("started", "overlap"))
@@ -57,7 +57,7 @@ class ReachedTest {
   }
 
   @Test
-  void aSweepCountsSeedsNotTimes() {
+  void coverageCountsSeedsRatherThanOccurrences() {
     Coverage coverage = Sweep.seeds(1, 10).mustReach("rare").run(ReachedTest::rarely);
     assertThat(coverage.reachedIn("rare")).isEqualTo(3);
     assertThat(coverage.seeds()).isEqualTo(10);
@@ -65,7 +65,7 @@ class ReachedTest {
   }
 
   @Test
-  void aSweepThatReachedSomethingInNoSeedFails() {
+  void sweepThatMissesARequiredSituationFails() {
     assertThatThrownBy(
             () -> Sweep.seeds(1, 10).mustReach("rare", "overlap").run(ReachedTest::rarely))
         .isInstanceOf(AssertionError.class)

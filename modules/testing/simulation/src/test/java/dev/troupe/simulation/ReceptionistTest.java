@@ -23,7 +23,7 @@ class ReceptionistTest {
   private final List<String> rung = new ArrayList<>();
   private final List<Integer> listed = new ArrayList<>();
 
-  /** Has a bell, which stops at the word "stop" and is taken back at "deregister". */
+  /** Registers a service that stops on "stop" and deregisters on "deregister". */
   private Behavior<Object> server(NodeContext node) {
     return Behaviors.setup(
         context -> {
@@ -45,7 +45,7 @@ class ReceptionistTest {
         });
   }
 
-  /** Sends each word that it receives to all listed bells. */
+  /** Forwards each message to all listed services. */
   private Behavior<Object> client() {
     return Behaviors.setup(
         context -> {
@@ -81,7 +81,7 @@ class ReceptionistTest {
   }
 
   @Test
-  void theActorsOfOtherNodesAreFoundAndCanBeSentTo() {
+  void remoteActorsAreListedAndReachable() {
     try (Simulation sim = start()) {
       sim.node("client").tell("ding");
       sim.runFor(Duration.ofSeconds(5));
@@ -103,7 +103,7 @@ class ReceptionistTest {
   }
 
   @Test
-  void aNodeThatCrashesIsMissedAndFoundAgain() {
+  void crashedNodeIsUnlistedUntilItRestarts() {
     try (Simulation sim = start()) {
       sim.node("s1").crash();
       sim.runFor(Duration.ofMinutes(1));

@@ -18,7 +18,9 @@ class ReplicatedCounterTest {
 
   private static final Duration CHAOS = Duration.ofSeconds(30);
 
-  /** A chaos run; fails when an acknowledged operation is not on a majority in the end. */
+  /**
+   * Runs with faults, and fails if an acknowledged operation is missing on a majority at the end.
+   */
   static String run(long seed, Counter.Answers answers, List<String> steps) {
     Client.Results results = new Client.Results();
     try (Simulation sim =
@@ -57,12 +59,12 @@ class ReplicatedCounterTest {
   @SimulationTest(
       seeds = 60,
       mustReach = {"crash", "kill", "pause", "ended"})
-  void theCounterThatPersistsFirstNeverLosesAnAcknowledgedOperation(long seed) {
+  void counterThatPersistsFirstLosesNoAcknowledgedOperation(long seed) {
     run(seed, Counter.Answers.WHEN_PERSISTED, null);
   }
 
   @Test
-  void theCounterThatAnswersAtOnceIsCaught() {
+  void counterThatRepliesFirstIsCaught() {
     List<SimulationFailure> caught =
         Sweep.seeds(1, 60).failures(seed -> run(seed, Counter.Answers.AT_ONCE, null));
     System.out.printf("The counter that answers at once is caught in %d of 60%n", caught.size());

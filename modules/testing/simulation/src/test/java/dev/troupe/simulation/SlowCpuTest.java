@@ -12,7 +12,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
-/** A slow processor does one thing at a time, however many actors there are. */
+/** A slow CPU runs one step at a time, however many actors there are. */
 class SlowCpuTest {
 
   private final List<Long> handled = new ArrayList<>();
@@ -41,7 +41,7 @@ class SlowCpuTest {
   }
 
   @Test
-  void theStepsOfItsActorsQueue() {
+  void stepsOfAllActorsShareOneQueue() {
     try (Simulation sim = Simulation.seeded(1).nodes(1, this::spreading).start()) {
       sim.runFor(Duration.ofSeconds(1));
       sim.node("n1").slowCpu(Duration.ofMillis(10));
@@ -65,7 +65,7 @@ class SlowCpuTest {
   }
 
   @Test
-  void itStaysSlowAfterARestart() {
+  void cpuStaysSlowAfterARestart() {
     try (Simulation sim = Simulation.seeded(1).nodes(1, this::spreading).start()) {
       sim.node("n1").slowCpu(Duration.ofMillis(10));
       sim.node("n1").kill();
@@ -78,7 +78,7 @@ class SlowCpuTest {
   }
 
   @Test
-  void aPauseInTheMiddleLosesNoStep() {
+  void pauseLosesNoQueuedStep() {
     try (Simulation sim = Simulation.seeded(1).nodes(1, this::spreading).start()) {
       sim.runFor(Duration.ofSeconds(1));
       sim.node("n1").slowCpu(Duration.ofMillis(10));

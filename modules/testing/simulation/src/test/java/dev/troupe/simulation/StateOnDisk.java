@@ -96,7 +96,7 @@ public final class StateOnDisk
   }
 
   @Override
-  @Deprecated // by Pekko, which still wants it implemented
+  @Deprecated // by Pekko, which still requires an implementation
   public Future<Done> deleteObject(String id) {
     return deleteObject(id, 0);
   }

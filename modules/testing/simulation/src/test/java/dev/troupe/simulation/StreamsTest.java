@@ -20,7 +20,7 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Streams of Pekko's run on a simulated node, in its time, and alike in every run of a seed. */
+/** Pekko Streams run on a simulated node, deterministically and in virtual time. */
 @Timeout(60)
 class StreamsTest {
 
@@ -63,7 +63,7 @@ class StreamsTest {
   }
 
   @Test
-  void aStreamRunsInVirtualTimeAndAlikeEachTime() {
+  void streamRunsDeterministicallyInVirtualTime() {
     List<String> hashes = new ArrayList<>();
     for (int run = 0; run < 2; run++) {
       List<String> notes = new ArrayList<>();
@@ -78,7 +78,7 @@ class StreamsTest {
     assertThat(hashes.getFirst()).isEqualTo(hashes.getLast());
   }
 
-  /** The first starts what all streams need, and the second must not come to that meanwhile. */
+  /** The first actor starts the materializer. The second would deadlock if it ran meanwhile. */
   @Test
   void twoActorsStartTheirFirstStreamsAtTheSameMoment() {
     List<String> notes = new ArrayList<>();
@@ -103,7 +103,7 @@ class StreamsTest {
     assertThat(notes).containsExactlyInAnyOrder("one", "two");
   }
 
-  /** What the step gives its node to do from then on is for later: the stream's actors too. */
+  /** Tasks submitted after the disk wait are scheduled for later, including the stream's actors. */
   @Test
   void aStreamStartsInAStepThatHasWaitedForItsDisk() {
     List<String> notes = new ArrayList<>();

@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A sweep runs the seeds it should, says how far it is, and names the one that fails. */
+/** A sweep runs the right seeds, reports its progress, and names the seed that fails. */
 class SweepTest {
 
   @Test
-  void keptSeedsRunFirstAndOnce() {
+  void regressionSeedsRunFirstAndOnce() {
     StringBuilder order = new StringBuilder();
     Sweep.seeds(1, 4).also(4711, 3).run(seed -> order.append(seed).append(' '));
     assertThat(order).hasToString("4711 3 1 2 4 ");
@@ -71,7 +71,7 @@ class SweepTest {
   }
 
   @Test
-  void noSeedsAtAllAreRefused() {
+  void emptySeedRangeIsRejected() {
     assertThatThrownBy(() -> Sweep.seeds(1, 0))
         .hasMessageContaining("the seed range 1 to 0 is empty");
   }

@@ -2,7 +2,7 @@ package dev.troupe.benchmarks.peers;
 
 import dev.troupe.benchmarks.log.Contestant;
 import dev.troupe.benchmarks.log.Loopback;
-import dev.troupe.benchmarks.log.Until;
+import dev.troupe.benchmarks.log.Polling;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.net.InetAddress;
@@ -73,7 +73,8 @@ public final class JGroups implements Contestant {
       channels.add(channel);
       channel.connect("benchmark");
     }
-    leader = Until.there("leader", () -> handles.stream().filter(RaftHandle::isLeader).findFirst());
+    leader =
+        Polling.there("leader", () -> handles.stream().filter(RaftHandle::isLeader).findFirst());
   }
 
   /** The stack of its raft.xml, with TCP and TCPPING instead of UDP and PING. */

@@ -2,7 +2,7 @@ package dev.troupe.benchmarks.peers;
 
 import dev.troupe.benchmarks.log.Contestant;
 import dev.troupe.benchmarks.log.Loopback;
-import dev.troupe.benchmarks.log.Until;
+import dev.troupe.benchmarks.log.Polling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,7 +75,7 @@ public final class Ratis implements Contestant {
     for (RaftServer server : servers) {
       server.start();
     }
-    leader = Until.there("leader", () -> servers.stream().filter(this::leads).findFirst());
+    leader = Polling.there("leader", () -> servers.stream().filter(this::leads).findFirst());
   }
 
   private static RaftProperties properties(Path data, int port) {

@@ -13,7 +13,7 @@ import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.util.StorageOptionsFactory;
 import dev.troupe.benchmarks.log.Contestant;
 import dev.troupe.benchmarks.log.Loopback;
-import dev.troupe.benchmarks.log.Until;
+import dev.troupe.benchmarks.log.Polling;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +61,7 @@ public final class SofaJRaft implements Contestant {
     }
     members.forEach(RaftGroupService::start);
     leader =
-        Until.there(
+        Polling.there(
             "leader",
             () ->
                 members.stream()

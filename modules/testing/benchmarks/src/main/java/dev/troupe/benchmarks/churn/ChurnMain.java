@@ -41,7 +41,7 @@ public final class ChurnMain {
   }
 
   private static void measure(ChurnTable table, Case run, int seeds) {
-    List<Churned> all = new ArrayList<>();
+    List<ChurnResult> all = new ArrayList<>();
     for (int seed = 1; seed <= seeds; seed++) {
       System.out.println(run + ", seed " + seed);
       try (var simulated = new ChurnRun(run, seed, System.out::println)) {

@@ -34,9 +34,9 @@ final class ChurnRun implements AutoCloseable {
   private final Case run;
   private final Consumer<String> progress;
   private final View known;
-  private final Map<NodeId, Meter> meters = new LinkedHashMap<>();
+  private final Map<NodeId, TrafficMeter> meters = new LinkedHashMap<>();
   private final Map<NodeId, Member> lives = new LinkedHashMap<>();
-  private final List<Witness> witnesses = new ArrayList<>();
+  private final List<MembershipRecorder> witnesses = new ArrayList<>();
   private final TreeSet<NodeId> falselyFailed = new TreeSet<>();
   private final List<Duration> agreed = new ArrayList<>();
   private final Simulation simulation;
@@ -61,10 +61,10 @@ final class ChurnRun implements AutoCloseable {
 
   private Behavior<?> guardian(NodeContext node) {
     View first = lives.containsKey(node.id()) ? View.EMPTY : known;
-    var witness = new Witness(first, this::failed);
-    witnesses.add(witness);
-    Meter meter = meters.computeIfAbsent(node.id(), id -> new Meter());
-    var member = new Member(run, node, meter, first, witness);
+    var recorder = new MembershipRecorder(first, this::failed);
+    witnesses.add(recorder);
+    TrafficMeter meter = meters.computeIfAbsent(node.id(), id -> new TrafficMeter());
+    var member = new Member(run, node, meter, first, recorder);
     lives.put(node.id(), member);
     return member.behavior();
   }
@@ -81,7 +81,7 @@ final class ChurnRun implements AutoCloseable {
   }
 
   /** Runs all batches, and then waits for convergence. */
-  Churned churn() {
+  ChurnResult churn() {
     pass(QUIET);
     for (int batch = 0; batch < run.batches(); batch++) {
       List<SimulatedNode> nodes =
@@ -98,7 +98,8 @@ final class ChurnRun implements AutoCloseable {
               .formatted(
                   batch + 1,
                   run.batches(),
-                  time.map(t -> "agreed after " + Churned.seconds(t) + " s").orElse("not agreed")));
+                  time.map(t -> "agreed after " + ChurnResult.seconds(t) + " s")
+                      .orElse("not agreed")));
       if (last) {
         pass(Case.PAUSE);
         return churned(time);
@@ -177,21 +178,22 @@ final class ChurnRun implements AutoCloseable {
     return votes.entrySet().stream().max(Map.Entry.comparingByValue()).get().getKey();
   }
 
-  private Churned churned(Optional<Duration> time) {
-    List<Double> kilobits = meters.values().stream().map(Meter::mostKilobits).sorted().toList();
-    double bytes = meters.values().stream().mapToLong(Meter::bytes).sum();
-    double messages = meters.values().stream().mapToLong(Meter::messages).sum();
-    return new Churned(
+  private ChurnResult churned(Optional<Duration> time) {
+    List<Double> kilobits =
+        meters.values().stream().map(TrafficMeter::mostKilobits).sorted().toList();
+    double bytes = meters.values().stream().mapToLong(TrafficMeter::bytes).sum();
+    double messages = meters.values().stream().mapToLong(TrafficMeter::messages).sum();
+    return new ChurnResult(
         kilobits.getLast(),
         kilobits.get(kilobits.size() / 2),
-        Meter.kilobits(bytes / run.nodes(), simulation.time()),
+        TrafficMeter.kilobits(bytes / run.nodes(), simulation.time()),
         messages / run.nodes() / simulation.time().toSeconds(),
         withheld / (withheld + messages),
         time,
         agreed.size(),
         falselyFailed.size(),
         simulation.timesReached("refuted"),
-        witnesses.stream().mapToInt(Witness::cameBack).sum(),
+        witnesses.stream().mapToInt(MembershipRecorder::cameBack).sum(),
         leaders - 1,
         lives.values().stream().map(Member::leader).distinct().count() == 1 && agree());
   }

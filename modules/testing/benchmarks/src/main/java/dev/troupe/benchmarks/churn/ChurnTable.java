@@ -48,40 +48,40 @@ final class ChurnTable extends Results {
     super(HEAD, Case.AWAY.toSeconds(), Case.PAUSE.toSeconds(), Sizes.ENVELOPE, words);
   }
 
-  void row(Case run, List<Churned> seeds) {
+  void row(Case run, List<ChurnResult> seeds) {
     line(
         "| %s | %d | %.1f | %.1f | %.1f | %.1f | %.1f %% | %s (%.0f of %d) | %.0f | %.0f | %.0f | %.0f | %s |",
         run,
         seeds.size(),
-        most(seeds, Churned::most),
-        most(seeds, Churned::median),
-        most(seeds, Churned::mean),
-        most(seeds, Churned::messages),
-        100 * most(seeds, Churned::withheld),
+        most(seeds, ChurnResult::most),
+        most(seeds, ChurnResult::median),
+        most(seeds, ChurnResult::mean),
+        most(seeds, ChurnResult::messages),
+        100 * most(seeds, ChurnResult::withheld),
         agreed(seeds),
         -most(seeds, churned -> -churned.agreedBatches()),
         run.batches(),
-        sum(seeds, Churned::falselyFailed),
-        most(seeds, Churned::refuted),
-        sum(seeds, Churned::cameBack),
-        most(seeds, Churned::handovers),
-        seeds.stream().allMatch(Churned::oneLeader) ? "yes" : "no");
+        sum(seeds, ChurnResult::falselyFailed),
+        most(seeds, ChurnResult::refuted),
+        sum(seeds, ChurnResult::cameBack),
+        most(seeds, ChurnResult::handovers),
+        seeds.stream().allMatch(ChurnResult::oneLeader) ? "yes" : "no");
   }
 
-  private static String agreed(List<Churned> seeds) {
+  private static String agreed(List<ChurnResult> seeds) {
     if (seeds.stream().anyMatch(churned -> churned.agreed().isEmpty())) {
       return "not in time";
     }
     Optional<Duration> last =
         seeds.stream().flatMap(churned -> churned.agreed().stream()).max(Duration::compareTo);
-    return format("%.1f s", Churned.seconds(last.get()));
+    return format("%.1f s", ChurnResult.seconds(last.get()));
   }
 
-  private static double most(List<Churned> seeds, ToDoubleFunction<Churned> of) {
+  private static double most(List<ChurnResult> seeds, ToDoubleFunction<ChurnResult> of) {
     return seeds.stream().mapToDouble(of).max().getAsDouble();
   }
 
-  private static double sum(List<Churned> seeds, ToDoubleFunction<Churned> of) {
+  private static double sum(List<ChurnResult> seeds, ToDoubleFunction<ChurnResult> of) {
     return seeds.stream().mapToDouble(of).sum();
   }
 }

@@ -31,9 +31,9 @@ final class Member {
 
   private final Case run;
   private final NodeContext node;
-  private final Meter meter;
+  private final TrafficMeter meter;
   private final View known;
-  private final Witness witness;
+  private final MembershipRecorder recorder;
   private final long born;
   private Serializer serializer;
   private ActorRef<Gossip.Command> gossip;
@@ -42,12 +42,12 @@ final class Member {
   private View view = View.EMPTY;
   private boolean gone;
 
-  Member(Case run, NodeContext node, Meter meter, View known, Witness witness) {
+  Member(Case run, NodeContext node, TrafficMeter meter, View known, MembershipRecorder recorder) {
     this.run = run;
     this.node = node;
     this.meter = meter;
     this.known = known;
-    this.witness = witness;
+    this.recorder = recorder;
     this.born = node.wall().now().toEpochMilli();
   }
 
@@ -79,7 +79,7 @@ final class Member {
   private Behavior<Gossip.Event> hear(Gossip.Event event) {
     switch (event) {
       case Membership membership -> view = membership.members();
-      case Changed(var entry) -> witness.hear(entry);
+      case Changed(var entry) -> recorder.hear(entry);
     }
     return Behaviors.same();
   }
@@ -104,7 +104,7 @@ final class Member {
    */
   private Exchange whole(Exchange exchange) {
     Map<NodeId, Entry> all = new TreeMap<>();
-    witness.members().forEach(entry -> all.put(entry.origin(), entry));
+    recorder.members().forEach(entry -> all.put(entry.origin(), entry));
     exchange.entries().forEach(entry -> all.put(entry.origin(), entry));
     return new Exchange(
         exchange.from(),
@@ -157,7 +157,7 @@ final class Member {
     return entry.incarnation() >= born;
   }
 
-  Witness witness() {
-    return witness;
+  MembershipRecorder recorder() {
+    return recorder;
   }
 }

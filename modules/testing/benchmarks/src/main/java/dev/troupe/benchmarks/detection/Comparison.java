@@ -27,25 +27,25 @@ final class Comparison {
       Duration length,
       int seeds,
       Runnable done) {
-    List<Tally> sums = contestants.stream().map(each -> new Tally(0)).toList();
+    List<Counts> sums = contestants.stream().map(each -> new Counts(0)).toList();
     IntStream.rangeClosed(1, seeds)
         .parallel()
         .mapToObj(
             seed -> {
-              List<Tally> one = replay(scenario, profile, contestants, length, seed);
+              List<Counts> one = replay(scenario, profile, contestants, length, seed);
               done.run();
               return one;
             })
-        .forEachOrdered(one -> forBoth(sums, one, Tally::add));
+        .forEachOrdered(one -> forBoth(sums, one, Counts::add));
     var rows = new ArrayList<Row>();
     forBoth(contestants, sums, (each, sum) -> rows.add(new Row(each, sum.outcome())));
     return rows;
   }
 
-  private static List<Tally> replay(
+  private static List<Counts> replay(
       Scenario scenario, Profile profile, List<Contestant> contestants, Duration length, int seed) {
-    Story story = scenario.story(Profile.NODES, length, seed);
-    History history = HistoryLoop.play(story, profile, seed);
+    FaultSchedule schedule = scenario.schedule(Profile.NODES, length, seed);
+    History history = HistoryLoop.play(schedule, profile, seed);
     return contestants.stream().map(each -> each.replay(history, profile)).toList();
   }
 

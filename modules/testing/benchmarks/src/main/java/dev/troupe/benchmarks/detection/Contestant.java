@@ -1,6 +1,6 @@
 package dev.troupe.benchmarks.detection;
 
-import dev.troupe.benchmarks.detection.History.Life;
+import dev.troupe.benchmarks.detection.History.Incarnation;
 
 /**
  * A detector at one threshold.
@@ -14,18 +14,18 @@ record Contestant(Family family, String threshold, boolean shipped, Maker maker)
   /** Creates a watcher for one incarnation of a node. */
   @FunctionalInterface
   interface Maker {
-    Watch watch(Life life, Watch.Listener listener);
+    Monitor monitor(Incarnation incarnation, Monitor.Listener listener);
   }
 
   /** Replays every node's history to this detector, and counts its verdicts. */
-  Tally replay(History history, Profile profile) {
-    var tally = new Tally(history.watched());
-    for (Life life : history.lives()) {
+  Counts replay(History history, Profile profile) {
+    var tally = new Counts(history.watched());
+    for (Incarnation incarnation : history.incarnations()) {
       Replay.run(
-          history.story(),
-          life,
+          history.schedule(),
+          incarnation,
           maker,
-          new VerdictChecker(history.story(), life, profile.promise(), tally));
+          new VerdictChecker(history.schedule(), incarnation, profile.promise(), tally));
     }
     return tally;
   }

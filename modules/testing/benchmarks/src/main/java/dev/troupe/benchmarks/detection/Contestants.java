@@ -115,9 +115,13 @@ final class Contestants {
             family,
             threshold,
             settings.equals(shipped),
-            (life, listener) ->
-                new LevelWatch(
-                    settings, profile.ids(), life.node(), life.span().from(), listener)));
+            (incarnation, listener) ->
+                new HealthMonitor(
+                    settings,
+                    profile.ids(),
+                    incarnation.node(),
+                    incarnation.span().from(),
+                    listener)));
   }
 
   private void plain(Family family, String threshold, Supplier<Detector> detectors) {
@@ -126,12 +130,12 @@ final class Contestants {
             family,
             threshold,
             false,
-            (life, listener) ->
-                new PlainWatch(
+            (incarnation, listener) ->
+                new DetectorMonitor(
                     detectors,
                     shipped.checkInterval(),
                     profile.ids().size(),
-                    life.span().from(),
+                    incarnation.span().from(),
                     listener)));
   }
 

@@ -15,11 +15,11 @@ final class Dominance {
   /** Detectors that differ only in their thresholds. */
   private record Side(String name, List<Row> rows) {
 
-    long dominatedBy(Side other, Order order) {
+    long dominatedBy(Side other, Ranking order) {
       return rows.stream().filter(row -> other.dominates(row, order)).count();
     }
 
-    boolean dominates(Row row, Order order) {
+    boolean dominates(Row row, Ranking order) {
       return rows.stream().anyMatch(own -> order.dominates(own.outcome(), row.outcome()));
     }
 
@@ -92,7 +92,7 @@ final class Dominance {
 
   private String against(Side rival) {
     var counts = new ArrayList<String>();
-    for (Order order : Order.values()) {
+    for (Ranking order : Ranking.values()) {
       counts.add(
           format(
               "%s, Troupe beats %d of its configurations and it beats %d of Troupe's",
@@ -110,7 +110,7 @@ final class Dominance {
   private String held(Side rival) {
     String held =
         rival.rows().stream()
-            .filter(row -> !ours.dominates(row, Order.BY_BOTH))
+            .filter(row -> !ours.dominates(row, Ranking.BY_BOTH))
             .map(row -> row.contestant().threshold())
             .collect(Collectors.joining("; "));
     return held.isEmpty() ? "none" : held;

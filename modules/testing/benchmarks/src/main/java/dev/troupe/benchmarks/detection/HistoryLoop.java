@@ -1,8 +1,8 @@
 package dev.troupe.benchmarks.detection;
 
-import dev.troupe.benchmarks.detection.History.Life;
-import dev.troupe.benchmarks.detection.Stimulus.Heard;
-import dev.troupe.benchmarks.detection.Stimulus.Round;
+import dev.troupe.benchmarks.detection.History.Incarnation;
+import dev.troupe.benchmarks.detection.Input.Heard;
+import dev.troupe.benchmarks.detection.Input.Round;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -25,7 +25,7 @@ final class HistoryLoop {
     final SplittableRandom random;
     long incarnation;
     long sequence;
-    List<Stimulus> met;
+    List<Input> met;
     final Beat[] newest;
 
     Node(int number, int nodes, SplittableRandom random) {
@@ -38,12 +38,12 @@ final class HistoryLoop {
   /** A heartbeat as its receiver sees it, with the echo of the receiver's own last heartbeat. */
   private record Beat(int from, long incarnation, long sequence, long sentAt, Beat echo) {}
 
-  private final Story story;
+  private final FaultSchedule schedule;
   private final long interval;
   private final double jitter;
   private final SplittableRandom network;
   private final List<Node> nodes = new ArrayList<>();
-  private final List<Life> lives = new ArrayList<>();
+  private final List<Incarnation> incarnations = new ArrayList<>();
   private final long[][] newestArrival;
   private final PriorityQueue<Event> events =
       new PriorityQueue<>(
@@ -52,17 +52,17 @@ final class HistoryLoop {
               .thenComparingLong(Event::order));
   private long scheduled;
 
-  private HistoryLoop(Story story, Profile profile, long seed) {
-    this.story = story;
+  private HistoryLoop(FaultSchedule schedule, Profile profile, long seed) {
+    this.schedule = schedule;
     this.interval = profile.heartbeat().interval().toNanos();
     this.jitter = profile.heartbeat().jitter();
     this.network = new SplittableRandom(seed);
-    this.newestArrival = new long[story.nodes()][story.nodes()];
-    for (int i = 0; i < story.nodes(); i++) {
-      nodes.add(new Node(i, story.nodes(), network.split()));
-      for (Span life : story.lives(i)) {
+    this.newestArrival = new long[schedule.nodes()][schedule.nodes()];
+    for (int i = 0; i < schedule.nodes(); i++) {
+      nodes.add(new Node(i, schedule.nodes(), network.split()));
+      for (Span incarnation : schedule.incarnations(i)) {
         Node node = nodes.get(i);
-        at(life.from(), false, () -> start(node, life));
+        at(incarnation.from(), false, () -> start(node, incarnation));
       }
     }
   }
@@ -72,35 +72,35 @@ final class HistoryLoop {
    *
    * @param profile gives the heartbeat interval and jitter
    */
-  static History play(Story story, Profile profile, long seed) {
-    return new HistoryLoop(story, profile, seed).play();
+  static History play(FaultSchedule schedule, Profile profile, long seed) {
+    return new HistoryLoop(schedule, profile, seed).play();
   }
 
   private History play() {
-    while (!events.isEmpty() && events.peek().at() < story.end()) {
+    while (!events.isEmpty() && events.peek().at() < schedule.end()) {
       events.poll().step().run();
     }
-    return new History(story, lives);
+    return new History(schedule, incarnations);
   }
 
   private void at(long at, boolean mail, Runnable step) {
     events.add(new Event(at, mail, scheduled++, step));
   }
 
-  private void start(Node node, Span life) {
+  private void start(Node node, Span incarnation) {
     node.incarnation++;
     node.sequence = 0;
     node.met = new ArrayList<>();
     Arrays.fill(node.newest, null);
-    lives.add(new Life(node.number, life, node.met));
-    round(node, node.incarnation, life.from());
+    incarnations.add(new Incarnation(node.number, incarnation, node.met));
+    round(node, node.incarnation, incarnation.from());
   }
 
   private void round(Node node, long incarnation, long now) {
-    if (incarnation != node.incarnation || !story.isUp(node.number, now)) {
+    if (incarnation != node.incarnation || !schedule.isUp(node.number, now)) {
       return;
     }
-    long awake = story.awake(node.number, now);
+    long awake = schedule.awake(node.number, now);
     if (awake > now) {
       at(awake, false, () -> round(node, incarnation, awake));
       return;
@@ -133,8 +133,8 @@ final class HistoryLoop {
   private void send(Beat beat, Node to) {
     int from = beat.from();
     long now = beat.sentAt();
-    boolean lost = story.weather().loses(from, to.number, now, network);
-    long arrival = now + story.weather().latency(from, to.number, now, network);
+    boolean lost = schedule.conditions().loses(from, to.number, now, network);
+    long arrival = now + schedule.conditions().latency(from, to.number, now, network);
     if (!lost) {
       long inOrder = Math.max(arrival, newestArrival[from][to.number] + 1);
       newestArrival[from][to.number] = inOrder;
@@ -143,10 +143,10 @@ final class HistoryLoop {
   }
 
   private void arrive(Beat beat, Node to, long now) {
-    if (!story.isUp(to.number, now)) {
+    if (!schedule.isUp(to.number, now)) {
       return;
     }
-    long awake = story.awake(to.number, now);
+    long awake = schedule.awake(to.number, now);
     if (awake > now) {
       at(awake, true, () -> arrive(beat, to, awake));
       return;

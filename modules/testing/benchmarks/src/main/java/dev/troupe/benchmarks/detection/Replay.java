@@ -1,14 +1,14 @@
 package dev.troupe.benchmarks.detection;
 
-import dev.troupe.benchmarks.detection.History.Life;
-import dev.troupe.benchmarks.detection.Stimulus.Heard;
-import dev.troupe.benchmarks.detection.Stimulus.Round;
+import dev.troupe.benchmarks.detection.History.Incarnation;
+import dev.troupe.benchmarks.detection.Input.Heard;
+import dev.troupe.benchmarks.detection.Input.Round;
 
 /** Replays a node's events to a watcher, and runs its checks when they are due. */
 final class Replay {
 
   /** Observes everything that the watcher does. */
-  interface Witness extends Watch.Listener {
+  interface Observer extends Monitor.Listener {
 
     /** Called when time advances, before the events at that time. */
     void reached(long now);
@@ -17,47 +17,49 @@ final class Replay {
     void heard(Heard beat);
   }
 
-  private final Story story;
-  private final Life life;
-  private final Watch watch;
-  private final Witness witness;
+  private final FaultSchedule schedule;
+  private final Incarnation incarnation;
+  private final Monitor monitor;
+  private final Observer observer;
 
-  private Replay(Story story, Life life, Watch watch, Witness witness) {
-    this.story = story;
-    this.life = life;
-    this.watch = watch;
-    this.witness = witness;
+  private Replay(
+      FaultSchedule schedule, Incarnation incarnation, Monitor monitor, Observer observer) {
+    this.schedule = schedule;
+    this.incarnation = incarnation;
+    this.monitor = monitor;
+    this.observer = observer;
   }
 
-  static void run(Story story, Life life, Contestant.Maker maker, Witness witness) {
-    new Replay(story, life, maker.watch(life, witness), witness).run();
+  static void run(
+      FaultSchedule schedule, Incarnation incarnation, Contestant.Maker maker, Observer observer) {
+    new Replay(schedule, incarnation, maker.monitor(incarnation, observer), observer).run();
   }
 
   private void run() {
-    for (Stimulus stimulus : life.met()) {
+    for (Input stimulus : incarnation.met()) {
       look(stimulus.at() + 1); // timers before messages
-      witness.reached(stimulus.at());
+      observer.reached(stimulus.at());
       switch (stimulus) {
         case Heard beat -> {
-          witness.heard(beat);
-          watch.heard(beat);
+          observer.heard(beat);
+          monitor.heard(beat);
         }
-        case Round round -> watch.round(round);
+        case Round round -> monitor.round(round);
       }
     }
-    look(life.span().until());
-    witness.reached(life.span().until());
+    look(incarnation.span().until());
+    observer.reached(incarnation.span().until());
   }
 
   /** Runs all checks due before this time. Their timer also waits for the end of a pause. */
   private void look(long before) {
     for (long at = lookAt(); at < before; at = lookAt()) {
-      witness.reached(at);
-      watch.look(at);
+      observer.reached(at);
+      monitor.look(at);
     }
   }
 
   private long lookAt() {
-    return story.awake(life.node(), watch.lookAt());
+    return schedule.awake(incarnation.node(), monitor.lookAt());
   }
 }

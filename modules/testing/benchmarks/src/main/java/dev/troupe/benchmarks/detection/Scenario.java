@@ -1,8 +1,8 @@
 package dev.troupe.benchmarks.detection;
 
-import dev.troupe.benchmarks.detection.Weather.Burst;
-import dev.troupe.benchmarks.detection.Weather.Ramp;
-import dev.troupe.benchmarks.detection.Weather.Reach;
+import dev.troupe.benchmarks.detection.NetworkConditions.Burst;
+import dev.troupe.benchmarks.detection.NetworkConditions.Ramp;
+import dev.troupe.benchmarks.detection.NetworkConditions.Reach;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ enum Scenario {
   /** All nodes pause occasionally, and the network is healthy. */
   GC_PAUSE("gc-pause") {
     @Override
-    List<Span> pauses(long end, Draw draw) {
+    List<Span> pauses(long end, Distributions draw) {
       var pauses = new ArrayList<Span>();
       long at = draw.gap(PAUSE_GAP);
       while (at < end) {
@@ -32,7 +32,7 @@ enum Scenario {
   /** Latency ramps up and heartbeats are lost, singly and in bursts. The nodes are healthy. */
   JITTERY_NETWORK("jittery-network") {
     @Override
-    Weather weather(int nodes, long end, Draw draw) {
+    NetworkConditions conditions(int nodes, long end, Distributions draw) {
       var ramps = new ArrayList<Ramp>();
       for (long at = draw.gap(RAMP_GAP); at < end; at += draw.gap(RAMP_GAP)) {
         var span = new Span(at, at + draw.between(Duration.ofSeconds(20), Duration.ofSeconds(60)));
@@ -44,7 +44,7 @@ enum Scenario {
         long length = draw.logNormal(Duration.ofMillis(400), 0.8, Duration.ofSeconds(8));
         bursts.add(new Burst(new Span(at, at + length), reach(nodes, draw), 0.9));
       }
-      return new Weather(0.01, ramps, bursts);
+      return new NetworkConditions(0.01, ramps, bursts);
     }
   };
 
@@ -64,12 +64,12 @@ enum Scenario {
     this.title = title;
   }
 
-  List<Span> pauses(long end, Draw draw) {
+  List<Span> pauses(long end, Distributions draw) {
     return List.of();
   }
 
-  Weather weather(int nodes, long end, Draw draw) {
-    return Weather.CALM;
+  NetworkConditions conditions(int nodes, long end, Distributions draw) {
+    return NetworkConditions.CALM;
   }
 
   /** Returns whether this scenario distinguishes the detector from the others. */
@@ -78,16 +78,16 @@ enum Scenario {
   }
 
   /** Returns the schedule for this seed. */
-  Story story(int nodes, Duration length, long seed) {
-    var draw = new Draw(seed);
+  FaultSchedule schedule(int nodes, Duration length, long seed) {
+    var draw = new Distributions(seed);
     long end = length.toNanos();
     List<List<Span>> crashes = crashes(nodes, end, draw.split());
     List<List<Span>> pauses =
         IntStream.range(0, nodes).mapToObj(i -> pauses(crashes.get(i), end, draw.split())).toList();
-    return new Story(end, pauses, crashes, weather(nodes, end, draw.split()));
+    return new FaultSchedule(end, pauses, crashes, conditions(nodes, end, draw.split()));
   }
 
-  private static List<List<Span>> crashes(int nodes, long end, Draw draw) {
+  private static List<List<Span>> crashes(int nodes, long end, Distributions draw) {
     List<List<Span>> crashes = new ArrayList<>();
     IntStream.range(0, nodes).forEach(i -> crashes.add(new ArrayList<>()));
     long every = CRASH_EVERY.toNanos();
@@ -98,13 +98,13 @@ enum Scenario {
     return crashes;
   }
 
-  private List<Span> pauses(List<Span> crashes, long end, Draw draw) {
+  private List<Span> pauses(List<Span> crashes, long end, Distributions draw) {
     return pauses(end, draw).stream()
         .filter(pause -> crashes.stream().noneMatch(pause::touches))
         .toList();
   }
 
-  private static Reach reach(int nodes, Draw draw) {
+  private static Reach reach(int nodes, Distributions draw) {
     int one = draw.below(nodes);
     int other = (one + 1 + draw.below(nodes - 1)) % nodes;
     double share = draw.random().nextDouble();

@@ -1,7 +1,7 @@
 package dev.troupe.benchmarks.detection;
 
-import dev.troupe.benchmarks.detection.History.Life;
-import dev.troupe.benchmarks.detection.Stimulus.Heard;
+import dev.troupe.benchmarks.detection.History.Incarnation;
+import dev.troupe.benchmarks.detection.Input.Heard;
 import dev.troupe.membership.health.Level;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -15,36 +15,36 @@ import java.util.stream.IntStream;
  * Compares the verdicts of one incarnation of a watcher with the ground truth. See {@link
  * DetectionTable} for the definitions.
  */
-final class VerdictChecker implements Replay.Witness {
+final class VerdictChecker implements Replay.Observer {
 
   private static final long NOT = -1;
 
-  private record Death(int node, Span span) {}
+  private record Crash(int node, Span span) {}
 
-  private final Tally tally;
+  private final Counts tally;
   private final List<List<Span>> absences;
-  private final Deque<Death> deaths; // those that this incarnation observes in full
+  private final Deque<Crash> deaths; // those that this incarnation observes in full
   private final long[] newestSentAt;
   private final long[] suspectSince;
   private final long[] failedSince;
 
-  VerdictChecker(Story story, Life life, Duration promise, Tally tally) {
+  VerdictChecker(FaultSchedule schedule, Incarnation incarnation, Duration promise, Counts tally) {
     this.tally = tally;
     this.absences =
-        IntStream.range(0, story.nodes()).mapToObj(i -> story.absences(i, promise)).toList();
+        IntStream.range(0, schedule.nodes()).mapToObj(i -> schedule.absences(i, promise)).toList();
     this.deaths =
         new ArrayDeque<>(
-            IntStream.range(0, story.nodes())
-                .filter(i -> i != life.node())
+            IntStream.range(0, schedule.nodes())
+                .filter(i -> i != incarnation.node())
                 .boxed()
-                .flatMap(i -> story.crashes().get(i).stream().map(span -> new Death(i, span)))
-                .filter(death -> life.span().from() <= death.span().from())
-                .filter(death -> death.span().until() <= life.span().until())
+                .flatMap(i -> schedule.crashes().get(i).stream().map(span -> new Crash(i, span)))
+                .filter(death -> incarnation.span().from() <= death.span().from())
+                .filter(death -> death.span().until() <= incarnation.span().until())
                 .sorted(Comparator.comparingLong(death -> death.span().until()))
                 .toList());
-    this.newestSentAt = new long[story.nodes()];
-    this.suspectSince = new long[story.nodes()];
-    this.failedSince = new long[story.nodes()];
+    this.newestSentAt = new long[schedule.nodes()];
+    this.suspectSince = new long[schedule.nodes()];
+    this.failedSince = new long[schedule.nodes()];
     Arrays.fill(newestSentAt, NOT);
     Arrays.fill(suspectSince, NOT);
     Arrays.fill(failedSince, NOT);
@@ -53,14 +53,14 @@ final class VerdictChecker implements Replay.Witness {
   @Override
   public void reached(long now) {
     while (!deaths.isEmpty() && deaths.peek().span().until() <= now) {
-      Death death = deaths.poll();
+      Crash death = deaths.poll();
       long at = death.span().from();
       tally.detected(since(suspectSince[death.node()], at), since(failedSince[death.node()], at));
     }
   }
 
   private static long since(long held, long death) {
-    return held == NOT ? Tally.MISSED : Math.max(0, held - death);
+    return held == NOT ? Counts.MISSED : Math.max(0, held - death);
   }
 
   @Override

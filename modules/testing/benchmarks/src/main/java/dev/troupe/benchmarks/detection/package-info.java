@@ -5,10 +5,10 @@
  * <p><b>Measured.</b> Detection time against false verdicts, as curves over the threshold, for the
  * levels of {@code membership.health}, the same without local pause detection, a fixed timeout, and
  * Pekko's detector. All get the same input. A seed generates a {@link
- * dev.troupe.benchmarks.detection.Story} of pauses, crashes and network conditions. {@link
+ * dev.troupe.benchmarks.detection.FaultSchedule} of pauses, crashes and network conditions. {@link
  * dev.troupe.benchmarks.detection.HistoryLoop} computes each node's events once, {@link
  * dev.troupe.benchmarks.detection.Replay} replays them to each {@link
- * dev.troupe.benchmarks.detection.Watch}, and {@link
+ * dev.troupe.benchmarks.detection.Monitor}, and {@link
  * dev.troupe.benchmarks.detection.VerdictChecker} compares the verdicts with the ground truth.
  *
  * <p><b>Run.</b> {@code scripts/benchmark detection}. The results and plots are in

@@ -35,7 +35,7 @@ public final class LogMain {
             .sorted(Comparator.comparing(contestant -> !contestant.name().equals(Troupe.NAME)))
             .toList(); // Troupe first
     Files.createDirectories(folder);
-    var table = new LogTable(RawForce.medianMicros(folder), rounds, seconds);
+    var table = new LogTable(RawFsync.medianMicros(folder), rounds, seconds);
     for (int round = 1; round <= rounds; round++) {
       for (Contestant.Factory contestant : contestants) {
         System.err.printf("round %d of %d: %s%n", round, rounds, contestant.name());

@@ -38,13 +38,13 @@ final class OneMain {
 
   static Round round(Contestant contestant, int outstanding, Duration time)
       throws InterruptedException {
-    try (var forces = Forces.begin()) {
+    try (var forces = FsyncCounter.begin()) {
       long unseen = contestant.forcesUnseen();
-      var before = Effort.now();
+      var before = ResourceUsage.now();
       var measured = Driver.run(contestant, outstanding, time);
-      var effort = Effort.now().since(before);
+      var usage = ResourceUsage.now().since(before);
       long forced = forces.end() + contestant.forcesUnseen() - unseen;
-      return Round.of(outstanding, measured, forced, effort);
+      return Round.of(outstanding, measured, forced, usage);
     }
   }
 

@@ -28,15 +28,15 @@ record Round(
 
   private static final String MARK = "ROUND ";
 
-  static Round of(int outstanding, Measured measured, long forces, Effort effort) {
+  static Round of(int outstanding, Measured measured, long forces, ResourceUsage usage) {
     return new Round(
         outstanding,
         measured.perSecond(),
         measured.millis(0.5),
         measured.millis(0.99),
         (double) forces / measured.count(),
-        effort.cpuNanos() / 1e3 / measured.count(),
-        (double) effort.switches() / measured.count(),
+        usage.cpuNanos() / 1e3 / measured.count(),
+        (double) usage.switches() / measured.count(),
         measured.failed());
   }
 

@@ -158,7 +158,7 @@ public final class Troupe implements Contestant {
   }
 
   private String awaitLeader() throws Exception {
-    return Until.there(
+    return Polling.there(
             "leader",
             () -> {
               members.forEach(

@@ -62,7 +62,7 @@ public final class TroupeByHttp implements Contestant {
             nodes,
             Map.of("troupe.replicated-log.groups.registers.voters", voters),
             Jvms.FLAGS);
-    leader = jvms.world().http(Until.there("leader", () -> leader(voters.getFirst())));
+    leader = jvms.world().http(Polling.there("leader", () -> leader(voters.getFirst())));
   }
 
   private Optional<String> leader(String node) {

@@ -23,11 +23,11 @@ final class OutboxRun implements AutoCloseable {
     jvms =
         Jvms.start(
             folder,
-            TellingNode.class,
-            TellingNode.NODES.stream().map(id -> new NodeSpec(id, List.of("teller"))).toList(),
+            PublishingNode.class,
+            PublishingNode.NODES.stream().map(id -> new NodeSpec(id, List.of("teller"))).toList(),
             Map.of("troupe.outbox.max-in-flight", inFlight),
             Jvms.FLAGS);
-    nodes = TellingNode.NODES.stream().map(jvms::api).toList();
+    nodes = PublishingNode.NODES.stream().map(jvms::api).toList();
   }
 
   /** Returns the total events per second of all nodes, for each round. */
@@ -47,7 +47,7 @@ final class OutboxRun implements AutoCloseable {
     long sent = 0;
     for (Api node : nodes) {
       try {
-        sent += node.get("/outboxes/" + TellingNode.OUTBOX).body().get("sent").longValue();
+        sent += node.get("/outboxes/" + PublishingNode.OUTBOX).body().get("sent").longValue();
       } catch (IOException | InterruptedException e) {
         throw new IllegalStateException(node.node() + " did not report its outbox status", e);
       }

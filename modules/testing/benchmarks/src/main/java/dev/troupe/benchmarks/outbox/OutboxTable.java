@@ -22,7 +22,7 @@ final class OutboxTable extends Results {
       """;
 
   OutboxTable(int rounds, Duration round) {
-    super(HEAD, TellingNode.ACTORS, TellingNode.EVENTS, rounds, round.toSeconds());
+    super(HEAD, PublishingNode.ACTORS, PublishingNode.EVENTS, rounds, round.toSeconds());
     line("");
     table("| in flight per node | events/s |");
   }

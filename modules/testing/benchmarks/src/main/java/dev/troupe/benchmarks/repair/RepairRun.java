@@ -55,7 +55,7 @@ final class RepairRun implements AutoCloseable {
                 "troupe.anti-entropy.bytes-per-second",
                 2_000_000_000,
                 "pekko.remote.artery.advanced.instruments",
-                List.of(Sent.class.getName())));
+                List.of(TrafficCounter.class.getName())));
   }
 
   private <Q, R> R ask(int at, NodeId home, ProtocolKey<Q> protocol, Function<ActorRef<R>, Q> asked)
@@ -113,7 +113,7 @@ final class RepairRun implements AutoCloseable {
   /** Makes the first keys newer on one replica, and measures the repair. */
   Repaired repair(int differing, int times) throws Exception {
     tell(0, keys(0, differing, times));
-    Sent.bytes();
+    TrafficCounter.bytes();
     long begin = System.nanoTime();
     var self = ring.nodes().getFirst();
     var progress =
@@ -123,12 +123,12 @@ final class RepairRun implements AutoCloseable {
       progress = ask(0, self, AntiEntropy.KEY, AntiEntropy.GetProgress::new);
     }
     double seconds = (System.nanoTime() - begin) / 1e9;
-    return new Repaired(Sent.bytes(), seconds, progress.sent());
+    return new Repaired(TrafficCounter.bytes(), seconds, progress.sent());
   }
 
   /** Measures transferring all keys from one replica to the other. */
   Repaired compareInFull() throws Exception {
-    Sent.bytes();
+    TrafficCounter.bytes();
     long begin = System.nanoTime();
     long keys = 0;
     for (int partition = 0; partition < PARTITIONS; partition++) {
@@ -149,7 +149,7 @@ final class RepairRun implements AutoCloseable {
         after = isLast ? after : page.keys().getLast().key();
       }
     }
-    return new Repaired(Sent.bytes(), (System.nanoTime() - begin) / 1e9, keys);
+    return new Repaired(TrafficCounter.bytes(), (System.nanoTime() - begin) / 1e9, keys);
   }
 
   @Override

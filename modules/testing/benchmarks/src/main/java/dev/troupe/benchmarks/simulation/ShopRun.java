@@ -17,7 +17,7 @@ record ShopRun(Shop shop, Simulation simulation) implements AutoCloseable {
 
   /** Runs until all nodes are members, and one more minute. */
   void join() {
-    Shop.untilWhole(simulation);
+    Shop.awaitWholeCluster(simulation);
     simulation.runFor(Duration.ofMinutes(1));
   }
 

@@ -97,7 +97,7 @@ final class HintsRun {
       look();
     }
     double written = forces();
-    Hinted kept = hints();
+    HintCounters kept = hints();
     long disk = jvms.bytesOnDisk(KEEPER);
     var writing = Duration.ofNanos((done.get().atMicros() - begun.get().atMicros()) * 1_000);
     jvms.world().restart(TARGET);
@@ -115,14 +115,14 @@ final class HintsRun {
         disk);
   }
 
-  private Duration replaying(Hinted kept) {
+  private Duration replaying(HintCounters kept) {
     while (hints().replayed() == 0) {
       look();
     }
     long begin = System.nanoTime();
     long first = hints().replayed();
     long end = System.nanoTime() + LIMIT.toNanos();
-    Hinted now = hints();
+    HintCounters now = hints();
     while (now.waiting() > 0) {
       if (System.nanoTime() > end) {
         throw new IllegalStateException("hints still wait after an hour: " + now);
@@ -140,8 +140,8 @@ final class HintsRun {
     heap = Math.max(heap, figure("jvm_memory_used_bytes{area=\"heap\"}"));
   }
 
-  private Hinted hints() {
-    return jvms.during(() -> Hinted.at(api));
+  private HintCounters hints() {
+    return jvms.during(() -> HintCounters.at(api));
   }
 
   private double forces() {

@@ -39,22 +39,17 @@ final class StoreRun implements AutoCloseable {
   /**
    * @param clients the largest number of clients that will be measured
    * @param keys the number of keys per client
-   * @param patience the store's request timeout
+   * @param timeout the store's request timeout
    */
   static StoreRun start(
-      Path folder,
-      int clients,
-      int keys,
-      int valueBytes,
-      Duration patience,
-      List<String> jvmFlags) {
+      Path folder, int clients, int keys, int valueBytes, Duration timeout, List<String> jvmFlags) {
     var nodes = NODES.stream().map(id -> new NodeSpec(id, List.of("store"))).toList();
     Map<String, Object> settings =
         Map.of(
             "troupe.store.nodes",
             NODES,
             "troupe.store.timeout",
-            patience,
+            timeout,
             "troupe.heartbeat.nodes",
             NODES);
     var jvms = Jvms.start(folder, NodeMain.class, nodes, settings, jvmFlags);
@@ -141,7 +136,7 @@ final class StoreRun implements AutoCloseable {
 
   private long waiting() {
     return NODES.subList(0, 2).stream()
-        .mapToLong(node -> Hinted.at(jvms.api(node)).waiting())
+        .mapToLong(node -> HintCounters.at(jvms.api(node)).waiting())
         .sum();
   }
 
@@ -157,7 +152,7 @@ final class StoreRun implements AutoCloseable {
     return jvms.during(
         () ->
             NODES.subList(0, 2).stream()
-                .mapToLong(node -> Hinted.at(jvms.api(node)).stored())
+                .mapToLong(node -> HintCounters.at(jvms.api(node)).stored())
                 .sum());
   }
 

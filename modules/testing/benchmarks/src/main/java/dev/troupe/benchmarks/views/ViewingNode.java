@@ -3,7 +3,7 @@ package dev.troupe.benchmarks.views;
 import static dev.troupe.harness.support.Tooling.JSON;
 
 import dev.troupe.benchmarks.load.Jvms;
-import dev.troupe.benchmarks.views.Till.Pay;
+import dev.troupe.benchmarks.views.PaymentWriter.Pay;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.harness.cluster.NodeSpec;
 import dev.troupe.node.NodeMain;
@@ -51,7 +51,7 @@ public final class ViewingNode {
   private static Behavior<Integer> viewer(NodeContext node, DataSource database) {
     return Behaviors.setup(
         context -> {
-          ActorRef<Pay> till = context.spawn(new Till(node.id()), "till");
+          ActorRef<Pay> till = context.spawn(new PaymentWriter(node.id()), "till");
           context.getSelf().tell(0);
           return Behaviors.receiveMessage(
               paid -> {

@@ -2,7 +2,7 @@ package dev.troupe.benchmarks.views;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.benchmarks.results.Results;
-import dev.troupe.benchmarks.views.Till.Pay;
+import dev.troupe.benchmarks.views.PaymentWriter.Pay;
 import dev.troupe.core.live.LiveNode;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.node.orders.report.PaymentsByDay;
@@ -38,7 +38,7 @@ public final class ViewsMain {
 
   private static final class Table extends Results {
     Table() {
-      super(HEAD, EVENTS, Till.CUSTOMERS);
+      super(HEAD, EVENTS, PaymentWriter.CUSTOMERS);
       line("");
       table("| the view is | events/s | concurrent queries | p50 | max |");
     }
@@ -68,7 +68,7 @@ public final class ViewsMain {
             .withFallback(ConfigFactory.load());
     System.err.println("Persisting payments; this takes a moment");
     ActorSystem<Pay> system = ActorSystem.create(node(folder), "views", config);
-    for (int from = 0; from < EVENTS; from += Till.AT_ONCE) {
+    for (int from = 0; from < EVENTS; from += PaymentWriter.AT_ONCE) {
       var done = new CompletableFuture<Integer>();
       system.tell(new Pay(from, done));
       done.join();
@@ -106,7 +106,7 @@ public final class ViewsMain {
   private long[] ask() {
     var waits = LongStream.builder();
     for (int i = 0; built.poll() == null; i++) {
-      var wanted = new Read("customer-" + i % Till.CUSTOMERS, 1, 10, null);
+      var wanted = new Read("customer-" + i % PaymentWriter.CUSTOMERS, 1, 10, null);
       long asked = System.nanoTime();
       view.join()
           .query((connection, now) -> PaymentsByDay.read(connection, now, wanted))
@@ -120,7 +120,7 @@ public final class ViewsMain {
   private Behavior<Pay> node(Path folder) {
     return Behaviors.setup(
         context -> {
-          ActorRef<Pay> till = context.spawn(new Till(HOME), "till");
+          ActorRef<Pay> till = context.spawn(new PaymentWriter(HOME), "till");
           var node = LiveNode.of(HOME, context.getSystem(), this::happened);
           return Behaviors.receiveMessage(
               pay -> {

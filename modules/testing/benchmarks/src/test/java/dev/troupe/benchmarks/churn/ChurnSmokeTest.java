@@ -20,7 +20,7 @@ class ChurnSmokeTest {
 
   private static final long SECOND = 1_000_000_000L;
 
-  private static Churned churn(Way way, End end) {
+  private static ChurnResult churn(Way way, End end) {
     try (var run = new ChurnRun(new Case(way, 40, 4, 2, end, 0.02), 1, line -> {})) {
       return run.churn();
     }
@@ -28,7 +28,7 @@ class ChurnSmokeTest {
 
   @Test
   void thePatternStaysWithinItsBudgetAndTheTwinDoesNot() {
-    Churned pattern = churn(Way.PATTERN, End.CRASH);
+    ChurnResult pattern = churn(Way.PATTERN, End.CRASH);
     assertThat(pattern.most()).isBetween(5.0, 50.0);
     assertThat(pattern.agreed()).isPresent();
     assertThat(pattern.oneLeader()).isTrue();
@@ -39,14 +39,14 @@ class ChurnSmokeTest {
 
   @Test
   void oldestMemberReplacesALeaderThatLeaves() {
-    Churned left = churn(Way.PATTERN, End.LEAVE);
+    ChurnResult left = churn(Way.PATTERN, End.LEAVE);
     assertThat(left.handovers()).isEqualTo(2);
     assertThat(left.agreed()).isPresent();
   }
 
   @Test
   void theWindowSlidesFromMessageToMessage() {
-    var meter = new Meter();
+    var meter = new TrafficMeter();
     meter.sent(1_000, 0);
     meter.sent(2_000, 9 * SECOND);
     meter.sent(4_000, 10 * SECOND); // the first is ten seconds old
@@ -59,14 +59,14 @@ class ChurnSmokeTest {
   @Test
   void resurrectedMemberIsDetected() {
     List<Entry> failed = new ArrayList<>();
-    var witness = new Witness(View.EMPTY, failed::add);
-    witness.hear(entry(7, Status.UP));
-    witness.hear(entry(7, Status.DOWN));
-    witness.hear(entry(8, Status.UP));
-    assertThat(witness.cameBack()).as("in a newer life").isZero();
-    witness.hear(entry(8, Status.LEFT));
-    witness.hear(entry(8, Status.UP));
-    assertThat(witness.cameBack()).isEqualTo(1);
+    var recorder = new MembershipRecorder(View.EMPTY, failed::add);
+    recorder.hear(entry(7, Status.UP));
+    recorder.hear(entry(7, Status.DOWN));
+    recorder.hear(entry(8, Status.UP));
+    assertThat(recorder.cameBack()).as("in a newer life").isZero();
+    recorder.hear(entry(8, Status.LEFT));
+    recorder.hear(entry(8, Status.UP));
+    assertThat(recorder.cameBack()).isEqualTo(1);
     assertThat(failed).containsExactly(entry(7, Status.DOWN));
   }
 

@@ -3,11 +3,11 @@ package dev.troupe.benchmarks.detection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.troupe.benchmarks.detection.History.Life;
-import dev.troupe.benchmarks.detection.Replay.Witness;
-import dev.troupe.benchmarks.detection.Stimulus.Heard;
-import dev.troupe.benchmarks.detection.Weather.Burst;
-import dev.troupe.benchmarks.detection.Weather.Reach;
+import dev.troupe.benchmarks.detection.History.Incarnation;
+import dev.troupe.benchmarks.detection.Input.Heard;
+import dev.troupe.benchmarks.detection.NetworkConditions.Burst;
+import dev.troupe.benchmarks.detection.NetworkConditions.Reach;
+import dev.troupe.benchmarks.detection.Replay.Observer;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.trace.TraceEvent;
@@ -58,8 +58,8 @@ class AgreementTest {
    * that receives but cannot send, and so lengthens its timeouts, with a pause in that time; and
    * two nodes that vanish, of which one may be marked as failed.
    */
-  private static final Story STORY =
-      new Story(
+  private static final FaultSchedule STORY =
+      new FaultSchedule(
           190 * SECOND,
           List.of(
               List.of(span(15, 17.5), span(55, 55.4), span(140, 142.5), span(170, 177)),
@@ -68,7 +68,7 @@ class AgreementTest {
               List.of(span(56, 58.9)),
               List.of()),
           List.of(List.of(), List.of(), List.of(), List.of(), List.of(span(95, 115))),
-          new Weather(
+          new NetworkConditions(
               0,
               List.of(),
               IntStream.of(0, 1, 2, 4)
@@ -79,9 +79,9 @@ class AgreementTest {
     var said = new TreeMap<String, List<Said>>();
     List<NodeId> ids = Profile.DEFAULT.ids();
     var ours = Contestants.shipped(Profile.DEFAULT).maker();
-    for (Life life : HistoryLoop.play(STORY, Profile.DEFAULT, seed).lives()) {
-      Witness witness =
-          new Witness() {
+    for (Incarnation incarnation : HistoryLoop.play(STORY, Profile.DEFAULT, seed).incarnations()) {
+      Observer observer =
+          new Observer() {
             @Override
             public void reached(long now) {}
 
@@ -90,19 +90,24 @@ class AgreementTest {
 
             @Override
             public void changed(int peer, Level to, long at) {
-              say(said, ids.get(life.node()).name(), ids.get(peer).name(), to.name(), at / 1_000);
+              say(
+                  said,
+                  ids.get(incarnation.node()).name(),
+                  ids.get(peer).name(),
+                  to.name(),
+                  at / 1_000);
             }
           };
-      Replay.run(STORY, life, ours, witness);
+      Replay.run(STORY, incarnation, ours, observer);
     }
     return said;
   }
 
   private static SortedMap<String, List<Said>> real(long seed) {
     var builder = Simulation.seeded(seed);
-    SortedMap<NodeId, Long> lives = new TreeMap<>();
+    SortedMap<NodeId, Long> incarnations = new TreeMap<>();
     for (NodeId id : Profile.DEFAULT.ids()) {
-      builder.node(id.name(), node -> keeper(node, lives.merge(id, 1L, Long::sum)));
+      builder.node(id.name(), node -> keeper(node, incarnations.merge(id, 1L, Long::sum)));
     }
     var said = new TreeMap<String, List<Said>>();
     try (var simulation = builder.start()) {
@@ -121,8 +126,8 @@ class AgreementTest {
     return said;
   }
 
-  private static Behavior<?> keeper(NodeContext node, long life) {
-    return HeartbeatKeeper.create(node, Profile.DEFAULT.heartbeat(), life, METADATA);
+  private static Behavior<?> keeper(NodeContext node, long incarnation) {
+    return HeartbeatKeeper.create(node, Profile.DEFAULT.heartbeat(), incarnation, METADATA);
   }
 
   private static void say(

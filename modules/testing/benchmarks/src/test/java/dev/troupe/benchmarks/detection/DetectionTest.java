@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.troupe.benchmarks.detection.Comparison.Row;
-import dev.troupe.benchmarks.detection.History.Life;
+import dev.troupe.benchmarks.detection.History.Incarnation;
+import dev.troupe.benchmarks.detection.Input.Heard;
 import dev.troupe.benchmarks.detection.Outcome.Times;
-import dev.troupe.benchmarks.detection.Stimulus.Heard;
 import dev.troupe.membership.health.Level;
 import java.time.Duration;
 import java.util.List;
@@ -69,11 +69,11 @@ class DetectionTest {
   @Test
   void sameSeedGivesTheSameSchedule() {
     for (Scenario scenario : Scenario.values()) {
-      Story story = scenario.story(Profile.NODES, LENGTH, 7);
-      assertThat(scenario.story(Profile.NODES, LENGTH, 7)).isEqualTo(story);
-      assertThat(scenario.story(Profile.NODES, LENGTH, 8)).isNotEqualTo(story);
-      assertThat(HistoryLoop.play(story, PROFILE, 7))
-          .isEqualTo(HistoryLoop.play(story, PROFILE, 7));
+      FaultSchedule schedule = scenario.schedule(Profile.NODES, LENGTH, 7);
+      assertThat(scenario.schedule(Profile.NODES, LENGTH, 7)).isEqualTo(schedule);
+      assertThat(scenario.schedule(Profile.NODES, LENGTH, 8)).isNotEqualTo(schedule);
+      assertThat(HistoryLoop.play(schedule, PROFILE, 7))
+          .isEqualTo(HistoryLoop.play(schedule, PROFILE, 7));
     }
   }
 
@@ -89,12 +89,12 @@ class DetectionTest {
   private static final long SECOND = 1_000_000_000;
 
   /** Node 1 pauses for 2 s, for 5 s, and crashes. Node 0 watches. */
-  private static final Story STORY =
-      new Story(
+  private static final FaultSchedule STORY =
+      new FaultSchedule(
           60 * SECOND,
           List.of(List.of(), List.of(span(10, 12), span(20, 25))),
           List.of(List.of(), List.of(span(40, 50))),
-          Weather.CALM);
+          NetworkConditions.CALM);
 
   private static Span span(long from, long until) {
     return new Span(from * SECOND, until * SECOND);
@@ -102,10 +102,10 @@ class DetectionTest {
 
   /** Marks node 1 with this level at these seconds, each one second after its last heartbeat. */
   private static Outcome judged(Level to, int... seconds) {
-    var tally = new Tally(3600 * SECOND);
+    var tally = new Counts(3600 * SECOND);
     var judge =
         new VerdictChecker(
-            STORY, new Life(0, span(0, 60), List.of()), Duration.ofSeconds(3), tally);
+            STORY, new Incarnation(0, span(0, 60), List.of()), Duration.ofSeconds(3), tally);
     for (int second : seconds) {
       long at = second * SECOND;
       long spoke = second > 40 ? 40 * SECOND - 1 : STORY.awake(1, at - SECOND);
@@ -134,10 +134,10 @@ class DetectionTest {
 
   @Test
   void peerCountsAsUnavailableUntilItsNextHeartbeatArrives() {
-    var tally = new Tally(3600 * SECOND);
+    var tally = new Counts(3600 * SECOND);
     var judge =
         new VerdictChecker(
-            STORY, new Life(0, span(0, 60), List.of()), Duration.ofSeconds(3), tally);
+            STORY, new Incarnation(0, span(0, 60), List.of()), Duration.ofSeconds(3), tally);
     judge.heard(new Heard(19 * SECOND, 1, 19 * SECOND, 1, 0));
     judge.changed(1, Level.FAILED, 26 * SECOND);
     assertThat(tally.outcome().wrongFailures()).isZero();
@@ -182,23 +182,26 @@ class DetectionTest {
   @Test
   void burstsAndRampsAffectOnlyTheirLinks() {
     long peak = Duration.ofSeconds(1).toNanos();
-    var weather =
-        new Weather(
+    var conditions =
+        new NetworkConditions(
             0,
-            List.of(new Weather.Ramp(span(0, 20), new Weather.Reach.Link(0, 1), peak)),
-            List.of(new Weather.Burst(span(30, 40), new Weather.Reach.Node(2), 1)));
-    var random = new Draw(1).random();
-    assertThat(weather.latency(0, 1, 10 * SECOND, random)).isBetween(peak / 2, 2 * peak);
-    assertThat(weather.latency(1, 0, 10 * SECOND, random)).isLessThan(peak / 50);
-    assertThat(weather.latency(0, 1, 20 * SECOND, random)).isLessThan(peak / 50);
+            List.of(
+                new NetworkConditions.Ramp(
+                    span(0, 20), new NetworkConditions.Reach.Link(0, 1), peak)),
+            List.of(
+                new NetworkConditions.Burst(span(30, 40), new NetworkConditions.Reach.Node(2), 1)));
+    var random = new Distributions(1).random();
+    assertThat(conditions.latency(0, 1, 10 * SECOND, random)).isBetween(peak / 2, 2 * peak);
+    assertThat(conditions.latency(1, 0, 10 * SECOND, random)).isLessThan(peak / 50);
+    assertThat(conditions.latency(0, 1, 20 * SECOND, random)).isLessThan(peak / 50);
     assertThat(
             IntStream.range(0, 100)
                 .allMatch(
                     i ->
-                        weather.loses(2, 1, 35 * SECOND, random)
-                            && weather.loses(1, 2, 35 * SECOND, random)
-                            && !weather.loses(0, 1, 35 * SECOND, random)
-                            && !weather.loses(2, 1, 40 * SECOND, random)))
+                        conditions.loses(2, 1, 35 * SECOND, random)
+                            && conditions.loses(1, 2, 35 * SECOND, random)
+                            && !conditions.loses(0, 1, 35 * SECOND, random)
+                            && !conditions.loses(2, 1, 40 * SECOND, random)))
         .isTrue();
   }
 }

@@ -1,6 +1,6 @@
 package dev.troupe.simulation.guard;
 
-import dev.troupe.simulation.kernel.Culprit;
+import dev.troupe.simulation.kernel.CallerFrame;
 import dev.troupe.simulation.kernel.Loop;
 import dev.troupe.simulation.kernel.Problem;
 import dev.troupe.simulation.kernel.World;
@@ -66,7 +66,7 @@ public final class Ambient {
               + " was called in a step of "
               + loop.host().name()
               + ", at "
-              + Culprit.of(stack)
+              + CallerFrame.of(stack)
               + ": two runs of one seed would differ. Use the clocks and randomness of NodeContext, or list the"
               + " package with virtualise(...)",
           new Throwable("the call was here"));
@@ -108,7 +108,7 @@ public final class Ambient {
   }
 
   private static void neverEnds(Loop loop) {
-    String where = Culprit.of(Thread.currentThread().getStackTrace());
+    String where = CallerFrame.of(Thread.currentThread().getStackTrace());
     loop.fail(
         "a step of %s waits for a future, at %s: nothing else can run meanwhile, so it would never return. Use pipeToSelf"
             .formatted(loop.host().name(), where),

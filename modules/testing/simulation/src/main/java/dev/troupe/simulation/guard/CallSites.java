@@ -15,7 +15,8 @@ import org.objectweb.asm.Type;
 /** Rewrites the calls of one class. */
 final class CallSites extends ClassVisitor {
 
-  private static final String REFUSING = "dev/troupe/simulation/guard/Refusing";
+  private static final String FORBIDDEN_REFERENCES =
+      "dev/troupe/simulation/guard/ForbiddenReferences";
   private static final String FUTURE = "java/util/concurrent/CompletableFuture";
   private static final String LOCAL_RANDOM = "java/util/concurrent/ThreadLocalRandom";
   private static final String EXECUTOR = "Ljava/util/concurrent/Executor;";
@@ -44,7 +45,7 @@ final class CallSites extends ClassVisitor {
   private static final Handle LINK_OF =
       new Handle(
           Opcodes.H_INVOKESTATIC,
-          Replacement.LINKED,
+          Replacement.ORDERED,
           "of",
           "(Ljava/lang/invoke/MethodHandles$Lookup;Ljava/lang/String;Ljava/lang/invoke/MethodType;)"
               + "Ljava/lang/invoke/CallSite;",
@@ -148,7 +149,7 @@ final class CallSites extends ClassVisitor {
         refuse(method);
         ambient(name, descriptor);
       } else if (Replacement.isLinked(owner, name, descriptor)) {
-        call(Replacement.LINKED, name, descriptor);
+        call(Replacement.ORDERED, name, descriptor);
       } else if (Replacement.isOf(owner, name) && canLink) {
         changed = true;
         super.visitInvokeDynamicInsn(name, descriptor, LINK_OF);
@@ -208,9 +209,9 @@ final class CallSites extends ClassVisitor {
     /** Inserts a check before a forbidden call, or where a method reference to it is created. */
     private void before(String owner, String name) {
       String call = name.equals("<init>") ? "new " + owner : owner + "." + name;
-      if (Refused.contains(owner, name)) {
+      if (ForbiddenCalls.contains(owner, name)) {
         refuse(call);
-      } else if (Refused.isOfMachine(owner, name)) {
+      } else if (ForbiddenCalls.isOfMachine(owner, name)) {
         refuse(call, "refuseToNodes");
       }
     }
@@ -258,10 +259,10 @@ final class CallSites extends ClassVisitor {
     /** Rewrites a method reference. */
     private Handle replaced(Handle to) {
       if (Replacement.isAmbient(to.getOwner(), to.getName(), to.getDesc())) {
-        return moved(to, usersOwn ? REFUSING : Replacement.AMBIENT);
+        return moved(to, usersOwn ? FORBIDDEN_REFERENCES : Replacement.AMBIENT);
       }
       if (Replacement.isLinked(to.getOwner(), to.getName(), to.getDesc())) {
-        return moved(to, Replacement.LINKED);
+        return moved(to, Replacement.ORDERED);
       }
       if (to.getTag() == Opcodes.H_NEWINVOKESPECIAL && !made(to.getOwner()).equals(to.getOwner())) {
         return new Handle(to.getTag(), made(to.getOwner()), to.getName(), to.getDesc(), false);

@@ -76,7 +76,7 @@ public final class Guard implements ClassFileTransformer {
     }
     Guard guard = new Guard();
     instrumentation.addTransformer(guard, true);
-    again(instrumentation);
+    retransformLoaded(instrumentation);
     installed = true;
   }
 
@@ -84,7 +84,7 @@ public final class Guard implements ClassFileTransformer {
    * Rewrites all loaded classes in one call, since each call pauses the JVM and discards compiled
    * code.
    */
-  private static void again(Instrumentation instrumentation) {
+  private static void retransformLoaded(Instrumentation instrumentation) {
     Class<?>[] loaded =
         Stream.of(instrumentation.getAllLoadedClasses())
             .filter(type -> isOurs(type.getClassLoader(), type.getName().replace('.', '/')))

@@ -7,7 +7,7 @@ import java.util.Set;
 final class Replacement {
 
   static final String AMBIENT = "dev/troupe/simulation/guard/Ambient";
-  static final String LINKED = "dev/troupe/simulation/guard/Linked";
+  static final String ORDERED = "dev/troupe/simulation/guard/OrderedCollections";
 
   /** Static methods that {@link Ambient} has under the same name and signature. */
   private static final Set<String> BY_AMBIENT =
@@ -21,7 +21,7 @@ final class Replacement {
           "java/security/SecureRandom.getInstanceStrong()Ljava/security/SecureRandom;",
           "java/security/SecureRandom.getInstance(Ljava/lang/String;)Ljava/security/SecureRandom;");
 
-  /** Static methods that {@link Linked} has under the same name and signature. */
+  /** Static methods that {@link OrderedCollections} has under the same name and signature. */
   private static final Set<String> BY_LINKED =
       Set.of(
           "java/util/Set.copyOf",

@@ -18,12 +18,12 @@ final class StepWatch {
    * @param waits whether the thread is waiting for a lock, a signal or a timer
    * @param cpuNanos the thread's total CPU time
    */
-  record Look(long step, boolean waits, long cpuNanos) {}
+  record Sample(long step, boolean waits, long cpuNanos) {}
 
   private final Duration limit;
   private long step = -1;
   private long cpuBefore;
-  private int looks;
+  private int samples;
 
   StepWatch(Duration limit) {
     this.limit = limit;
@@ -34,17 +34,17 @@ final class StepWatch {
    * or has done neither for {@link #STARVED} limits. After returning true it starts measuring
    * again.
    */
-  boolean isBlocked(Look look) {
-    boolean same = look.step() >= 0 && look.step() == step;
+  boolean isBlocked(Sample sample) {
+    boolean same = sample.step() >= 0 && sample.step() == step;
     boolean blocked =
         same
-            && (look.waits()
-                || look.cpuNanos() - cpuBefore >= limit.toNanos()
-                || ++looks >= STARVED);
+            && (sample.waits()
+                || sample.cpuNanos() - cpuBefore >= limit.toNanos()
+                || ++samples >= STARVED);
     if (!same || blocked) {
-      step = look.step();
-      cpuBefore = look.cpuNanos();
-      looks = 0;
+      step = sample.step();
+      cpuBefore = sample.cpuNanos();
+      samples = 0;
     }
     return blocked;
   }

@@ -1,7 +1,7 @@
 package dev.troupe.simulation.guard;
 
-import dev.troupe.simulation.guard.StepWatch.Look;
-import dev.troupe.simulation.kernel.Culprit;
+import dev.troupe.simulation.guard.StepWatch.Sample;
+import dev.troupe.simulation.kernel.CallerFrame;
 import dev.troupe.simulation.kernel.Loop;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -40,8 +40,8 @@ public final class Watchdog implements AutoCloseable {
       if (loop == null) {
         return;
       }
-      if (step.isBlocked(look(loop))) {
-        bark(loop);
+      if (step.isBlocked(sample(loop))) {
+        reportBlocked(loop);
       }
     }
   }
@@ -54,8 +54,8 @@ public final class Watchdog implements AutoCloseable {
     }
   }
 
-  private static Look look(Loop loop) {
-    return new Look(
+  private static Sample sample(Loop loop) {
+    return new Sample(
         loop.inStep() ? loop.steps() : -1,
         waits(loop.thread()),
         THREADS.getThreadCpuTime(loop.thread().threadId()));
@@ -68,13 +68,13 @@ public final class Watchdog implements AutoCloseable {
     };
   }
 
-  private void bark(Loop loop) {
+  private void reportBlocked(Loop loop) {
     StackTraceElement[] stack = loop.thread().getStackTrace();
     Throwable where = new Throwable("the step was here");
     where.setStackTrace(stack);
     loop.fail(
         "a step blocks: it takes longer than %s, at %s. Actors must not wait; use pipeToSelf or a timer"
-            .formatted(limit, Culprit.of(stack)),
+            .formatted(limit, CallerFrame.of(stack)),
         where);
     loop.thread().interrupt();
   }

@@ -51,9 +51,10 @@
  * two JVMs and compare {@code trace().hash()}.
  *
  * <p><b>Classes.</b> {@link dev.troupe.simulation.guard.Guard} installs a class file transformer.
- * {@code CallSites} rewrites calls according to {@code Replacement} and {@code Refused}. {@link
- * dev.troupe.simulation.guard.Ambient} and {@link dev.troupe.simulation.guard.Linked} implement the
- * replacements, and {@link dev.troupe.simulation.guard.Watchdog} detects blocked steps.
+ * {@code CallSites} rewrites calls according to {@code Replacement} and {@code ForbiddenCalls}.
+ * {@link dev.troupe.simulation.guard.Ambient} and {@link
+ * dev.troupe.simulation.guard.OrderedCollections} implement the replacements, and {@link
+ * dev.troupe.simulation.guard.Watchdog} detects blocked steps.
  */
 @API(status = API.Status.INTERNAL)
 package dev.troupe.simulation.guard;

@@ -33,7 +33,7 @@ final class Alarms {
 
   Alarm add(long nanos, Task task) {
     if (size == times.length) {
-      makeRoom();
+      ensureCapacity();
     }
     Alarm alarm = new Alarm(this, task);
     up(size++, nanos, set++, alarm);
@@ -79,7 +79,7 @@ final class Alarms {
   }
 
   /** Most timeouts are cancelled long before they are due, and must not accumulate. */
-  private void makeRoom() {
+  private void ensureCapacity() {
     if (cancelled > size / 2) {
       sweep();
     } else {

@@ -21,7 +21,7 @@ public final class Loop {
   /** The wall-clock time at which every run starts: 2025-01-01T00:00:00Z. */
   public static final long EPOCH_MILLIS = 1_735_689_600_000L;
 
-  private static final long MOST_STEPS_AT_ONCE = 2_000_000;
+  private static final long MAX_STEPS_AT_ONCE = 2_000_000;
   private static final ThreadLocal<Loop> RUNNING = new ThreadLocal<>();
 
   private final Thread thread = Thread.currentThread();
@@ -120,7 +120,7 @@ public final class Loop {
     StackTraceElement[] stack = Thread.currentThread().getStackTrace();
     fail(
         "%s came from thread '%s', at %s: the seed does not control other threads. Use the node's own"
-                .formatted(what, Thread.currentThread().getName(), Culprit.of(stack))
+                .formatted(what, Thread.currentThread().getName(), CallerFrame.of(stack))
             + " actors and dispatchers instead",
         new Throwable("the foreign thread was here"));
     return false;
@@ -262,11 +262,11 @@ public final class Loop {
   }
 
   private void take(Task task) {
-    if (++stepsNow > MOST_STEPS_AT_ONCE) {
+    if (++stepsNow > MAX_STEPS_AT_ONCE) {
       fail(
           "no time passes, probably an endless exchange of messages: more than %d steps at %.6f s; the latest is %s of %s at %s"
               .formatted(
-                  MOST_STEPS_AT_ONCE, now / 1e9, task.kind(), task.subject(), task.host().name()),
+                  MAX_STEPS_AT_ONCE, now / 1e9, task.kind(), task.subject(), task.host().name()),
           null);
       return;
     }

@@ -33,23 +33,23 @@ final class TraceDigest {
 
   /** Adds the text of the next label. */
   void define(String text) {
-    makeRoom();
+    ensureCapacity();
     buffer.putLong(DEFINITION);
     plain(text);
   }
 
   /** Adds the fixed part of an entry. Two texts must follow. */
   void begin(long nanos, int kind, int what) {
-    makeRoom();
+    ensureCapacity();
     buffer.putLong(nanos).putInt(kind).putInt(what);
   }
 
   void text(CharSequence text) {
     if (text instanceof Label label) {
-      makeRoom();
+      ensureCapacity();
       buffer.putInt(label.number());
     } else {
-      makeRoom();
+      ensureCapacity();
       buffer.putInt(PLAIN_TEXT);
       plain(text.toString());
     }
@@ -68,7 +68,7 @@ final class TraceDigest {
     }
   }
 
-  private void makeRoom() {
+  private void ensureCapacity() {
     if (buffer.remaining() < LONGEST_RECORD) {
       drain();
     }

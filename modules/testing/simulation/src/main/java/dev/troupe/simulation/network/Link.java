@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /** One direction between two nodes. A run can have millions, so it is kept small. */
-final class Link extends Label implements Way {
+final class Link extends Label implements Route {
 
   private final Network network;
   private final Loop loop;
@@ -27,7 +27,7 @@ final class Link extends Label implements Way {
   private long openSince;
   private int cuts;
   private boolean held;
-  private Deque<Parcel> kept; // null when empty, since most links are never held
+  private Deque<Packet> queued; // null when empty, since most links are never held
   private Set<Cut> cutBy; // null when empty, since most links are never cut
 
   Link(Network network, Loop loop, NodeId from, NodeId to, RandomGenerator random, String name) {
@@ -51,31 +51,31 @@ final class Link extends Label implements Way {
 
   /** Sends a message and notifies the network's observer. */
   @Override
-  public void accept(Parcel parcel) {
-    send(network.observed(from, to, parcel));
+  public void accept(Packet packet) {
+    send(network.observed(from, to, packet));
   }
 
-  private void send(Parcel parcel) {
+  private void send(Packet packet) {
     // Always consume the random numbers, so that a cut does not change the fate of later messages.
     boolean lost = random.nextDouble() < settings.loss();
     boolean twice = random.nextDouble() < settings.duplication();
     long latency = settings.latency().nanos(random);
     boolean cut = cutBy != null;
-    if (held || cut && parcel.reliable()) {
-      keep(parcel);
-    } else if (cut || lost && !parcel.reliable()) {
-      note("lost", parcel);
+    if (held || cut && packet.reliable()) {
+      enqueue(packet);
+    } else if (cut || lost && !packet.reliable()) {
+      note("lost", packet);
     } else {
-      fly(parcel, latency);
+      transmit(packet, latency);
       if (twice) {
-        fly(parcel, latency);
+        transmit(packet, latency);
       }
     }
   }
 
   @Override
   public int waiting() {
-    return kept == null ? 0 : kept.size();
+    return queued == null ? 0 : queued.size();
   }
 
   @Override
@@ -83,50 +83,50 @@ final class Link extends Label implements Way {
     return !held && cutBy == null;
   }
 
-  private void keep(Parcel parcel) {
-    if (kept == null) {
-      kept = new ArrayDeque<>();
+  private void enqueue(Packet packet) {
+    if (queued == null) {
+      queued = new ArrayDeque<>();
     }
-    kept.add(parcel);
+    queued.add(packet);
   }
 
-  private void fly(Parcel parcel, long latency) {
+  private void transmit(Packet packet, long latency) {
     long at = loop.nanos() + latency;
     if (!settings.reordering()) {
       at = Math.max(at, newestArrival + 1);
       newestArrival = at;
     }
     int cutsAtStart = cuts;
-    loop.at(at, new Task(network.world(), "link", this, () -> land(parcel, cutsAtStart)));
+    loop.at(at, new Task(network.world(), "link", this, () -> deliver(packet, cutsAtStart)));
   }
 
-  private void land(Parcel parcel, int cutsAtStart) {
+  private void deliver(Packet packet, int cutsAtStart) {
     if (cuts != cutsAtStart) {
-      if (parcel.reliable()) {
-        send(parcel);
+      if (packet.reliable()) {
+        send(packet);
       } else {
-        note("lost", parcel);
+        note("lost", packet);
       }
       return;
     }
     if (newestReceiver == null || !newestReceiver.alive()) {
       connect();
     }
-    note(newestReceiver == null ? "nobody" : "arrived", parcel);
+    note(newestReceiver == null ? "nobody" : "arrived", packet);
     if (newestReceiver != null) {
       // The lane keeps the order of messages that waited for a paused receiver.
-      arrivals.submit(new Task(newestReceiver, "receive", parcel.what(), parcel.delivery()));
+      arrivals.submit(new Task(newestReceiver, "receive", packet.what(), packet.delivery()));
     }
   }
 
   /** Each incarnation of the receiver gets a new connection. */
   private void connect() {
-    newestReceiver = network.life(to).orElse(null);
+    newestReceiver = network.incarnation(to).orElse(null);
     arrivals = new Lane(loop);
   }
 
-  private void note(String kind, Parcel parcel) {
-    loop.note(kind, parcel.what(), this);
+  private void note(String kind, Packet packet) {
+    loop.note(kind, packet.what(), this);
   }
 
   /** Returns since when the link has been open, or {@link Long#MAX_VALUE} if it is not. */
@@ -173,9 +173,9 @@ final class Link extends Label implements Way {
   private void open() {
     openSince = loop.nanos();
     loop.note("link", "opened", this);
-    int waiting = kept == null ? 0 : kept.size();
+    int waiting = queued == null ? 0 : queued.size();
     for (int i = 0; i < waiting; i++) {
-      send(kept.remove());
+      send(queued.remove());
     }
   }
 }

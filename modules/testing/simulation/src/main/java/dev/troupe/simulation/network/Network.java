@@ -29,14 +29,14 @@ public final class Network {
   private final Host world;
   private final Seeds seeds;
   private final LinkSettings usual;
-  private final Function<NodeId, Optional<? extends Host>> lives;
+  private final Function<NodeId, Optional<? extends Host>> incarnations;
   private final Map<NodeId, Map<NodeId, Link>> links = new LinkedHashMap<>();
   private BiConsumer<NodeId, NodeId> beforeSilence = (from, to) -> {};
   private MessageObserver observer; // null if there is none, which costs nothing
 
   /**
    * @param usual the initial settings of every link
-   * @param lives returns a node's current incarnation, if it is up
+   * @param incarnations returns a node's current incarnation, if it is up
    */
   @API(status = API.Status.INTERNAL)
   public Network(
@@ -45,25 +45,25 @@ public final class Network {
       Seeds seeds,
       LinkSettings usual,
       Collection<NodeId> nodes,
-      Function<NodeId, Optional<? extends Host>> lives) {
+      Function<NodeId, Optional<? extends Host>> incarnations) {
     this.loop = loop;
     this.world = world;
     this.seeds = seeds;
     this.usual = usual;
-    this.lives = lives;
+    this.incarnations = incarnations;
     nodes.forEach(node -> links.put(node, new LinkedHashMap<>()));
   }
 
   /** Returns a link, for callers that send on it often. */
   @API(status = API.Status.INTERNAL)
-  public Way way(NodeId from, NodeId to) {
+  public Route route(NodeId from, NodeId to) {
     return link(from, to);
   }
 
   /** Sends a message. */
   @API(status = API.Status.INTERNAL)
-  public void send(NodeId from, NodeId to, Parcel parcel) {
-    link(from, to).accept(parcel);
+  public void send(NodeId from, NodeId to, Packet packet) {
+    link(from, to).accept(packet);
   }
 
   /** Sets the observer of all further messages. Pekko's system messages are not shown to it. */
@@ -71,14 +71,14 @@ public final class Network {
     observer = by;
   }
 
-  Parcel observed(NodeId from, NodeId to, Parcel parcel) {
-    if (observer == null || parcel.reliable()) {
-      return parcel;
+  Packet observed(NodeId from, NodeId to, Packet packet) {
+    if (observer == null || packet.reliable()) {
+      return packet;
     }
-    Runnable arrived = observer.sent(from, to, parcel.what());
-    Runnable delivery = parcel.delivery();
-    return new Parcel(
-        parcel.what(),
+    Runnable arrived = observer.sent(from, to, packet.what());
+    Runnable delivery = packet.delivery();
+    return new Packet(
+        packet.what(),
         false,
         () -> {
           arrived.run();
@@ -197,7 +197,7 @@ public final class Network {
     return usual;
   }
 
-  Optional<? extends Host> life(NodeId node) {
-    return lives.apply(node);
+  Optional<? extends Host> incarnation(NodeId node) {
+    return incarnations.apply(node);
   }
 }

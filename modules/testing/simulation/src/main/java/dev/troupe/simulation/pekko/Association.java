@@ -2,7 +2,7 @@ package dev.troupe.simulation.pekko;
 
 import dev.troupe.simulation.kernel.Alarm;
 import dev.troupe.simulation.kernel.Task;
-import dev.troupe.simulation.network.Way;
+import dev.troupe.simulation.network.Route;
 import org.apache.pekko.remote.UniqueAddress;
 
 /**
@@ -12,24 +12,24 @@ import org.apache.pekko.remote.UniqueAddress;
 final class Association {
 
   private final ClusterRemoting own;
-  private final Life life;
+  private final Incarnation incarnation;
   private final String host;
-  private final Way way;
+  private final Route route;
   private UniqueAddress peer;
   private long newest = -1;
   private int queued;
   private int undelivered;
   private Alarm givingUp; // null while no system message is in flight
 
-  Association(ClusterRemoting own, Life life, String host) {
+  Association(ClusterRemoting own, Incarnation incarnation, String host) {
     this.own = own;
-    this.life = life;
+    this.incarnation = incarnation;
     this.host = host;
-    this.way = life.node().way(host);
+    this.route = incarnation.node().route(host);
   }
 
-  Way way() {
-    return way;
+  Route route() {
+    return route;
   }
 
   /** Returns the latest known incarnation of the host, or {@code null}. */
@@ -37,17 +37,17 @@ final class Association {
     return peer;
   }
 
-  void heardOf(UniqueAddress newest) {
+  void observed(UniqueAddress newest) {
     if (!newest.equals(peer)) {
       peer = newest;
-      forget();
+      reset();
     }
   }
 
   /** Abandons the system messages in flight. */
-  void forget() {
+  void reset() {
     undelivered = 0;
-    rest();
+    cancelGiveUp();
   }
 
   /**
@@ -56,12 +56,12 @@ final class Association {
    * @return false if the queue is full
    */
   boolean offer(int size) {
-    long now = life.loop().nanos();
+    long now = incarnation.loop().nanos();
     if (now > newest) {
       newest = now;
       queued = 0;
     }
-    return Math.max(queued++, way.waiting()) < size;
+    return Math.max(queued++, route.waiting()) < size;
   }
 
   /**
@@ -75,18 +75,19 @@ final class Association {
     }
     undelivered++;
     if (givingUp == null) {
-      await();
+      scheduleGiveUp();
     }
     return true;
   }
 
-  private void await() {
+  private void scheduleGiveUp() {
     long nanos = own.settings().GiveUpSystemMessageAfter().toNanos();
     givingUp =
-        life.loop()
+        incarnation
+            .loop()
             .at(
-                life.loop().nanos() + life.toLoopNanos(nanos),
-                new Task(life, "timer", "system message", this::giveUp));
+                incarnation.loop().nanos() + incarnation.toLoopNanos(nanos),
+                new Task(incarnation, "timer", "system message", this::giveUp));
   }
 
   /**
@@ -95,15 +96,15 @@ final class Association {
    */
   void delivered() {
     undelivered = Math.max(0, undelivered - 1);
-    if (own.hears(host)) {
-      rest();
+    if (own.receivesFrom(host)) {
+      cancelGiveUp();
       if (undelivered > 0) {
-        await();
+        scheduleGiveUp();
       }
     }
   }
 
-  private void rest() {
+  private void cancelGiveUp() {
     if (givingUp != null) {
       givingUp.cancel();
       givingUp = null;
@@ -112,7 +113,7 @@ final class Association {
 
   private void giveUp() {
     givingUp = null;
-    if (undelivered > 0 || !own.hears(host)) {
+    if (undelivered > 0 || !own.receivesFrom(host)) {
       own.quarantine(peer);
     }
   }

@@ -2,7 +2,7 @@ package dev.troupe.simulation.pekko;
 
 import dev.troupe.simulation.kernel.Loop;
 import dev.troupe.simulation.kernel.Names;
-import dev.troupe.simulation.network.Parcel;
+import dev.troupe.simulation.network.Packet;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -52,7 +52,7 @@ public final class ClusterRemoting extends RemoteTransport implements Remoting {
 
   private static final String SETTINGS = "pekko.remote.artery.advanced.";
 
-  private final Life life;
+  private final Incarnation incarnation;
   private final Address address;
   private final UniqueAddress self;
   private final Map<String, Association> associations = new TreeMap<>(); // by host
@@ -60,12 +60,14 @@ public final class ClusterRemoting extends RemoteTransport implements Remoting {
 
   private MessageDispatcher dispatcher;
 
-  private ClusterRemoting(ExtendedActorSystem system, RemoteActorRefProvider provider, Life life) {
+  private ClusterRemoting(
+      ExtendedActorSystem system, RemoteActorRefProvider provider, Incarnation incarnation) {
     super(system, provider);
-    this.life = life;
-    this.address = Address.apply("pekko", system.name(), life.host(), SimulatedProvider.PORT);
+    this.incarnation = incarnation;
+    this.address =
+        Address.apply("pekko", system.name(), incarnation.host(), SimulatedProvider.PORT);
     this.self = new UniqueAddress(address, system.uid());
-    life.joins(system, this);
+    incarnation.attach(system, this);
   }
 
   /** Called by Pekko instead of Artery's constructor; see {@code CallSites}. */
@@ -74,7 +76,7 @@ public final class ClusterRemoting extends RemoteTransport implements Remoting {
     Loop loop = Loop.running();
     return loop == null
         ? new ArteryTcpTransport(system, provider, isEncrypted)
-        : new ClusterRemoting(system, provider, (Life) loop.host());
+        : new ClusterRemoting(system, provider, (Incarnation) loop.host());
   }
 
   /** Disables Pekko's cache of resolved references, which would double a node's memory. */
@@ -85,13 +87,13 @@ public final class ClusterRemoting extends RemoteTransport implements Remoting {
   /** Called by Pekko in the absence of that cache. Nodes share their parsed actor paths. */
   public static ActorRef resolve(RemoteActorRefProvider provider, String path) {
     return provider.transport() instanceof ClusterRemoting own && path.contains("@")
-        ? own.resolve(own.life.node().commons().targets().of(path))
+        ? own.resolve(own.incarnation.node().sharedState().targets().of(path))
         : provider.internalResolveActorRef(path);
   }
 
   private ActorRef resolve(Target actor) {
     return actor.path().address().equals(address)
-        ? actor.in(life)
+        ? actor.in(incarnation)
         : provider().resolveActorRef(actor.path());
   }
 
@@ -106,7 +108,7 @@ public final class ClusterRemoting extends RemoteTransport implements Remoting {
     associations.forEach(
         (host, association) -> {
           if (association.peer() != null) {
-            say(host, "ActorSystemTerminating", to -> to.ends(self));
+            sendControl(host, "ActorSystemTerminating", to -> to.ends(self));
           }
         });
     return Future.successful(Done$.MODULE$);
@@ -136,10 +138,11 @@ public final class ClusterRemoting extends RemoteTransport implements Remoting {
   @Override
   public void send(Object message, ActorRef sender, RemoteActorRef recipient) {
     if (message instanceof DaemonMsgCreate) {
-      life.loop()
+      incarnation
+          .loop()
           .fail(
               "%s deploys an actor on another node, %s: that is not simulated. Start it there"
-                  .formatted(life.name(), recipient.path()),
+                  .formatted(incarnation.name(), recipient.path()),
               new Throwable("it was deployed here"));
       return;
     }
@@ -147,13 +150,14 @@ public final class ClusterRemoting extends RemoteTransport implements Remoting {
     boolean isCutOff = quarantined.contains(there.peer());
     if ((message instanceof ActorSelectionMessage || !isCutOff)
         && fits(message, recipient, there)) {
-      Target target = life.node().commons().targets().of(recipient.path().toSerializationFormat());
-      life.sendAcross(target, there.way(), message, sender);
+      Target target =
+          incarnation.node().sharedState().targets().of(recipient.path().toSerializationFormat());
+      incarnation.sendAcross(target, there.route(), message, sender);
     }
   }
 
   private Association association(String host) {
-    return associations.computeIfAbsent(host, it -> new Association(this, life, it));
+    return associations.computeIfAbsent(host, it -> new Association(this, incarnation, it));
   }
 
   /**
@@ -186,7 +190,7 @@ public final class ClusterRemoting extends RemoteTransport implements Remoting {
   }
 
   private void drop(Object message, RemoteActorRef recipient, String full) {
-    life.loop().note("dropped", Names.of(message), recipient.path().address().host().get());
+    incarnation.loop().note("dropped", Names.of(message), recipient.path().address().host().get());
     system()
         .eventStream()
         .publish(
@@ -194,29 +198,30 @@ public final class ClusterRemoting extends RemoteTransport implements Remoting {
   }
 
   @Override
-  public void deliver(Life from, InternalActorRef receiver, Object message, ActorRef sender) {
+  public void deliver(
+      Incarnation from, InternalActorRef receiver, Object message, ActorRef sender) {
     var there = (ClusterRemoting) from.remoting();
     if (message instanceof SystemMessage) {
       if (there.quarantined.contains(self)) {
         return; // quarantined in the meantime
       }
-      there.association(life.host()).delivered();
+      there.association(incarnation.host()).delivered();
     }
     if (!quarantined.contains(there.self)) {
-      association(from.host()).heardOf(there.self);
+      association(from.host()).observed(there.self);
       dispatcher.dispatch(
           InboundEnvelope$.MODULE$.apply(receiver, message, sender, there.self.uid(), null));
     } else if (!isHeartbeat(message)) {
-      say(from.host(), "Quarantined", to -> to.isCutOffBy(self, there.self));
+      sendControl(from.host(), "Quarantined", to -> to.isCutOffBy(self, there.self));
     }
   }
 
   /** Returns whether messages from that host arrive here. */
-  boolean hears(String host) {
-    Life there = life.node().lifeOf(host);
+  boolean receivesFrom(String host) {
+    Incarnation there = incarnation.node().incarnationOf(host);
     return there != null
         && there.remoting() instanceof ClusterRemoting other
-        && other.association(life.host()).way().isOpen();
+        && other.association(incarnation.host()).route().isOpen();
   }
 
   ArterySettings.Advanced$ settings() {
@@ -230,14 +235,16 @@ public final class ClusterRemoting extends RemoteTransport implements Remoting {
   }
 
   /** Sends a control message between transports. It is lost if the link is cut. */
-  private void say(String host, String what, Consumer<ClusterRemoting> word) {
+  private void sendControl(String host, String what, Consumer<ClusterRemoting> action) {
     association(host)
-        .way()
+        .route()
         .accept(
-            new Parcel(
+            new Packet(
                 what,
                 false,
-                () -> word.accept((ClusterRemoting) ((Life) life.loop().host()).remoting())));
+                () ->
+                    action.accept(
+                        (ClusterRemoting) ((Incarnation) incarnation.loop().host()).remoting())));
   }
 
   @Override
@@ -252,9 +259,9 @@ public final class ClusterRemoting extends RemoteTransport implements Remoting {
   void quarantine(UniqueAddress peer) {
     if (peer != null && quarantined.add(peer)) {
       String host = peer.address().host().get();
-      association(host).forget();
+      association(host).reset();
       system().eventStream().publish(new QuarantinedEvent(peer));
-      say(host, "Quarantined", to -> to.isCutOffBy(self, peer));
+      sendControl(host, "Quarantined", to -> to.isCutOffBy(self, peer));
     }
   }
 

@@ -23,30 +23,30 @@ final class Codec {
       Serialization$.MODULE$.currentTransportInformation();
 
   /** A message in transit between nodes. */
-  sealed interface Crossing {
+  sealed interface InTransit {
 
     /** Returns the serialized size, or 0 if the message was not serialized. */
     default int length() {
       return switch (this) {
-        case Written(byte[] bytes, Form form) -> bytes.length;
+        case Written(byte[] bytes, JacksonCodec jackson) -> bytes.length;
         case Encoded(byte[] bytes, int serializer, String manifest) -> bytes.length;
-        case Shown shown -> 0;
+        case Unserialized unserialized -> 0;
       };
     }
 
     /** Serialized by a shared Jackson serializer. */
-    record Written(byte[] bytes, Form form) implements Crossing {}
+    record Written(byte[] bytes, JacksonCodec jackson) implements InTransit {}
 
     /** Serialized for the receiver's own serializer with this id. */
-    record Encoded(byte[] bytes, int serializerId, String manifest) implements Crossing {}
+    record Encoded(byte[] bytes, int serializerId, String manifest) implements InTransit {}
 
     /** Not serialized; its actor references belong to the sending incarnation. */
-    record Shown(Object message, Life from) implements Crossing {}
+    record Unserialized(Object message, Incarnation from) implements InTransit {}
   }
 
   private final Messages messages;
   private final boolean checksSize;
-  private final Map<Class<?>, Form> forms = new HashMap<>(); // never iterated
+  private final Map<Class<?>, JacksonCodec> jacksonCodecs = new HashMap<>(); // never iterated
 
   Codec(Messages messages, boolean checksSize) {
     this.checksSize = checksSize;
@@ -56,52 +56,55 @@ final class Codec {
   /**
    * @throws Exception any exception of the serializer, declared or not
    */
-  Crossing encode(Object message, Life sender) throws Exception {
+  InTransit encode(Object message, Incarnation sender) throws Exception {
     return messages == Messages.COPIED
             && Copies.areKnownOf(message)
             && !(checksSize && SizeEstimate.mayExceedAFrame(message))
-        ? new Crossing.Shown(message, sender)
+        ? new InTransit.Unserialized(message, sender)
         : written(message, sender);
   }
 
   /**
    * @throws Exception any exception of the serializer, declared or not
    */
-  Object decode(Crossing message, Life receiver) throws Exception {
+  Object decode(InTransit message, Incarnation receiver) throws Exception {
     return switch (message) {
-      case Crossing.Written(byte[] bytes, Form form) when !form.isBound() -> form.read(bytes);
-      case Crossing.Written(byte[] bytes, Form form) -> as(receiver, () -> form.read(bytes));
-      case Crossing.Encoded(byte[] bytes, int serializer, String manifest) ->
+      case InTransit.Written(byte[] bytes, JacksonCodec jackson) when !jackson.isBound() ->
+          jackson.read(bytes);
+      case InTransit.Written(byte[] bytes, JacksonCodec jackson) ->
+          as(receiver, () -> jackson.read(bytes));
+      case InTransit.Encoded(byte[] bytes, int serializer, String manifest) ->
           receiver.serialization().deserialize(bytes, serializer, manifest).get();
-      case Crossing.Shown(Object shown, Life from) ->
-          Copies.of(shown, reference -> receiver.translate(reference, from));
+      case InTransit.Unserialized(Object unserialized, Incarnation from) ->
+          Copies.of(unserialized, reference -> receiver.translate(reference, from));
     };
   }
 
-  private Crossing written(Object message, Life sender) throws Exception {
-    Form known = forms.get(message.getClass());
+  private InTransit written(Object message, Incarnation sender) throws Exception {
+    JacksonCodec known = jacksonCodecs.get(message.getClass());
     if (known != null && !known.isBound()) {
-      return new Crossing.Written(known.write(message), known);
+      return new InTransit.Written(known.write(message), known);
     }
     return as(
         sender,
         () -> {
-          Form form = known == null ? formOf(message, sender.serialization()) : known;
-          return form == null
+          JacksonCodec jackson =
+              known == null ? jacksonCodecOf(message, sender.serialization()) : known;
+          return jackson == null
               ? encoded(message, sender.serialization())
-              : new Crossing.Written(form.write(message), form);
+              : new InTransit.Written(jackson.write(message), jackson);
         });
   }
 
-  private static Crossing encoded(Object message, Serialization own) {
+  private static InTransit encoded(Object message, Serialization own) {
     Serializer serializer = own.findSerializerFor(message);
     byte[] bytes = serializer.toBinary(message);
     String manifest = Serializers.manifestFor(serializer, message);
-    return new Crossing.Encoded(bytes, serializer.identifier(), manifest);
+    return new InTransit.Encoded(bytes, serializer.identifier(), manifest);
   }
 
   /** Runs with the node's transport information, which serializers need for actor references. */
-  private static <T> T as(Life node, Callable<T> work) throws Exception {
+  private static <T> T as(Incarnation node, Callable<T> work) throws Exception {
     Serialization.Information before = CURRENT.value();
     CURRENT.value_$eq(node.information());
     try {
@@ -111,11 +114,12 @@ final class Codec {
     }
   }
 
-  private Form formOf(Object message, Serialization own) throws NotSerializableException {
+  private JacksonCodec jacksonCodecOf(Object message, Serialization own)
+      throws NotSerializableException {
     if (own.serializerFor(message.getClass()) instanceof JacksonSerializer serializer) {
-      Form form = new Form(serializer, message, own);
-      forms.put(message.getClass(), form);
-      return form;
+      JacksonCodec jackson = new JacksonCodec(serializer, message, own);
+      jacksonCodecs.put(message.getClass(), jackson);
+      return jackson;
     }
     return null;
   }

@@ -39,46 +39,46 @@ final class Copies {
           LocalDateTime.class);
 
   /** Bounds the analysis of recursive records. */
-  private static final int DEEPEST = 8;
+  private static final int MAX_DEPTH = 8;
 
   private static final Set<Class<?>> LISTS = Set.of(List.of(1).getClass(), List.of().getClass());
 
   /** The result of analyzing a class. */
-  private sealed interface Form {
-    record Plain() implements Form {}
+  private sealed interface Shape {
+    record Plain() implements Shape {}
 
-    record Reference() implements Form {}
+    record Reference() implements Shape {}
 
-    record Elements() implements Form {}
+    record Elements() implements Shape {}
 
-    record Maybe() implements Form {}
+    record OptionalValue() implements Shape {}
 
-    record Parts(List<MethodHandle> getters, MethodHandle maker) implements Form {}
+    record Components(List<MethodHandle> getters, MethodHandle constructor) implements Shape {}
 
-    record Unknown() implements Form {}
+    record Unknown() implements Shape {}
   }
 
-  private static final ClassValue<Form> FORMS =
+  private static final ClassValue<Shape> SHAPES =
       new ClassValue<>() {
         @Override
-        protected Form computeValue(Class<?> type) {
-          return formOf(type);
+        protected Shape computeValue(Class<?> type) {
+          return shapeOf(type);
         }
       };
 
   private Copies() {}
 
-  private static Form formOf(Class<?> type) {
+  private static Shape shapeOf(Class<?> type) {
     if (isPlain(type, 0)) {
-      return new Form.Plain();
+      return new Shape.Plain();
     } else if (ActorRef.class.isAssignableFrom(type)) {
-      return new Form.Reference();
+      return new Shape.Reference();
     } else if (LISTS.contains(type)) {
-      return new Form.Elements();
+      return new Shape.Elements();
     } else if (type == Optional.class) {
-      return new Form.Maybe();
+      return new Shape.OptionalValue();
     }
-    return type.isRecord() ? partsOf(type) : new Form.Unknown();
+    return type.isRecord() ? partsOf(type) : new Shape.Unknown();
   }
 
   private static boolean isPlain(Class<?> type, int depth) {
@@ -87,13 +87,13 @@ final class Copies {
         || type == BigInteger.class
         || Enum.class.isAssignableFrom(type)
         || type.isRecord()
-            && depth < DEEPEST
+            && depth < MAX_DEPTH
             && Arrays.stream(type.getRecordComponents())
                 .map(RecordComponent::getType)
                 .allMatch(part -> isPlain(part, depth + 1));
   }
 
-  private static Form partsOf(Class<?> type) {
+  private static Shape partsOf(Class<?> type) {
     RecordComponent[] components = type.getRecordComponents();
     Class<?>[] types =
         Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
@@ -106,32 +106,32 @@ final class Copies {
                 .unreflect(components[i].getAccessor())
                 .asType(MethodType.methodType(Object.class, Object.class));
       }
-      MethodHandle maker =
+      MethodHandle constructor =
           lookup
               .findConstructor(type, MethodType.methodType(void.class, types))
               .asType(MethodType.genericMethodType(components.length))
               .asSpreader(Object[].class, components.length);
-      return new Form.Parts(List.of(getters), maker);
-    } catch (ReflectiveOperationException closedToUs) {
-      return new Form.Unknown(); // its module is not open, but a serializer may handle it
+      return new Shape.Components(List.of(getters), constructor);
+    } catch (ReflectiveOperationException inaccessible) {
+      return new Shape.Unknown(); // its module is not open, but a serializer may handle it
     }
   }
 
   /** Returns whether all instances of a class are immutable and hold no actor references. */
   static boolean arePlain(Class<?> type) {
-    return FORMS.get(type) instanceof Form.Plain;
+    return SHAPES.get(type) instanceof Shape.Plain;
   }
 
   /** Returns whether a value is known to be deeply immutable. */
   static boolean areKnownOf(Object value) {
     return value == null
-        || switch (FORMS.get(value.getClass())) {
-          case Form.Plain plain -> true;
-          case Form.Reference reference -> true;
-          case Form.Elements elements -> allKnown((List<?>) value);
-          case Form.Maybe maybe -> areKnownOf(((Optional<?>) value).orElse(null));
-          case Form.Parts parts -> partsKnown(parts, value);
-          case Form.Unknown unknown -> false;
+        || switch (SHAPES.get(value.getClass())) {
+          case Shape.Plain plain -> true;
+          case Shape.Reference reference -> true;
+          case Shape.Elements elements -> allKnown((List<?>) value);
+          case Shape.OptionalValue maybe -> areKnownOf(((Optional<?>) value).orElse(null));
+          case Shape.Components parts -> partsKnown(parts, value);
+          case Shape.Unknown unknown -> false;
         };
   }
 
@@ -146,7 +146,7 @@ final class Copies {
     return true;
   }
 
-  private static boolean partsKnown(Form.Parts parts, Object value) {
+  private static boolean partsKnown(Shape.Components parts, Object value) {
     for (var getter : parts.getters()) {
       if (!areKnownOf(get(getter, value))) {
         return false;
@@ -162,13 +162,13 @@ final class Copies {
     if (value == null) {
       return null;
     }
-    return switch (FORMS.get(value.getClass())) {
-      case Form.Plain plain -> value;
-      case Form.Reference reference -> references.apply((ActorRef<?>) value);
-      case Form.Elements elements -> elements((List<?>) value, references);
-      case Form.Maybe maybe -> ((Optional<?>) value).map(part -> of(part, references));
-      case Form.Parts parts -> made(parts, value, references);
-      case Form.Unknown unknown ->
+    return switch (SHAPES.get(value.getClass())) {
+      case Shape.Plain plain -> value;
+      case Shape.Reference reference -> references.apply((ActorRef<?>) value);
+      case Shape.Elements elements -> elements((List<?>) value, references);
+      case Shape.OptionalValue maybe -> ((Optional<?>) value).map(part -> of(part, references));
+      case Shape.Components parts -> copyOfRecord(parts, value, references);
+      case Shape.Unknown unknown ->
           throw new IllegalArgumentException(
               value.getClass().getName() + " is not known to be immutable: serialize it");
     };
@@ -185,7 +185,8 @@ final class Copies {
     return changed ? List.of(copied) : values;
   }
 
-  private static Object made(Form.Parts parts, Object value, UnaryOperator<ActorRef<?>> refs) {
+  private static Object copyOfRecord(
+      Shape.Components parts, Object value, UnaryOperator<ActorRef<?>> refs) {
     Object[] copied = new Object[parts.getters().size()];
     boolean changed = false;
     for (int i = 0; i < copied.length; i++) {
@@ -194,17 +195,17 @@ final class Copies {
       changed |= copied[i] != part;
     }
     try {
-      return changed ? parts.maker().invoke(copied) : value;
-    } catch (Throwable refused) {
-      throw new IllegalStateException("a copy of " + value + " cannot be made", refused);
+      return changed ? parts.constructor().invoke(copied) : value;
+    } catch (Throwable failure) {
+      throw new IllegalStateException("a copy of " + value + " cannot be made", failure);
     }
   }
 
   private static Object get(MethodHandle getter, Object value) {
     try {
       return getter.invoke(value);
-    } catch (Throwable refused) {
-      throw new IllegalStateException("a component of " + value + " cannot be read", refused);
+    } catch (Throwable failure) {
+      throw new IllegalStateException("a component of " + value + " cannot be read", failure);
     }
   }
 }

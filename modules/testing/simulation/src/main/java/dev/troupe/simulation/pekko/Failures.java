@@ -1,6 +1,6 @@
 package dev.troupe.simulation.pekko;
 
-import dev.troupe.simulation.kernel.Culprit;
+import dev.troupe.simulation.kernel.CallerFrame;
 import dev.troupe.simulation.kernel.Loop;
 import java.util.HashSet;
 import java.util.List;
@@ -47,8 +47,8 @@ public final class Failures extends Logging.StandardOutLogger {
    */
   public static void ends(Throwable thrown) {
     Loop loop = Loop.running();
-    if (loop != null && loop.host() instanceof Life life) {
-      life.failures().newest = thrown;
+    if (loop != null && loop.host() instanceof Incarnation incarnation) {
+      incarnation.failures().newest = thrown;
     }
   }
 
@@ -104,7 +104,7 @@ public final class Failures extends Logging.StandardOutLogger {
                 actor,
                 node,
                 thrown,
-                Culprit.of(thrown.getStackTrace()),
+                CallerFrame.of(thrown.getStackTrace()),
                 thrown.getClass().getSimpleName()),
         thrown);
   }

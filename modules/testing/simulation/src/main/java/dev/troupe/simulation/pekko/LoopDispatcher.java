@@ -33,24 +33,24 @@ final class LoopDispatcher extends Dispatcher {
   private static final int ONE_MESSAGE_A_STEP = 1;
 
   /** Per-actor state: its cached path, and when its latest step ends. */
-  private static final class Station {
+  private static final class ActorState {
     private final Label path;
     private long busyUntil;
     private String spawnSite; // set while a WatchCheck is due
 
-    private Station(Label path) {
+    private ActorState(Label path) {
       this.path = path;
     }
   }
 
   private final Loop loop;
-  private final Life life;
+  private final Incarnation incarnation;
   private final Failures failures;
   private final Checks checks;
   private final Lane lane;
-  private final Map<ActorCell, Station> stations = new IdentityHashMap<>(4); // never iterated
-  private ActorCell newestCell;
-  private Station newestStation;
+  private final Map<ActorCell, ActorState> states = new IdentityHashMap<>(4); // never iterated
+  private ActorCell cachedCell;
+  private ActorState cachedState;
 
   LoopDispatcher(MessageDispatcherConfigurator configurator, String id, Loop loop, boolean serial) {
     super(
@@ -61,9 +61,9 @@ final class LoopDispatcher extends Dispatcher {
         new NoThreads(),
         FiniteDuration.apply(1, TimeUnit.SECONDS));
     this.loop = loop;
-    this.life = (Life) loop.host();
-    this.failures = life.failures();
-    this.checks = life.node().commons().checks();
+    this.incarnation = (Incarnation) loop.host();
+    this.failures = incarnation.failures();
+    this.checks = incarnation.node().sharedState().checks();
     this.lane = serial ? new Lane(loop) : null;
   }
 
@@ -71,9 +71,9 @@ final class LoopDispatcher extends Dispatcher {
   public void dispatch(ActorCell receiver, Envelope message) {
     String what = Names.of(message.message());
     if (mayWork(what) && !isNeedless(message.message())) {
-      loop.note("message", what, stationOf(receiver).path);
+      loop.note("message", what, stateOf(receiver).path);
       if (checks.readBack()) {
-        ReadBackCheck.inspect(life, message.message());
+        ReadBackCheck.inspect(incarnation, message.message());
       }
       super.dispatch(receiver, message);
     }
@@ -95,7 +95,7 @@ final class LoopDispatcher extends Dispatcher {
           && isSystemActor(spawn.child().path())) {
         // Its cell is created in a later step of the guardian, when the spawning line is unknown.
         WatchCheck.systemSpawnSite()
-            .ifPresent(site -> life.systemSpawnSites().put(spawn.child(), site));
+            .ifPresent(site -> incarnation.systemSpawnSites().put(spawn.child(), site));
       }
       super.systemDispatch(receiver, message);
     }
@@ -111,7 +111,7 @@ final class LoopDispatcher extends Dispatcher {
 
   @Override
   public void executeTask(TaskInvocation task) {
-    Task step = new Task(life, "task", Names.of(task.runnable()), task);
+    Task step = new Task(incarnation, "task", Names.of(task.runnable()), task);
     if (lane == null) {
       loop.submit(step);
     } else {
@@ -126,40 +126,40 @@ final class LoopDispatcher extends Dispatcher {
         || !mailbox.setAsScheduled()) {
       return false;
     }
-    Station station = stationOf(mailbox.actor());
-    Task step = step(mailbox, station);
-    if (station.busyUntil > loop.nanos()) {
-      loop.at(station.busyUntil, step);
+    ActorState state = stateOf(mailbox.actor());
+    Task step = step(mailbox, state);
+    if (state.busyUntil > loop.nanos()) {
+      loop.at(state.busyUntil, step);
     } else {
       loop.submit(step);
     }
     return true;
   }
 
-  private Task step(Mailbox mailbox, Station station) {
+  private Task step(Mailbox mailbox, ActorState state) {
     return new Task(
-        life,
+        incarnation,
         "actor",
-        station.path,
+        state.path,
         () -> {
           mailbox.run();
           failures.after(mailbox.actor().self());
-          station.busyUntil = loop.nanos();
-          if (station.spawnSite != null) {
-            WatchCheck.verify(life, mailbox.actor(), station.spawnSite);
-            station.spawnSite = null;
+          state.busyUntil = loop.nanos();
+          if (state.spawnSite != null) {
+            WatchCheck.verify(incarnation, mailbox.actor(), state.spawnSite);
+            state.spawnSite = null;
           }
         });
   }
 
-  private Station stationOf(ActorCell cell) {
-    if (cell == newestCell) { // a message is usually followed by scheduling its receiver
-      return newestStation;
+  private ActorState stateOf(ActorCell cell) {
+    if (cell == cachedCell) { // a message is usually followed by scheduling its receiver
+      return cachedState;
     }
-    Station known = stations.get(cell);
-    newestStation = known == null ? new Station(pathOf(cell)) : known;
-    newestCell = cell;
-    return newestStation;
+    ActorState known = states.get(cell);
+    cachedState = known == null ? new ActorState(pathOf(cell)) : known;
+    cachedCell = cell;
+    return cachedState;
   }
 
   private Label pathOf(ActorCell cell) {
@@ -167,25 +167,25 @@ final class LoopDispatcher extends Dispatcher {
   }
 
   private boolean mayWork(String what) {
-    return loop.admit(what) && life.alive();
+    return loop.admit(what) && incarnation.alive();
   }
 
   @Override
   public void register(ActorCell actor) {
-    var station = new Station(pathOf(actor));
+    var state = new ActorState(pathOf(actor));
     if (checks.childrenWatched()) {
-      station.spawnSite = spawnSiteOf(actor.self());
+      state.spawnSite = spawnSiteOf(actor.self());
     }
-    stations.put(actor, station);
-    newestCell = null;
-    life.node().commons().places().began(life, actor.self().path());
+    states.put(actor, state);
+    cachedCell = null;
+    incarnation.node().sharedState().locations().began(incarnation, actor.self().path());
     super.register(actor);
   }
 
   private String spawnSiteOf(ActorRef actor) {
     ActorPath path = actor.path();
     if (isSystemActor(path)) {
-      return life.systemSpawnSites().remove(actor);
+      return incarnation.systemSpawnSites().remove(actor);
     }
     boolean isGuardian = path.parent().equals(path.root());
     return isGuardian ? null : WatchCheck.childSpawnSite().orElse(null);
@@ -197,9 +197,9 @@ final class LoopDispatcher extends Dispatcher {
 
   @Override
   public void unregister(ActorCell actor) {
-    stations.remove(actor);
-    newestCell = null;
-    life.node().commons().places().ended(life, actor.self().path());
+    states.remove(actor);
+    cachedCell = null;
+    incarnation.node().sharedState().locations().ended(incarnation, actor.self().path());
     super.unregister(actor);
   }
 

@@ -18,7 +18,7 @@ public final class LoopDispatcherConfigurator extends MessageDispatcherConfigura
 
   /** Called by Pekko. */
   public LoopDispatcherConfigurator(Config config, DispatcherPrerequisites prerequisites) {
-    super(((Life) Loop.running().host()).node().commons().shared(config), prerequisites);
+    super(((Incarnation) Loop.running().host()).node().sharedState().shared(config), prerequisites);
     dispatcher =
         new LoopDispatcher(
             this,

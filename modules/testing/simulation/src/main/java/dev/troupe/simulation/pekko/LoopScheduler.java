@@ -29,7 +29,7 @@ public final class LoopScheduler extends AbstractScheduler implements Closeable 
 
   /** Called by Pekko in a step of the starting node. */
   public LoopScheduler(Config config, LoggingAdapter log, ThreadFactory threads) {
-    boolean isChecked = ((Life) host).node().commons().checks().timerLimit();
+    boolean isChecked = ((Incarnation) host).node().sharedState().checks().timerLimit();
     tickNanos = isChecked ? config.getDuration("pekko.scheduler.tick-duration").toNanos() : 0;
   }
 
@@ -101,10 +101,10 @@ public final class LoopScheduler extends AbstractScheduler implements Closeable 
       long at = loop.nanos() + host.toLoopNanos(Math.max(0, delay));
       alarm =
           loop.at(
-              at < 0 ? Long.MAX_VALUE : at, new Task(host, "timer", Names.of(body), this::ring));
+              at < 0 ? Long.MAX_VALUE : at, new Task(host, "timer", Names.of(body), this::fire));
     }
 
-    private void ring() {
+    private void fire() {
       if (closed || cancelled) {
         return;
       }

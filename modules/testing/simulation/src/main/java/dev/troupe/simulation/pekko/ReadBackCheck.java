@@ -25,7 +25,7 @@ public final class ReadBackCheck {
   private ReadBackCheck() {}
 
   /** Checks a message if it asks a journal or a snapshot store to write. */
-  static void inspect(Life node, Object message) {
+  static void inspect(Incarnation node, Object message) {
     if (message instanceof JournalProtocol.WriteMessages request) {
       for (var envelope : CollectionConverters.asJava(request.messages())) {
         if (envelope instanceof AtomicWrite write) {
@@ -62,13 +62,13 @@ public final class ReadBackCheck {
     Loop loop = Loop.running();
     if (loop != null
         && state != null
-        && loop.host() instanceof Life node
-        && node.node().commons().checks().readBack()) {
+        && loop.host() instanceof Incarnation node
+        && node.node().sharedState().checks().readBack()) {
       check(node, "a durable state", id, state);
     }
   }
 
-  private static void check(Life node, String kind, String persistenceId, Object written) {
+  private static void check(Incarnation node, String kind, String persistenceId, Object written) {
     Serialization serialization = node.serialization();
     Try<byte[]> bytes = serialization.serialize(written);
     if (bytes.isFailure()) {
@@ -101,7 +101,7 @@ public final class ReadBackCheck {
   }
 
   private static void fail(
-      Life node, String kind, String id, Object written, String problem, Throwable cause) {
+      Incarnation node, String kind, String id, Object written, String problem, Throwable cause) {
     node.loop()
         .fail(
             "%s of class %s, written by '%s' on %s, %s. The actor could not recover from it"

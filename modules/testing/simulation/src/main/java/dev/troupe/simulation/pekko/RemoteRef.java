@@ -1,6 +1,6 @@
 package dev.troupe.simulation.pekko;
 
-import dev.troupe.simulation.network.Parcel;
+import dev.troupe.simulation.network.Packet;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.ActorRef;
@@ -16,15 +16,15 @@ final class RemoteRef extends InternalActorRef implements ActorRefScope {
 
   private static final long serialVersionUID = 1;
 
-  private final transient Life life;
+  private final transient Incarnation incarnation;
   private final transient Target target;
-  private transient Consumer<Parcel> way;
+  private transient Consumer<Packet> route;
 
   /**
-   * @param life the incarnation that holds this reference
+   * @param incarnation the incarnation that holds this reference
    */
-  RemoteRef(Life life, Target target) {
-    this.life = life;
+  RemoteRef(Incarnation incarnation, Target target) {
+    this.incarnation = incarnation;
     this.target = target;
   }
 
@@ -33,11 +33,11 @@ final class RemoteRef extends InternalActorRef implements ActorRefScope {
   }
 
   /** Returns the link to the actor's node, which is cached. */
-  Consumer<Parcel> way() {
-    if (way == null) {
-      way = life.node().way(target.systemName());
+  Consumer<Packet> route() {
+    if (route == null) {
+      route = incarnation.node().route(target.systemName());
     }
-    return way;
+    return route;
   }
 
   @Override
@@ -47,7 +47,7 @@ final class RemoteRef extends InternalActorRef implements ActorRefScope {
 
   @Override
   public ActorRefProvider provider() {
-    return (ActorRefProvider) life.remoting(); // ask needs the caller's own provider
+    return (ActorRefProvider) incarnation.remoting(); // ask needs the caller's own provider
   }
 
   @Override
@@ -62,12 +62,12 @@ final class RemoteRef extends InternalActorRef implements ActorRefScope {
 
   @Override
   public void $bang(Object message, ActorRef sender) {
-    life.sendAcross(target, way(), message, sender);
+    incarnation.sendAcross(target, route(), message, sender);
   }
 
   @Override
   public void sendSystemMessage(SystemMessage message) {
-    life.watchAcross(this, message);
+    incarnation.watchAcross(this, message);
   }
 
   @Override

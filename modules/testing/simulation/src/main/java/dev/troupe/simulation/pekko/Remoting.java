@@ -29,7 +29,8 @@ interface Remoting {
    * @param from the sending incarnation
    * @param sender the sending actor, or {@code null}
    */
-  default void deliver(Life from, InternalActorRef receiver, Object message, ActorRef sender) {
+  default void deliver(
+      Incarnation from, InternalActorRef receiver, Object message, ActorRef sender) {
     receiver.tell(message, sender);
   }
 }

@@ -26,7 +26,7 @@ public final class SimulatedProvider extends LocalActorRefProvider implements Re
   static final String PROTOCOL = "pekko";
   static final int PORT = 25520;
 
-  private final Life life = (Life) Loop.running().host();
+  private final Incarnation incarnation = (Incarnation) Loop.running().host();
   private final Address address;
   private final String prefix;
   private final FrameLimits frames; // null if sizes are not checked
@@ -39,7 +39,10 @@ public final class SimulatedProvider extends LocalActorRefProvider implements Re
     super(name, settings, events, access);
     address = addressOf(name);
     prefix = address.toString();
-    frames = life.node().commons().checks().frameSize() ? new FrameLimits(settings.config()) : null;
+    frames =
+        incarnation.node().sharedState().checks().frameSize()
+            ? new FrameLimits(settings.config())
+            : null;
   }
 
   @Override
@@ -52,14 +55,14 @@ public final class SimulatedProvider extends LocalActorRefProvider implements Re
     return Address.apply(PROTOCOL, systemName, systemName, PORT);
   }
 
-  Life life() {
-    return life;
+  Incarnation incarnation() {
+    return incarnation;
   }
 
   @Override
   public void init(ActorSystemImpl starting) {
     system = starting;
-    life.joins(starting, this);
+    incarnation.attach(starting, this);
     information = new Serialization.Information(address, starting);
     super.init(starting);
   }
@@ -88,10 +91,10 @@ public final class SimulatedProvider extends LocalActorRefProvider implements Re
   @Override
   public ActorRef resolveActorRef(String path) {
     if (path.startsWith(prefix)) {
-      return targets().of(path).in(life);
+      return targets().of(path).in(incarnation);
     }
     return path.contains("@")
-        ? new RemoteRef(life, targets().of(path))
+        ? new RemoteRef(incarnation, targets().of(path))
         : super.resolveActorRef(path);
   }
 
@@ -99,7 +102,7 @@ public final class SimulatedProvider extends LocalActorRefProvider implements Re
   public ActorRef resolveActorRef(ActorPath path) {
     Address where = path.address();
     return where.hasGlobalScope() && !where.equals(address)
-        ? new RemoteRef(life, targets().of(path.toSerializationFormat()))
+        ? new RemoteRef(incarnation, targets().of(path.toSerializationFormat()))
         : find(path);
   }
 
@@ -122,6 +125,6 @@ public final class SimulatedProvider extends LocalActorRefProvider implements Re
   }
 
   private Targets targets() {
-    return life.node().commons().targets();
+    return incarnation.node().sharedState().targets();
   }
 }

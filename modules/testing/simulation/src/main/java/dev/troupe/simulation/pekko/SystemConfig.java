@@ -76,12 +76,12 @@ public final class SystemConfig {
       newest = make(users);
       newestUsers = users;
     }
-    boolean needsSeeds = isCluster(newest) && !hasSeeds(newest) && !saysNone(users);
+    boolean needsSeeds = isCluster(newest) && !hasSeeds(newest) && !hasEmptySeedList(users);
     return needsSeeds ? withSeeds(hosts) : newest;
   }
 
   /** With an empty list of seed nodes, the application joins the cluster itself. */
-  private static boolean saysNone(Config users) {
+  private static boolean hasEmptySeedList(Config users) {
     return users.hasPath(SEEDS) && users.getStringList(SEEDS).isEmpty();
   }
 

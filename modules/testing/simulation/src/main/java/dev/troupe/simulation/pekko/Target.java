@@ -11,7 +11,7 @@ final class Target {
 
   private final ActorPath path;
   private final String text;
-  private Life life;
+  private Incarnation incarnation;
   private InternalActorRef resolved;
 
   Target(ActorPath path, String text) {
@@ -34,13 +34,13 @@ final class Target {
   }
 
   /** Returns the actor in this incarnation of its node, or a reference to dead letters. */
-  InternalActorRef in(Life receiver) {
-    if (life == receiver && !resolved.isTerminated()) {
+  InternalActorRef in(Incarnation receiver) {
+    if (incarnation == receiver && !resolved.isTerminated()) {
       return resolved;
     }
     InternalActorRef found = receiver.remoting().find(path);
     if (!found.isTerminated()) { // a path without a uid can later name another actor
-      life = receiver;
+      incarnation = receiver;
       resolved = found;
     }
     return found;

@@ -32,8 +32,8 @@ public final class Targets {
       Address$ unused, String protocol, String system, String host, int port) {
     Loop loop = Loop.running();
     Address made = new Address(protocol, system, host, port);
-    return loop != null && loop.host() instanceof Life life
-        ? life.node().commons().targets().shared(host, made)
+    return loop != null && loop.host() instanceof Incarnation incarnation
+        ? incarnation.node().sharedState().targets().shared(host, made)
         : made;
   }
 

@@ -99,7 +99,7 @@ final class WatchCheck {
   }
 
   /** Called after the child's first step, in which it has handled its parent's request to watch. */
-  static void verify(Life node, ActorCell child, String spawnSite) {
+  static void verify(Incarnation node, ActorCell child, String spawnSite) {
     if (!child.isTerminated()
         && !child.isTerminating()
         && child.actor() instanceof ActorAdapter<?> typed

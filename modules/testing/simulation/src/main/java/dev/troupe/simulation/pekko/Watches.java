@@ -1,7 +1,7 @@
 package dev.troupe.simulation.pekko;
 
 import dev.troupe.simulation.kernel.Names;
-import dev.troupe.simulation.network.Parcel;
+import dev.troupe.simulation.network.Packet;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.apache.pekko.actor.ActorPath;
@@ -17,11 +17,11 @@ final class Watches {
   /** A remote watcher of a local actor, both as full paths. */
   private record Watched(String watchee, String watcher) {}
 
-  private final Life life;
+  private final Incarnation incarnation;
   private final Set<Watched> fromElsewhere = new LinkedHashSet<>();
 
-  Watches(Life life) {
-    this.life = life;
+  Watches(Incarnation incarnation) {
+    this.incarnation = incarnation;
   }
 
   /** Sends a system message to a remote actor. */
@@ -29,15 +29,15 @@ final class Watches {
     String there = target.path().toSerializationFormat();
     switch (message) {
       case Watch watch -> {
-        Watched watched = new Watched(there, life.fullPath(watch.watcher()));
+        Watched watched = new Watched(there, incarnation.fullPath(watch.watcher()));
         carry(target, message, to -> to.watches().begin(watched));
       }
       case Unwatch unwatch -> {
-        Watched watched = new Watched(there, life.fullPath(unwatch.watcher()));
+        Watched watched = new Watched(there, incarnation.fullPath(unwatch.watcher()));
         carry(target, message, to -> to.watches().end(watched));
       }
       case DeathWatchNotification gone -> {
-        String who = life.fullPath(gone.actor());
+        String who = incarnation.fullPath(gone.actor());
         boolean known = gone.existenceConfirmed();
         carry(target, message, to -> tell(to, there, who, known, gone.addressTerminated()));
       }
@@ -48,7 +48,7 @@ final class Watches {
   }
 
   private interface Arrival {
-    void at(Life receiver);
+    void at(Incarnation receiver);
   }
 
   private void carry(RemoteRef target, SystemMessage message, Arrival arrival) {
@@ -56,23 +56,29 @@ final class Watches {
   }
 
   private void carry(String to, String what, Arrival arrival) {
-    life.node().send(to, new Parcel(what, true, () -> arrival.at(life.node().lifeOf(to))));
+    incarnation
+        .node()
+        .send(to, new Packet(what, true, () -> arrival.at(incarnation.node().incarnationOf(to))));
   }
 
   private void begin(Watched watched) {
     fromElsewhere.add(watched);
-    InternalActorRef watchee = life.resolve(watched.watchee());
-    watchee.sendSystemMessage(new Watch(watchee, life.resolve(watched.watcher())));
+    InternalActorRef watchee = incarnation.resolve(watched.watchee());
+    watchee.sendSystemMessage(new Watch(watchee, incarnation.resolve(watched.watcher())));
   }
 
   private void end(Watched watched) {
     fromElsewhere.remove(watched);
-    InternalActorRef watchee = life.resolve(watched.watchee());
-    watchee.sendSystemMessage(new Unwatch(watchee, life.resolve(watched.watcher())));
+    InternalActorRef watchee = incarnation.resolve(watched.watchee());
+    watchee.sendSystemMessage(new Unwatch(watchee, incarnation.resolve(watched.watcher())));
   }
 
   private static void tell(
-      Life watcherLife, String watcher, String who, boolean known, boolean addressTerminated) {
+      Incarnation watcherLife,
+      String watcher,
+      String who,
+      boolean known,
+      boolean addressTerminated) {
     watcherLife
         .resolve(watcher)
         .sendSystemMessage(
@@ -83,7 +89,7 @@ final class Watches {
    * Notifies the watchers that the node is gone, as a cluster would. The notification is a system
    * message, so a partition delays it.
    */
-  void mourn() {
+  void notifyWatchers() {
     for (Watched watched : fromElsewhere) {
       String to = ActorPath.fromString(watched.watcher()).address().host().get();
       carry(

@@ -4,9 +4,9 @@
  * <p><b>Problem.</b> Behaviors must run unmodified, with timers, asks, stashes, supervision and
  * persistence, so Pekko must run unmodified too.
  *
- * <p><b>Guarantee.</b> A {@link dev.troupe.simulation.pekko.Life} is one incarnation of a node. Its
- * dispatchers queue on the loop, its scheduler sets the loop's alarms, and references to remote
- * actors serialize each message, as in production.
+ * <p><b>Guarantee.</b> A {@link dev.troupe.simulation.pekko.Incarnation} is one incarnation of a
+ * node. Its dispatchers queue on the loop, its scheduler sets the loop's alarms, and references to
+ * remote actors serialize each message, as in production.
  *
  * <p><b>Classes.</b> {@link dev.troupe.simulation.pekko.LoopDispatcherConfigurator}, {@link
  * dev.troupe.simulation.pekko.LoopScheduler} and {@link

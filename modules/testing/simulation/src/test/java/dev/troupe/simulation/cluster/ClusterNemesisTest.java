@@ -17,17 +17,17 @@ import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
 import org.junit.jupiter.api.Test;
 
-/** What a nemesis does to nodes that form a Pekko Cluster. */
+/** The effects of a nemesis on nodes that form a Pekko Cluster. */
 class ClusterNemesisTest {
 
   private final List<String> faults = new ArrayList<>();
 
-  /** The faults of a shop that was whole before them, and is afterwards. */
+  /** Starts a shop, waits until its cluster has formed, and starts the nemesis. */
   private Simulation shop(Nemesis nemesis, Duration time) {
     var shop = new Shop();
     var sim = shop.nodes(1, 5).start();
-    shop.startAgain = SimulatedNode::restart;
-    Shop.untilWhole(sim);
+    shop.onExit = SimulatedNode::restart;
+    Shop.awaitWholeCluster(sim);
     sim.trace()
         .listen(
             entry -> {
@@ -40,7 +40,7 @@ class ClusterNemesisTest {
   }
 
   @Test
-  void inARollingRestartOneNodeAfterTheOtherLeavesAndComesBack() {
+  void rollingRestartRestartsOneNodeAtATime() {
     var rolling = Nemesis.cluster().with(Fault.ROLLING_RESTART).every(Duration.ofMinutes(1));
     try (var sim = shop(rolling, Duration.ofMinutes(5))) {
       sim.always("one is away", () -> up(sim) >= 4);
@@ -48,7 +48,7 @@ class ClusterNemesisTest {
       assertThat(faults)
           .containsSubsequence("stop n1", "start n1", "stop n2", "start n2", "stop n5", "start n5");
       sim.mustReach("ended");
-      Shop.untilWhole(sim);
+      Shop.awaitWholeCluster(sim);
     }
   }
 
@@ -69,11 +69,11 @@ class ClusterNemesisTest {
       sim.runFor(Duration.ofMinutes(20));
       assertThat(faults).contains("kill", "pause", "cut");
       assertThat(hits).isNotEmpty().doesNotContain(false);
-      Shop.untilWhole(sim);
+      Shop.awaitWholeCluster(sim);
     }
   }
 
-  /** The first seed node finds no other, and begins a cluster beside what is left of the old. */
+  /** The first seed node reaches no other, and forms a second cluster. */
   @Test
   void seedNodesThatRestartTogetherFormAClusterOfTheirOwn() {
     var restart = Nemesis.cluster().with(Fault.SEEDS_RESTART).lasting(Duration.ofSeconds(3));
@@ -81,7 +81,7 @@ class ClusterNemesisTest {
       for (SimulatedNode seed : sim.nodes().subList(0, 3)) {
         seed.kill();
         seed.restart(); // and is younger than n4 from now on
-        Shop.untilWhole(sim);
+        Shop.awaitWholeCluster(sim);
       }
       assertThat(sim.cluster().singleton("cartCoordinator")).containsExactly(sim.node("n4"));
       faults.clear();
@@ -90,7 +90,7 @@ class ClusterNemesisTest {
       assertThat(faults)
           .startsWith("kill n1", "kill n2", "kill n3", "start n1", "start n2", "start n3");
       sim.runFor(Duration.ofMinutes(1)); // n4 and n5 are the minority
-      Shop.untilWhole(sim);
+      Shop.awaitWholeCluster(sim);
     }
   }
 

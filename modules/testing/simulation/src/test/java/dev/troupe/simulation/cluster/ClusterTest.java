@@ -34,25 +34,25 @@ class ClusterTest {
       also = {19, 51, 82},
       mustReach = {"kill", "pause", "ended", "no-quorum"})
   void clusterRecoversFromAllFaultsWithoutLosingCartItems(long seed) {
-    Shop.inTrouble(seed, Duration.ofMinutes(2));
+    Shop.runWithFaults(seed, Duration.ofMinutes(2));
   }
 
   /** A region throws when a shard has moved unexpectedly, and Pekko restarts it. */
   @Test
   void aRegionThatPekkoRestartsDoesNotFailTheRun() {
-    Shop.inTrouble(9, Duration.ofMinutes(1));
+    Shop.runWithFaults(9, Duration.ofMinutes(1));
   }
 
   @Test
-  void entitiesAreRememberedOverAPowerCutOfAllNodes() {
+  void rememberedEntitiesSurviveAPowerFailureOfAllNodes() {
     var world = shop.nodes(1, 3).config("pekko.cluster.sharding.remember-entities = on");
     try (var sim = world.start()) {
-      Shop.untilWhole(sim);
+      Shop.awaitWholeCluster(sim);
       shop.serve(sim, 10);
       sim.runFor(Duration.ofSeconds(10));
       sim.nodes().forEach(SimulatedNode::crash);
       sim.nodes().forEach(SimulatedNode::restart);
-      Shop.untilWhole(sim);
+      Shop.awaitWholeCluster(sim);
       sim.runFor(Duration.ofSeconds(10));
       var actors = new StringBuilder();
       sim.nodes().forEach(node -> node.call("look", it -> actors.append(it.printTree())));
@@ -65,7 +65,7 @@ class ClusterTest {
   void gracefulLeaveIsNotAFailure() {
     List<Object> quarantined = new ArrayList<>();
     try (var sim = shop.nodes(1, 4).start()) {
-      Shop.untilWhole(sim);
+      Shop.awaitWholeCluster(sim);
       sim.node("n2")
           .call(
               "listen",
@@ -84,7 +84,7 @@ class ClusterTest {
                       .runAll(CoordinatedShutdown.clusterLeavingReason()));
       sim.runFor(Duration.ofSeconds(60));
       assertThat(sim.node("n4").isUp()).isFalse();
-      assertThat(sim.cluster().isWhole()).as("who has left is missing").isFalse();
+      assertThat(sim.cluster().isWhole()).as("the node that left is no member").isFalse();
       assertThat(quarantined).isEmpty();
       sim.node("n1").kill();
       sim.runFor(Duration.ofSeconds(60));
@@ -102,7 +102,7 @@ class ClusterTest {
 
   record News(String text) implements Wire {}
 
-  /** A singleton tells a subscriber on each node, by a topic. */
+  /** A singleton publishes through a topic to a subscriber on each node. */
   private static SimulationBuilder press(List<Object> heard) {
     Behavior<Object> guardian =
         Behaviors.setup(
@@ -132,10 +132,10 @@ class ClusterTest {
   }
 
   @Test
-  void aSingletonTellsASubscriberOnEachNodeByATopic() {
+  void topicDeliversToASubscriberOnEachNode() {
     List<Object> heard = new ArrayList<>();
     try (var sim = press(heard).start()) {
-      Shop.untilWhole(sim);
+      Shop.awaitWholeCluster(sim);
       sim.runFor(Duration.ofSeconds(10));
       sim.node("n3").tell("it works");
       sim.runFor(Duration.ofSeconds(5));
@@ -144,9 +144,9 @@ class ClusterTest {
   }
 
   @Test
-  void aMessageThatARealClusterWouldLoseForItsLengthFailsTheRun() {
+  void oversizedMessageFailsTheRun() {
     try (var sim = press(new ArrayList<>()).start()) {
-      Shop.untilWhole(sim);
+      Shop.awaitWholeCluster(sim);
       sim.runFor(Duration.ofSeconds(10));
       sim.node("n3").tell("very ".repeat(100_000) + "long");
       assertThatThrownBy(() -> sim.runFor(Duration.ofSeconds(10)))

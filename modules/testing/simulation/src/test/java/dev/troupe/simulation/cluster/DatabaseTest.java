@@ -16,12 +16,12 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.internal.JournalFailureException;
 import org.junit.jupiter.api.Test;
 
-/** What the nodes of a cluster meet at the database that they share. */
+/** The behavior of the shared database, as cluster nodes see it. */
 class DatabaseTest {
 
   private final List<Integer> told = new ArrayList<>();
 
-  /** A number is put into the node's own cart; "open" makes the cart anew. */
+  /** A number is added to the node's own cart; "open" restarts the cart. */
   private Behavior<Object> guardian(String node) {
     return Behaviors.setup(
         context -> {
@@ -60,7 +60,7 @@ class DatabaseTest {
   }
 
   @Test
-  void whenItIsDownItRefusesAndForgetsNothing() {
+  void outageFailsWritesAndLosesNoData() {
     try (var sim = start()) {
       put(sim, sim.node("n1"), 1);
       sim.database().stop();
@@ -71,13 +71,13 @@ class DatabaseTest {
     }
   }
 
-  /** As with any database: who is not told does not know. */
+  /** As with any database, the outcome of a write without a reply is unknown. */
   @Test
-  void whatWasUnderWayWhenANodeWasCutOffIsDone() {
+  void writeInFlightIsStoredDespiteAPartition() {
     try (var sim = start()) {
       put(sim, sim.node("n1"), 1);
       sim.node("n1").tell(10);
-      sim.runFor(Duration.ofNanos(600_000)); // it is there, and the answer is on its way
+      sim.runFor(Duration.ofNanos(600_000)); // the write is stored, and the reply is in flight
       sim.database().cut("n1");
       sim.runFor(Duration.ofSeconds(20));
       sim.database().heal("n1");
@@ -88,7 +88,7 @@ class DatabaseTest {
   }
 
   @Test
-  void ofTwoWritersOfOneActorTheSecondIsRefused() {
+  void secondWriterOfAPersistenceIdIsRejected() {
     try (var sim = start()) {
       put(sim, sim.node("n1"), 1);
       put(sim, sim.node("n2"), 10);

@@ -13,7 +13,7 @@ import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
 import org.junit.jupiter.api.Test;
 
-/** Each invariant of a cluster holds until the fault comes that breaks it. */
+/** Each cluster invariant holds until a fault breaks it. */
 class InvariantsTest {
 
   private static final Duration LONGER_THAN_THE_RESOLVER_WAITS = Duration.ofSeconds(70);
@@ -28,7 +28,7 @@ class InvariantsTest {
   }
 
   @Test
-  void aSingletonIsStaleWhenItsNodeWakesUp() {
+  void singletonIsStaleAfterItsNodeResumes() {
     var world =
         Simulation.seeded(1)
             .nodes(3, node -> biller())
@@ -37,7 +37,7 @@ class InvariantsTest {
     try (var sim = world.start()) {
       var cluster = sim.cluster();
       sim.always("there is one biller", () -> cluster.singleton("biller").size() <= 1);
-      Shop.untilWhole(sim);
+      Shop.awaitWholeCluster(sim);
       assertThat(cluster.singleton("biller")).containsExactly(sim.node("n1"));
       sim.node("n1").pause();
       assertThat(cluster.singleton("biller")).isEmpty();
@@ -58,10 +58,10 @@ class InvariantsTest {
   }
 
   @Test
-  void aCartRunsTwiceWhenItsNodeWakesUp() {
+  void entityRunsTwiceAfterItsNodeResumes() {
     var shop = new Shop();
     try (var sim = shop.nodes(1, 3).start()) {
-      Shop.untilWhole(sim);
+      Shop.awaitWholeCluster(sim);
       sim.always("no cart runs twice", () -> sim.cluster().entitiesRunningTwice().isEmpty());
       assertThat(sim.cluster().singleton("cartCoordinator")).hasSize(1);
       shop.serve(sim, 20);
@@ -80,9 +80,9 @@ class InvariantsTest {
   }
 
   @Test
-  void aClusterIsNotWholeWhileANodeIsCutOff() {
+  void clusterIsNotWholeWhileANodeIsIsolated() {
     try (var sim = new Shop().nodes(1, 3).start()) {
-      Shop.untilWhole(sim);
+      Shop.awaitWholeCluster(sim);
       var n3 = List.of(sim.node("n3").id());
       var cut = sim.network().partition(n3, List.of(sim.node("n1").id(), sim.node("n2").id()));
       sim.runFor(Duration.ofSeconds(10));
@@ -97,20 +97,20 @@ class InvariantsTest {
     var shop = new Shop();
     shop.confirmsTooEarly = true;
     try (var sim = shop.nodes(1, 3).start()) {
-      Shop.untilWhole(sim);
+      Shop.awaitWholeCluster(sim);
       shop.serve(sim, 20);
       sim.runFor(Duration.ofSeconds(10));
       assertThat(shop.lost(sim)).isEmpty();
       shop.serve(sim, 200);
-      sim.always("no confirmed piece is lost", () -> shop.nothingIsLost(sim));
+      sim.always("no acknowledged item is lost", () -> shop.nothingIsLost(sim));
       assertThatThrownBy(() -> sim.runFor(Duration.ofSeconds(10)))
           .isInstanceOf(SimulationFailure.class)
-          .hasMessageContaining("'no confirmed piece is lost' is broken");
+          .hasMessageContaining("'no acknowledged item is lost' is broken");
     }
   }
 
   @Test
-  void nodesWithoutAClusterHaveNoneToAsk() {
+  void clusterQueryFailsWithoutACluster() {
     try (var sim = Simulation.seeded(1).nodes(1, node -> Behaviors.empty()).start()) {
       assertThatThrownBy(sim::cluster).hasMessageContaining("pekko.actor.provider = cluster");
     }

@@ -18,18 +18,18 @@ import org.apache.pekko.cluster.typed.Cluster;
  * Stops a node that would never serve again, so that it is restarted and rejoins:
  *
  * <ul>
- *   <li>One that has seen fewer members than a quorum for half a minute. No resolver does it: it
- *       acts on members that are unreachable, and these are gone, or never were members.
- *   <li>One whose Distributed Data has ended. It takes the removal of this node's former life for
- *       its own, and then its users, such as the shard coordinator, wait indefinitely.
- *   <li>The oldest member, when it has had no coordinator of shards for half a minute. It has
- *       handed it over to a member of a former cluster, and never begins another.
+ *   <li>A node that has seen fewer members than a quorum for 30 s. The resolver does not act,
+ *       because the other nodes are not unreachable: they were removed or never joined.
+ *   <li>A node whose Distributed Data replicator has stopped, because it mistook the removal of the
+ *       node's previous incarnation for its own. The shard coordinator would wait indefinitely.
+ *   <li>The oldest member, if it has had no shard coordinator for 30 s. It has handed the
+ *       coordinator over to a member of a previous cluster, and never starts another.
  * </ul>
  */
 public final class Probe {
 
   private static final Duration INTERVAL = Duration.ofSeconds(5);
-  private static final int MOST_IN_VAIN = 6;
+  private static final int MAX_FAILED_PROBES = 6;
 
   public enum Look {
     AROUND
@@ -60,7 +60,7 @@ public final class Probe {
               if (hasQuorum && !lacksCoordinator(context.getSystem())) {
                 return looking(context, quorum, trace, 0);
               }
-              if (inVain < MOST_IN_VAIN) {
+              if (inVain < MAX_FAILED_PROBES) {
                 return looking(context, quorum, trace, inVain + 1);
               }
               return end(context, trace, hasQuorum ? "no-coordinator" : "no-quorum");
@@ -82,7 +82,7 @@ public final class Probe {
             .anyMatch(type -> !runs(system, "/system/sharding/" + type + "Coordinator/singleton"));
   }
 
-  /** What stands in for an actor that is not there has no uid. */
+  /** The placeholder for a missing actor has no uid. */
   private static boolean runs(ActorSystem<?> system, String path) {
     return ActorRefResolver.get(system).resolveActorRef(system.address() + path).path().uid() != 0;
   }

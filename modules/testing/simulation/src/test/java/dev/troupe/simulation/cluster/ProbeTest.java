@@ -20,14 +20,14 @@ class ProbeTest {
 
   private Simulation start() {
     shop.isProbed = true;
-    shop.startAgain = ended::add;
+    shop.onExit = ended::add;
     var sim = shop.nodes(1, 4).start();
-    Shop.untilWhole(sim);
+    Shop.awaitWholeCluster(sim);
     sim.runFor(Duration.ofSeconds(5));
     return sim;
   }
 
-  /** As a member of a former cluster does, which takes this node for its former life. */
+  /** Acts like a member of a previous cluster that mistakes this node for its old incarnation. */
   private static void askToHandOver(ActorSystem<?> system) {
     Adapter.toClassic(system)
         .actorSelection("/system/sharding/cartCoordinator")

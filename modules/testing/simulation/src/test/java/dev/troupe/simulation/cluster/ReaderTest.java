@@ -33,16 +33,16 @@ import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.Test;
 
-/** What a projection reads, on one node, of what actors on another one wrote. */
+/** Queries on one node read the data that actors on another node wrote. */
 class ReaderTest {
 
-  record Said(String text) implements Wire {}
+  record Stored(String text) implements Wire {}
 
-  /** Keeps what it is told, as events with the tag "fruit". */
-  private static final class Diary extends EventSourcedBehavior<String, Said, Integer> {
+  /** Persists each command as an event with the tag "fruit". */
+  private static final class EventWriter extends EventSourcedBehavior<String, Stored, Integer> {
     private final List<Integer> lengths;
 
-    Diary(String id, List<Integer> lengths) {
+    EventWriter(String id, List<Integer> lengths) {
       super(PersistenceId.ofUniqueId(id));
       this.lengths = lengths;
     }
@@ -53,23 +53,23 @@ class ReaderTest {
     }
 
     @Override
-    public CommandHandler<String, Said, Integer> commandHandler() {
-      return (state, text) -> Effect().persist(new Said(text)).thenRun(lengths::add);
+    public CommandHandler<String, Stored, Integer> commandHandler() {
+      return (state, text) -> Effect().persist(new Stored(text)).thenRun(lengths::add);
     }
 
     @Override
-    public EventHandler<Integer, Said> eventHandler() {
+    public EventHandler<Integer, Stored> eventHandler() {
       return (length, said) -> length + 1;
     }
 
     @Override
-    public Set<String> tagsFor(Said said) {
+    public Set<String> tagsFor(Stored said) {
       return Set.of("fruit");
     }
   }
 
-  /** Keeps the newest of what it is told. */
-  private static final class Note extends DurableStateBehavior<String, Said> {
+  /** Persists the latest command as its state. */
+  private static final class Note extends DurableStateBehavior<String, Stored> {
     private final List<String> before;
 
     Note(List<String> before) {
@@ -78,16 +78,16 @@ class ReaderTest {
     }
 
     @Override
-    public Said emptyState() {
-      return new Said("nothing");
+    public Stored emptyState() {
+      return new Stored("nothing");
     }
 
     @Override
-    public org.apache.pekko.persistence.typed.state.javadsl.CommandHandler<String, Said>
+    public org.apache.pekko.persistence.typed.state.javadsl.CommandHandler<String, Stored>
         commandHandler() {
       return (state, text) -> {
         before.add(state.text());
-        return Effect().persist(new Said(text));
+        return Effect().persist(new Stored(text));
       };
     }
 
@@ -122,7 +122,7 @@ class ReaderTest {
   }
 
   private static String text(EventEnvelope envelope) {
-    return ((Said) envelope.event()).text();
+    return ((Stored) envelope.event()).text();
   }
 
   private void say(Simulation sim, String text) {
@@ -131,8 +131,8 @@ class ReaderTest {
   }
 
   @Test
-  void eachEventIsReadOnceLiveByTagOverARestartOfItsWriter() {
-    try (var sim = world(new Diary("Fruit|one", lengths)).start()) {
+  void liveTagQueryReadsEachEventOnceAcrossAWriterRestart() {
+    try (var sim = world(new EventWriter("Fruit|one", lengths)).start()) {
       say(sim, "apple");
       follow(
           sim,
@@ -150,13 +150,13 @@ class ReaderTest {
 
   @Test
   void eachEventOfATypeIsReadBySlices() {
-    try (var sim = world(new Diary("Fruit|one", lengths)).start()) {
+    try (var sim = world(new EventWriter("Fruit|one", lengths)).start()) {
       say(sim, "apple");
       follow(
           sim,
           EventsBySliceQuery.class,
           it ->
-              it.<Said>eventsBySlices("Fruit", 0, 1023, Offset.sequence(1))
+              it.<Stored>eventsBySlices("Fruit", 0, 1023, Offset.sequence(1))
                   .map(envelope -> envelope.event().text()));
       say(sim, "berry");
       assertThat(read).as("behind the offset").containsExactly("berry");
@@ -164,8 +164,8 @@ class ReaderTest {
   }
 
   @Test
-  void eventsOfOneActorAreReadUpToNowAndLive() {
-    try (var sim = world(new Diary("Fruit|one", lengths)).start()) {
+  void currentAndLiveQueriesReadEventsByPersistenceId() {
+    try (var sim = world(new EventWriter("Fruit|one", lengths)).start()) {
       say(sim, "apple");
       say(sim, "berry");
       say(sim, "cherry");
@@ -191,8 +191,8 @@ class ReaderTest {
   }
 
   @Test
-  void aQueryFailsWhenTheDatabaseIsCutOffAndDoesNotWaitForEver() {
-    try (var sim = world(new Diary("Fruit|one", lengths)).start()) {
+  void queryFailsWhenTheDatabaseIsUnreachable() {
+    try (var sim = world(new EventWriter("Fruit|one", lengths)).start()) {
       say(sim, "apple");
       follow(
           sim,
@@ -209,7 +209,7 @@ class ReaderTest {
   }
 
   @Test
-  void aStateIsThereOnAnotherNodeAndItsChangesAreTold() {
+  void durableStateAndItsChangesAreVisibleOnAnotherNode() {
     try (var sim = world(new Note(before)).start()) {
       say(sim, "apple");
       sim.node("n2").call("read", this::followNotes);
@@ -225,12 +225,12 @@ class ReaderTest {
 
   @SuppressWarnings("unchecked")
   private void followNotes(ActorSystem<?> system) {
-    DurableStateStoreQuery<Said> store =
+    DurableStateStoreQuery<Stored> store =
         DurableStateStoreRegistry.get(system)
             .getDurableStateStoreFor(DurableStateStoreQuery.class, "simulated-database.state");
     store
         .changes("notes", Offset.noOffset())
         .runForeach(
-            change -> read.add(((UpdatedDurableState<Said>) change).value().text()), system);
+            change -> read.add(((UpdatedDurableState<Stored>) change).value().text()), system);
   }
 }

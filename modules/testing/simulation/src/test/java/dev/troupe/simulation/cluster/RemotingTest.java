@@ -23,7 +23,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.remote.artery.QuarantinedEvent;
 import org.junit.jupiter.api.Test;
 
-/** What Artery loses between the nodes of a cluster, and when it gives a node up. */
+/** Which messages Artery drops between cluster nodes, and when it quarantines a node. */
 class RemotingTest {
 
   record Note(int number, String text) implements Wire {}
@@ -52,7 +52,7 @@ class RemotingTest {
             .config("pekko.actor.provider = cluster")
             .config(settings)
             .start();
-    Shop.untilWhole(sim);
+    Shop.awaitWholeCluster(sim);
     sim.node("n1").call("listen", this::listen);
     sim.runFor(Duration.ofSeconds(1));
     return sim;
@@ -116,7 +116,9 @@ class RemotingTest {
       }
       sim.network().release(n1, n2);
       sim.runFor(Duration.ofSeconds(1));
-      assertThat(heard).startsWith(0, 1, 2).hasSizeBetween(20, 30); // some of Pekko's own wait, too
+      assertThat(heard)
+          .startsWith(0, 1, 2)
+          .hasSizeBetween(20, 30); // Pekko's own messages also occupy the queue
       assertThat(heard).isEqualTo(numbers(0, heard.size() - 1));
     }
   }

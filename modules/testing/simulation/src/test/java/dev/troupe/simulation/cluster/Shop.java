@@ -26,13 +26,13 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 
-/** A sharded, event-sourced application, as anybody would write it, and its customers. */
+/** An ordinary sharded, event-sourced application, and its clients. */
 public final class Shop {
 
   static final String RESOLVER =
       "pekko.cluster.downing-provider-class = org.apache.pekko.cluster.sbr.SplitBrainResolverProvider";
 
-  /** Of five nodes. */
+  /** A static quorum for five nodes. */
   static final String QUORUM =
       """
       pekko.cluster.min-nr-of-members = 3
@@ -40,13 +40,15 @@ public final class Shop {
       pekko.cluster.split-brain-resolver.static-quorum.quorum-size = 3
       """;
 
-  /** All five, so that the first does not begin another cluster when two more are away. */
+  /**
+   * All five nodes are seeds, so the first does not form a new cluster when two others are down.
+   */
   private static final String SEEDS =
       IntStream.rangeClosed(1, 5)
           .mapToObj("\"pekko://simulation@node-n%d:25520\""::formatted)
           .collect(Collectors.joining(",", "pekko.cluster.seed-nodes = [", "]"));
 
-  /** A shard whose node is gone in the middle of its move waits for sharding's handoff-timeout. */
+  /** A shard whose node dies during a handoff waits for sharding's handoff-timeout. */
   private static final Duration HANDED_OVER = Duration.ofSeconds(60 + 30);
 
   static final EntityTypeKey<Add> CART = EntityTypeKey.create(Add.class, "cart");
@@ -101,7 +103,7 @@ public final class Shop {
     }
   }
 
-  /** The newest that each cart was heard to have, and from which node. */
+  /** The latest acknowledged content of each cart, with the node that replied. */
   final Map<String, Content> heard = new TreeMap<>();
 
   private int hearings;
@@ -109,11 +111,11 @@ public final class Shop {
 
   boolean confirmsTooEarly;
 
-  /** Whether a node ends that is left with fewer than a {@link #QUORUM}. */
+  /** Whether a node exits when it sees fewer members than a {@link #QUORUM}. */
   boolean isProbed;
 
-  /** What becomes of a node that has ended by itself. */
-  Consumer<SimulatedNode> startAgain = node -> {};
+  /** Called when a node has exited on its own. */
+  Consumer<SimulatedNode> onExit = node -> {};
 
   Behavior<?> guardian(NodeContext node) {
     return Behaviors.setup(
@@ -152,11 +154,11 @@ public final class Shop {
         .nodes(count, this::guardian)
         .config("pekko.actor.provider = cluster")
         .config(RESOLVER)
-        .allowFailure(JournalFailureException.class) // a cart that has moved is refused to write
-        .onExit((node, why) -> startAgain.accept(node));
+        .allowFailure(JournalFailureException.class) // writes of a cart that has moved are rejected
+        .onExit((node, why) -> onExit.accept(node));
   }
 
-  /** Each of ten carts gets a piece in turn, five times a second. */
+  /** Adds an item to each of ten carts in turn, five times a second. */
   public void serve(Simulation sim, int times) {
     for (int i = 0; i < times; i++) {
       String cart = "c" + i % 10;
@@ -165,23 +167,23 @@ public final class Shop {
     }
   }
 
-  public static void untilWhole(Simulation sim) {
+  public static void awaitWholeCluster(Simulation sim) {
     sim.eventually(Duration.ofMinutes(1), "the cluster is whole", sim.cluster()::isWhole);
   }
 
-  /** How many carts were heard to have something. */
+  /** Returns how many carts have acknowledged an item. */
   public int carts() {
     return heard.size();
   }
 
-  /** Carts that were heard to have more than was ever written of them. */
+  /** Returns the carts that acknowledged more items than were stored. */
   List<Content> lost(Simulation sim) {
     return heard.values().stream()
         .filter(content -> content.pieces() > written(sim, content.cart()))
         .toList();
   }
 
-  /** To be asked after every step: it looks when something was heard. */
+  /** An invariant that queries the database only after a new acknowledgement. */
   boolean nothingIsLost(Simulation sim) {
     boolean isNew = checked < hearings;
     checked = hearings;
@@ -195,24 +197,24 @@ public final class Shop {
   }
 
   /**
-   * A shop in trouble: whatever befalls a cluster in production, for so long. No cart may lose what
-   * it has confirmed, and in the end all must be served again.
+   * Runs the shop under all cluster faults for this long. No cart may lose an acknowledged item,
+   * and all carts must be served again at the end.
    *
    * @return the trace's hash
    */
-  public static String inTrouble(long seed, Duration time) {
+  public static String runWithFaults(long seed, Duration time) {
     var shop = new Shop();
     shop.isProbed = true;
     try (var sim = shop.nodes(seed, 5).config(QUORUM).config(SEEDS).start()) {
-      shop.startAgain = node -> sim.after(Duration.ofSeconds(5), node::restart);
-      untilWhole(sim);
-      sim.always("no confirmed piece is lost", () -> shop.nothingIsLost(sim));
+      shop.onExit = node -> sim.after(Duration.ofSeconds(5), node::restart);
+      awaitWholeCluster(sim);
+      sim.always("no acknowledged item is lost", () -> shop.nothingIsLost(sim));
       sim.nemesis(Nemesis.cluster().every(time.dividedBy(3)).until(time));
       shop.serve(sim, (int) time.toSeconds() * 5);
       sim.runFor(time.plusSeconds(40));
-      untilWhole(sim);
+      awaitWholeCluster(sim);
       var before = new TreeMap<>(shop.heard);
-      shop.serve(sim, 150); // one message may be lost, as anywhere
+      shop.serve(sim, 150); // delivery is at most once, so one message may be lost
       sim.eventually(HANDED_OVER, "all are served", () -> shop.hasMoreThan(before));
       return sim.trace().hash();
     }

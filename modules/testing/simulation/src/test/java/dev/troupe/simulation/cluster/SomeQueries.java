@@ -3,7 +3,7 @@ package dev.troupe.simulation.cluster;
 import org.apache.pekko.persistence.query.ReadJournalProvider;
 import org.apache.pekko.persistence.query.javadsl.ReadJournal;
 
-/** The read journal of a database that is not there: it must not be made. */
+/** The read journal of a real database, which the simulation must never instantiate. */
 public final class SomeQueries implements ReadJournalProvider {
 
   public SomeQueries() {

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/** What a crash takes and leaves, byte by byte, and under the real log. */
+/** Which bytes survive a crash, for plain files and for the real log. */
 class SimulatedDiskTest {
 
   private static final class PowerFailure extends RuntimeException {
@@ -102,7 +102,7 @@ class SimulatedDiskTest {
     assertThat(gone).isBetween(10, 40);
   }
 
-  /** Who copies, forces the copy, and deletes the original, has one of them at any time. */
+  /** Copying a file, fsyncing the copy and deleting the original must always leave one of them. */
   @Test
   void crashDuringFsyncDiscardsLaterWrites() {
     for (long seed = 0; seed < 50; seed++) {
@@ -122,7 +122,7 @@ class SimulatedDiskTest {
             append(disk.folder("journal"), "copy", "kept", true);
             disk.folder("journal").delete("original");
           });
-      disk.crash(); // when the step has begun, and its force has not ended
+      disk.crash(); // after the step began, but before its fsync completed
       asAStep(loop, () -> assertThat(read(disk.folder("journal"), "original")).isEqualTo("kept"));
     }
   }
@@ -144,7 +144,7 @@ class SimulatedDiskTest {
   }
 
   @Test
-  void aFullDiskTakesWhatFitsAndSaysSo() throws IOException {
+  void fullDiskWritesAPrefixAndThrows() throws IOException {
     SimulatedDisk disk = disk(1, DiskSettings.INSTANT.withCapacity(4));
     assertThatThrownBy(() -> append(disk.folder("journal"), "log", "123456", false))
         .hasMessageContaining("No space left")
@@ -182,7 +182,7 @@ class SimulatedDiskTest {
   }
 
   @Test
-  void aKilledProcessLosesItsFilesHandlesAndLockAndNothingElse() throws IOException {
+  void killClosesFilesAndReleasesTheLockButKeepsData() throws IOException {
     SimulatedDisk disk = disk(1, DiskSettings.INSTANT);
     Storage before = disk.folder("journal");
     before.lock();
@@ -202,11 +202,11 @@ class SimulatedDiskTest {
     disk.repair();
     append(disk.folder("journal"), "log", "y", true);
     assertThat(read(disk.folder("journal"), "log")).isEqualTo("xy");
-    assertThat(lostAfterAForceThatFailed()).isPositive();
+    assertThat(lostAfterAFailedFsync()).isPositive();
   }
 
-  /** In how many of 50 seeds a crash takes what a failed force left in memory. */
-  private static int lostAfterAForceThatFailed() throws IOException {
+  /** Returns in how many of 50 seeds a crash loses the data of a failed fsync. */
+  private static int lostAfterAFailedFsync() throws IOException {
     int lost = 0;
     for (long seed = 0; seed < 50; seed++) {
       SimulatedDisk disk = disk(seed, DiskSettings.INSTANT);
@@ -320,7 +320,7 @@ class SimulatedDiskTest {
       SimulatedDisk disk = disk(seed, DiskSettings.INSTANT);
       List<String> written = new ArrayList<>();
       int committed = 0;
-      for (int life = 0; life < 3; life++) {
+      for (int incarnation = 0; incarnation < 3; incarnation++) {
         disk.crashAtWrite(1 + random.nextInt(40));
         try {
           SegmentedLog log = open(disk);
@@ -338,7 +338,9 @@ class SimulatedDiskTest {
         }
         disk.crash();
         List<String> left = records(disk);
-        assertThat(left).as("seed %d, life %d", seed, life).hasSizeGreaterThanOrEqualTo(committed);
+        assertThat(left)
+            .as("seed %d, incarnation %d", seed, incarnation)
+            .hasSizeGreaterThanOrEqualTo(committed);
         assertThat(left).as("seed %d", seed).isEqualTo(written.subList(0, left.size()));
         written = new ArrayList<>(left);
         committed = left.size();

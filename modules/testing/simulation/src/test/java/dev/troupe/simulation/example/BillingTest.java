@@ -22,7 +22,7 @@ class BillingTest {
   }
 
   @Test
-  void theRemedyHoldsInTheSeedThatFoundIt() {
+  void quorumFixesTheFailingSeed() {
     Billing.settings = Billing.ITS_OWN + Billing.QUORUM;
     System.setProperty("troupe.seed", "1");
     assertThat(Examples.run(Billing.class, "noInvoiceIsSentTwice")).isEmpty();

@@ -15,12 +15,12 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/** Runs the tests of the manual page, which find something. */
+/** Runs the manual's example tests, which are meant to fail. */
 final class Examples {
 
   private Examples() {}
 
-  /** What a test of seeds fails with, if it does. */
+  /** Runs a simulation test, and returns its failure, if any. */
   static Optional<Throwable> run(Class<?> example, String method) {
     List<TestExecutionResult> results = new ArrayList<>();
     LauncherFactory.create()

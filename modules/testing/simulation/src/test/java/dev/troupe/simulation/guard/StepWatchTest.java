@@ -2,7 +2,7 @@ package dev.troupe.simulation.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.simulation.guard.StepWatch.Look;
+import dev.troupe.simulation.guard.StepWatch.Sample;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -13,11 +13,11 @@ class StepWatchTest {
   private final StepWatch watch = new StepWatch(Duration.ofSeconds(1));
 
   private boolean blocked(long step, boolean waits, double cpuSeconds) {
-    return watch.isBlocked(new Look(step, waits, (long) (cpuSeconds * SECOND)));
+    return watch.isBlocked(new Sample(step, waits, (long) (cpuSeconds * SECOND)));
   }
 
   @Test
-  void aStepThatWaitsIsBlockedAtTheSecondLook() {
+  void waitingStepIsBlockedAtTheSecondSample() {
     assertThat(blocked(7, true, 0)).isFalse();
     assertThat(blocked(7, true, 0)).isTrue();
   }
@@ -32,22 +32,22 @@ class StepWatchTest {
   @Test
   void aStepThatGetsNoProcessorIsBlockedOnlyAfterManyLimits() {
     assertThat(blocked(7, false, 5)).isFalse();
-    for (int look = 1; look < StepWatch.STARVED; look++) {
-      assertThat(blocked(7, false, 5 + look * 0.01)).as("look %d", look).isFalse();
+    for (int sample = 1; sample < StepWatch.STARVED; sample++) {
+      assertThat(blocked(7, false, 5 + sample * 0.01)).as("look %d", sample).isFalse();
     }
     assertThat(blocked(7, false, 5.2)).isTrue();
   }
 
   @Test
-  void stepsThatFollowEachOtherAreNotOne() {
+  void consecutiveStepsAreNotBlocked() {
     for (long step = 0; step < 100; step++) {
       assertThat(blocked(step, step % 2 == 0, step)).isFalse();
     }
   }
 
   @Test
-  void aLoopThatRestsBetweenStepsIsNotBlocked() {
-    for (int look = 0; look < 100; look++) {
+  void idleLoopIsNotBlocked() {
+    for (int sample = 0; sample < 100; sample++) {
       assertThat(blocked(-1, true, 1)).isFalse();
     }
   }

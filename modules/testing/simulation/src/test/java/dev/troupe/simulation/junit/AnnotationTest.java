@@ -113,7 +113,7 @@ class AnnotationTest {
   }
 
   @Test
-  void everySeedRunsOnAnInstanceOfItsOwnAndKeptOnesFirst() {
+  void eachSeedGetsANewInstanceAndRegressionSeedsRunFirst() {
     assertThat(report(Cases.class, "passes", "long").getThrowable()).isEmpty();
     assertThat(RUN).containsExactly(4711L, 12L, 1L, 2L, 3L, 4L, 5L);
   }
@@ -144,7 +144,7 @@ class AnnotationTest {
   }
 
   @Test
-  void anotherNumberOfSeedsCanBeAskedFor() {
+  void propertyOverridesTheNumberOfSeeds() {
     System.setProperty("troupe.seeds", "8");
     try {
       assertThat(report(Cases.class, "passes", "long").getThrowable()).isEmpty();
@@ -158,7 +158,7 @@ class AnnotationTest {
   }
 
   @Test
-  void aNumberOfSeedsThatWasAskedForIsRunToTheEndAndSummedUp() {
+  void overriddenSweepContinuesAfterFailuresAndPrintsASummary() {
     System.setProperty("troupe.seeds", "12");
     try {
       assertThat(failure(Cases.class, "failsFromTheFifthOn", "long"))
@@ -205,27 +205,27 @@ class AnnotationTest {
   }
 
   @Test
-  void aTestThatNeverMetItsSituationFails() {
+  void unreachedSituationFailsTheTest() {
     assertThat(failure(Cases.class, "reachesNothing", "long"))
         .hasMessageContaining("overlap: reached in none of 5 seeds");
     assertThat(RUN).hasSize(5);
   }
 
   @Test
-  void aMethodWithoutASeedIsRefused() {
+  void methodWithoutASeedIsRejected() {
     assertThat(failure(Cases.class, "takesNoSeed", ""))
         .hasMessageContaining("must have one parameter, the seed: a long");
   }
 
   @Test
-  void aClassWhoseSetUpWouldRunOnceForAllSeedsIsRefused() {
+  void classWithBeforeEachIsRejected() {
     assertThat(failure(WithSetUp.class, "seeds", "long"))
         .hasMessageContaining("has a @BeforeEach method");
     assertThat(RUN).isEmpty();
   }
 
   @Test
-  void aClassThatCannotBeMadeForEachSeedIsRefused() {
+  void classWithoutADefaultConstructorIsRejected() {
     assertThat(failure(Outer.Inner.class, "seeds", "long"))
         .hasMessageContaining("needs a constructor without parameters");
     assertThat(RUN).isEmpty();

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Alarms ring in the order of their times, then of their setting, however many are cancelled. */
+/** Alarms fire in order of time and then of insertion, however many are cancelled. */
 class AlarmsTest {
 
   private record Expected(long time, int number, Alarm alarm) {}
@@ -45,7 +45,7 @@ class AlarmsTest {
   }
 
   @Test
-  void cancelledTimeOutsDoNotPileUp() {
+  void cancelledTimeoutsDoNotAccumulate() {
     alarms.add(Long.MAX_VALUE, task(0));
     for (int i = 1; i <= 100_000; i++) {
       alarms.add(1_000_000, task(i)).cancel();

@@ -48,7 +48,7 @@ class RunTraceTest {
   }
 
   @Test
-  void aTextLongerThanItsBufferIsHashedToTheLastLetter() {
+  void textLongerThanTheBufferIsHashedCompletely() {
     String text = "x".repeat(40_000);
     assertThat(hash(trace -> trace.add(1, "n1", "event", "", text + "a")))
         .isNotEqualTo(hash(trace -> trace.add(1, "n1", "event", "", text + "b")));

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.jdbc.testkit.javadsl.SchemaUtils;
 
-/** A three-node cluster in a {@link Driven} JVM, with entities on all nodes. */
+/** A three-node cluster in a {@link ChildJvm} JVM, with entities on all nodes. */
 public final class ClusterFork {
 
   /** The number of entities that write in one turn and then recover on another node. */
@@ -36,7 +36,7 @@ public final class ClusterFork {
 
   /** Arguments: a folder, and the journal's settings. */
   public static void main(String[] arguments) {
-    Driven.serve(new ClusterFork(Path.of(arguments[0]), arguments[1])::run);
+    ChildJvm.serve(new ClusterFork(Path.of(arguments[0]), arguments[1])::run);
   }
 
   private double run(String[] words) throws Exception {

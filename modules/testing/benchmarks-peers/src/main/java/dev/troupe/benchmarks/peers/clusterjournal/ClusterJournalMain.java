@@ -31,9 +31,9 @@ public final class ClusterJournalMain {
   /**
    * @param figures the results of each kind of turn, by round
    */
-  private record Journal(String title, Driven cluster, Map<String, List<Double>> figures) {
+  private record Journal(String title, ChildJvm cluster, Map<String, List<Double>> figures) {
 
-    Journal(String title, Driven cluster) {
+    Journal(String title, ChildJvm cluster) {
       this(title, cluster, new LinkedHashMap<>());
     }
 
@@ -128,8 +128,8 @@ public final class ClusterJournalMain {
     table.write(Path.of(arguments[0]));
   }
 
-  private static Driven cluster(String folder, String journal) throws IOException {
-    return new Driven(List.of(), ClusterFork.class, folder, journal);
+  private static ChildJvm cluster(String folder, String journal) throws IOException {
+    return new ChildJvm(List.of(), ClusterFork.class, folder, journal);
   }
 
   private static void measure(List<Journal> journals, Table table) throws IOException {

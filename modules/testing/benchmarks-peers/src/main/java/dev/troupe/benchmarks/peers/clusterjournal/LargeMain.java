@@ -49,7 +49,7 @@ public final class LargeMain {
 
   private final Table table = new Table();
   private final List<Integer> ports = Loopback.freePorts(4);
-  private final List<Driven> nodes = new ArrayList<>();
+  private final List<ChildJvm> nodes = new ArrayList<>();
   private final Path folder;
   private final int entities;
 
@@ -66,14 +66,14 @@ public final class LargeMain {
       run.replace();
       run.recover();
     } finally {
-      run.nodes.forEach(Driven::kill);
+      run.nodes.forEach(ChildJvm::kill);
     }
     run.table.write(Path.of(arguments[0]));
   }
 
   private void start(int node, String all) throws IOException {
     nodes.add(
-        new Driven(
+        new ChildJvm(
             FLAGS, LargeNode.class, folder, "n" + node, all, ports.get(node), ports.getFirst()));
   }
 
@@ -81,7 +81,7 @@ public final class LargeMain {
     for (int node = 0; node < 3; node++) {
       start(node, "n0,n1,n2");
     }
-    for (Driven node : nodes) {
+    for (ChildJvm node : nodes) {
       node.ask("ready");
     }
     row("%,d actors write".formatted(entities), visit("write", 1));
@@ -132,7 +132,7 @@ public final class LargeMain {
       nodes.get(node).tell(command.apply(node));
     }
     double most = 0;
-    for (Driven node : nodes) {
+    for (ChildJvm node : nodes) {
       most = Math.max(most, node.answer());
     }
     return most;

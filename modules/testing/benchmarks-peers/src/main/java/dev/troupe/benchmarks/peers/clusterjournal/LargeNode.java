@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** One node in a {@link Driven} JVM. Each of its entities writes one large event and stops. */
+/** One node in a {@link ChildJvm} JVM. Each of its entities writes one large event and stops. */
 public final class LargeNode {
 
   static final int BYTES = 10_000;
@@ -24,7 +24,7 @@ public final class LargeNode {
             arguments[1],
             Integer.parseInt(arguments[3]),
             Integer.parseInt(arguments[4]));
-    Driven.serve(words -> run(system, words));
+    ChildJvm.serve(words -> run(system, words));
   }
 
   private static double run(ActorSystem<?> system, String[] words) throws Exception {

@@ -1,0 +1,68 @@
+package dev.troupe.benchmarks.peers.clusterjournal;
+
+import dev.troupe.benchmarks.load.Forks;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** A child JVM that reads one command per line and replies to each with a number. */
+final class ChildJvm implements AutoCloseable {
+
+  /** The commands that the child executes. */
+  interface Commands {
+    double run(String[] words) throws Exception;
+  }
+
+  private static final String ANSWER = "figure ";
+
+  private final Process process;
+  private final PrintWriter commands;
+
+  ChildJvm(List<String> flags, Class<?> main, Object... arguments) throws IOException {
+    process = Forks.start(flags, main, arguments);
+    commands = new PrintWriter(process.outputWriter(StandardCharsets.UTF_8), true);
+  }
+
+  /** Runs in the child, which exits at the end of its input or at the first failure. */
+  static void serve(Commands commands) {
+    try (var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
+      for (String line; (line = in.readLine()) != null; ) {
+        System.out.println(ANSWER + commands.run(line.split(" ")));
+      }
+    } catch (Exception e) {
+      e.printStackTrace();
+    }
+    Runtime.getRuntime().halt(1);
+  }
+
+  void tell(String command) {
+    commands.println(command);
+  }
+
+  double answer() throws IOException {
+    for (String line; (line = process.inputReader(StandardCharsets.UTF_8).readLine()) != null; ) {
+      if (line.startsWith(ANSWER)) {
+        return Double.parseDouble(line.substring(ANSWER.length()));
+      }
+      System.err.println(line);
+    }
+    throw new IOException("JVM %d has ended: see above".formatted(process.pid()));
+  }
+
+  double ask(String command) throws IOException {
+    tell(command);
+    return answer();
+  }
+
+  void kill() {
+    process.destroyForcibly().onExit().join();
+  }
+
+  @Override
+  public void close() {
+    kill();
+  }
+}

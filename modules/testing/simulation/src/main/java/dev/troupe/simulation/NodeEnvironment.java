@@ -1,0 +1,72 @@
+package dev.troupe.simulation;
+
+import dev.troupe.core.node.NodeId;
+import dev.troupe.log.storage.Storage;
+import dev.troupe.simulation.network.Packet;
+import dev.troupe.simulation.network.Route;
+import dev.troupe.simulation.pekko.Incarnation;
+import dev.troupe.simulation.pekko.SharedState;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.receptionist.Receptionist;
+
+/** Connects an incarnation of a node to the node's disk and clocks, and to the network. */
+record NodeEnvironment(Simulation simulation, SimulatedNode node)
+    implements Incarnation.Environment {
+
+  @Override
+  public NodeId id() {
+    return node.id();
+  }
+
+  @Override
+  public long monotonicNanos() {
+    return node.clocks().monotonicNanos();
+  }
+
+  @Override
+  public long wallMillis() {
+    return Math.floorDiv(node.clocks().wallNanos(), 1_000_000L);
+  }
+
+  @Override
+  public long toLoopNanos(long nanos) {
+    return node.clocks().toLoopNanos(nanos);
+  }
+
+  @Override
+  public Storage folder(String name) {
+    return node.disk().folder(name);
+  }
+
+  @Override
+  public SharedState sharedState() {
+    return simulation.sharedState();
+  }
+
+  @Override
+  public Route route(String systemName) {
+    return simulation.network().route(node.id(), simulation.named(systemName).id());
+  }
+
+  @Override
+  public void send(String systemName, Packet packet) {
+    simulation.network().send(node.id(), simulation.named(systemName).id(), packet);
+  }
+
+  @Override
+  public Incarnation incarnationOf(String systemName) {
+    SimulatedNode there = simulation.named(systemName);
+    return there.isUp() ? there.incarnation() : null;
+  }
+
+  @Override
+  public Receptionist receptionist(ActorSystem<?> system) {
+    return new SimulatedReceptionist(
+        system, node, simulation.nodes().stream().map(SimulatedNode::id).toList());
+  }
+
+  @Override
+  public void ended(Incarnation incarnation, String why) {
+    node.ended(incarnation, why);
+  }
+}

@@ -1,0 +1,55 @@
+package dev.troupe.simulation;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The failures of a {@link Sweep}, grouped by their messages with numbers ignored. */
+final class SweepResults {
+
+  private static final int LONGEST = 300;
+
+  private record Kind(String what, long firstSeed, Throwable first, int seeds) {}
+
+  private final Map<String, Kind> kinds = new LinkedHashMap<>();
+  private int seeds;
+  private int failed;
+
+  void passed() {
+    seeds++;
+  }
+
+  void failed(long seed, Throwable failure) {
+    seeds++;
+    failed++;
+    String what = whatOf(failure);
+    kinds.merge(
+        what.replaceAll("\\d+(\\.\\d+)?", "#"),
+        new Kind(what, seed, failure, 1),
+        (known, other) -> new Kind(known.what, known.firstSeed, known.first, known.seeds + 1));
+  }
+
+  static String whatOf(Throwable failure) {
+    String text =
+        failure instanceof SimulationFailure run ? run.what() : failure.getCause().toString();
+    String line = text.strip().replaceAll("\\s+", " ");
+    return line.length() > LONGEST ? line.substring(0, LONGEST) + "..." : line;
+  }
+
+  /** Throws a summary if any seed failed, with the first failure as its cause. */
+  void check() {
+    if (failed > 0) {
+      throw new AssertionError(toString(), kinds.values().iterator().next().first);
+    }
+  }
+
+  /** Returns a line such as {@code 997 of 1000 seeds passed}, and one line per kind of failure. */
+  @Override
+  public String toString() {
+    StringBuilder text = new StringBuilder("%d of %d seeds held".formatted(seeds - failed, seeds));
+    kinds.forEach(
+        (key, kind) ->
+            text.append(
+                "%n%d failed, seed %d first: %s".formatted(kind.seeds, kind.firstSeed, kind.what)));
+    return text.toString();
+  }
+}

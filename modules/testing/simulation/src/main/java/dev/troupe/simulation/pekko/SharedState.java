@@ -1,0 +1,79 @@
+package dev.troupe.simulation.pekko;
+
+import com.typesafe.config.Config;
+import dev.troupe.simulation.database.DatabaseSetup;
+import dev.troupe.simulation.network.Messages;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.pekko.dispatch.CachingConfig;
+import org.apiguardian.api.API;
+
+/**
+ * State that all nodes of a run share. With ten thousand nodes, a copy per node would dominate
+ * memory and defeat the processor's caches.
+ */
+@API(status = API.Status.INTERNAL)
+public final class SharedState {
+
+  private final Targets targets = new Targets();
+  private final ActorLocations locations = new ActorLocations();
+  private final Map<String, Config> dispatchers = new HashMap<>(); // never iterated
+  private final DatabaseSetup database;
+  private final Codec codec;
+  private final Checks checks;
+  private SharedMappers mappers; // created when the first node starts
+  private final List<Class<? extends Throwable>> allowedFailures;
+
+  /**
+   * @param messages how messages pass between nodes
+   * @param allowedFailures exceptions that may stop an actor without failing the run
+   */
+  public SharedState(
+      Messages messages,
+      List<Class<? extends Throwable>> allowedFailures,
+      Checks checks,
+      DatabaseSetup database) {
+    this.checks = checks;
+    this.database = database;
+    codec = new Codec(messages, checks.frameSize());
+    this.allowedFailures = List.copyOf(allowedFailures);
+  }
+
+  public DatabaseSetup database() {
+    return database;
+  }
+
+  public ActorLocations locations() {
+    return locations;
+  }
+
+  SharedMappers mappers(Config config) {
+    if (mappers == null) {
+      mappers = SharedMappers.of(config);
+    }
+    return mappers;
+  }
+
+  Checks checks() {
+    return checks;
+  }
+
+  Codec codec() {
+    return codec;
+  }
+
+  List<Class<? extends Throwable>> allowedFailures() {
+    return allowedFailures;
+  }
+
+  /** Returns one instance per dispatcher id. Pekko would keep a copy of the settings per node. */
+  Config shared(Config dispatcher) {
+    return dispatchers.computeIfAbsent(
+        dispatcher.getString("id"), first -> new CachingConfig(dispatcher));
+  }
+
+  Targets targets() {
+    return targets;
+  }
+}
