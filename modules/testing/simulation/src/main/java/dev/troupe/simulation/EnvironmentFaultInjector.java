@@ -54,10 +54,11 @@ final class EnvironmentFaultInjector {
       }
       if (STOPPING.contains(kind) && nemesis.maxDownOf(servers) == 0) {
         throw new IllegalArgumentException(
-            "%s stops a node, but this nemesis allows 0 of %d to be down: set its mostDown(1), or leave the fault out"
+            "%s stops a node, but this nemesis allows 0 of %d to be down: set its maxDown(1), or leave the fault out"
                 .formatted(kind, servers));
       }
-      if (DAMAGING.contains(kind) && maxDamaged(simulation) == 0) {
+      boolean isDefaultLimit = simulation.settings().maxDamagedNodes.isEmpty();
+      if (DAMAGING.contains(kind) && isDefaultLimit && maxDamaged(simulation) == 0) {
         throw new IllegalArgumentException(
             "%s destroys data, but 0 of %d nodes may lose data: set the builder's maxDamagedNodes(1), or leave the fault out"
                 .formatted(kind, servers));

@@ -317,11 +317,19 @@ class EnvironmentFaultTest {
   }
 
   @Test
+  void explicitLimitOfZeroTurnsDataLossOff() {
+    try (Simulation sim = three(1).maxDamagedNodes(0).start()) {
+      sim.nemesis(NO_OTHER_FAULTS, Set.of(EMPTY_DISK)).runUntilFaultsEnd();
+      assertThat(sim.damagedNodes()).isEmpty();
+    }
+  }
+
+  @Test
   void faultThatTheLimitsNeverAllowIsRejected() {
     try (Simulation sim = Simulation.seeded(1).nodes(2, node -> Behaviors.empty()).start()) {
       assertThatThrownBy(() -> sim.nemesis(NO_OTHER_FAULTS, Set.of(CHANGED_SETTINGS)))
-          .hasMessageContainingAll("CHANGED_SETTINGS stops a node", "0 of 2", "mostDown(1)");
-      assertThatThrownBy(() -> sim.nemesis(NO_OTHER_FAULTS.mostDown(1), Set.of(EMPTY_DISK)))
+          .hasMessageContainingAll("CHANGED_SETTINGS stops a node", "0 of 2", "maxDown(1)");
+      assertThatThrownBy(() -> sim.nemesis(NO_OTHER_FAULTS.maxDown(1), Set.of(EMPTY_DISK)))
           .hasMessageContainingAll("EMPTY_DISK destroys data", "maxDamagedNodes(1)");
     }
   }
