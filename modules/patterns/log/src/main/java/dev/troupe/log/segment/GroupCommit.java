@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import org.apiguardian.api.API;
 
 /**
  * Commits the records of many threads together. A thread that arrives while no commit is running
@@ -19,7 +18,6 @@ import org.apiguardian.api.API;
  * <p>Source: DeWitt et al., "Implementation Techniques for Main Memory Database Systems", SIGMOD
  * 1984, section 5.2.
  */
-@API(status = API.Status.INTERNAL)
 public final class GroupCommit {
 
   /** More waiters than fit here are committed in several batches, so that memory stays bounded. */

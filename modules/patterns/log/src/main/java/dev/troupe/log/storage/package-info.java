@@ -10,8 +10,7 @@
  * the folder, lock. The log does no other I/O, starts no thread and reads no clock, so it runs
  * unmodified on a simulated disk.
  *
- * <p><b>Contents.</b> {@link dev.troupe.log.storage.FileStorage} uses a real folder. {@link
- * dev.troupe.log.storage.ChecksummedFile} replaces a small file atomically.
+ * <p><b>Contents.</b> {@link dev.troupe.log.storage.FileStorage} uses a real folder.
  *
  * <p><b>Durability.</b> A file's bytes are durable after {@link
  * dev.troupe.log.storage.AppendFile#force()}. Created, renamed and deleted names are durable after
