@@ -39,7 +39,11 @@ public final class EventCodec {
     this.serialization = SerializationExtension.get(system);
   }
 
-  /** Encodes an event, without its persistence id and sequence number. */
+  /**
+   * Encodes an event, without its persistence id and sequence number.
+   *
+   * @throws IllegalArgumentException if a tag is not valid Unicode
+   */
   public byte[] encode(PersistentRepr event) {
     ByteSink sink = new ByteSink().putByte(VERSION);
     sink.putText(event.manifest()).putText(event.writerUuid()).putLong(event.timestamp());
@@ -52,6 +56,7 @@ public final class EventCodec {
     if (payload instanceof Tagged tagged && !tagged.tags().isEmpty()) {
       var tags = new TreeSet<>(CollectionConverters.asJava(tagged.tags()));
       sink.putInt(tags.size());
+      tags.forEach(tag -> ByteSink.requireWellFormed("tag", tag));
       tags.forEach(sink::putText);
     }
     return toArray(sink);

@@ -1,7 +1,6 @@
 package dev.troupe.journal;
 
 import com.typesafe.config.Config;
-import dev.troupe.journal.store.ByteSink;
 import dev.troupe.journal.store.JournalRecord;
 import dev.troupe.journal.store.JournalStore;
 import dev.troupe.journal.store.StoreSettings;
@@ -26,7 +25,6 @@ import org.apache.pekko.event.LoggingAdapter;
 import org.apache.pekko.japi.pf.ReceiveBuilder;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
-import org.apache.pekko.persistence.journal.Tagged;
 import org.apache.pekko.persistence.journal.japi.AsyncWriteJournal;
 import scala.PartialFunction;
 import scala.concurrent.Future;
@@ -133,9 +131,12 @@ public final class LogJournal extends AsyncWriteJournal {
       Iterable<AtomicWrite> messages) {
     List<JournalRecord.Write> writes = new ArrayList<>();
     List<Optional<Exception>> rejections = new ArrayList<>();
+    long bytes = 0;
     for (AtomicWrite message : messages) {
       try {
-        writes.add(encode(message));
+        JournalRecord.Write write = encode(message);
+        bytes += write.requireFitsAfter(bytes);
+        writes.add(write);
         rejections.add(Optional.empty());
       } catch (Exception notSerializable) {
         rejections.add(Optional.of(notSerializable));
@@ -163,10 +164,6 @@ public final class LogJournal extends AsyncWriteJournal {
         throw new IllegalArgumentException(
             "the sequence numbers of an atomic write of %s have a gap before %d"
                 .formatted(message.persistenceId(), event.sequenceNr()));
-      }
-      if (event.payload() instanceof Tagged tagged) {
-        CollectionConverters.asJava(tagged.tags())
-            .forEach(tag -> ByteSink.requireWellFormed("tag", tag));
       }
       // Persistent actors leave the timestamp at 0; a migration passes the original one.
       events.add(codec.encode(event.timestamp() == 0 ? event.withTimestamp(now) : event));

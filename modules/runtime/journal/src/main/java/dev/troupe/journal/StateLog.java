@@ -1,7 +1,6 @@
 package dev.troupe.journal;
 
 import com.typesafe.config.Config;
-import dev.troupe.journal.store.ByteSink;
 import dev.troupe.journal.store.JournalRecord;
 import java.util.Collections;
 import java.util.List;
@@ -73,11 +72,11 @@ public final class StateLog {
     Promise<Optional<Exception>> done = Futures.promise();
     JournalRecord.Write write;
     try {
-      ByteSink.requireWellFormed("tag", tag);
       write =
           new JournalRecord.Write(
               persistenceId, revision, List.of(encode(persistenceId, revision, state, tag)));
-    } catch (RuntimeException invalid) {
+      write.requireFitsAfter(0);
+    } catch (Exception invalid) { // serializers throw checked exceptions too
       return CompletableFuture.failedStage(invalid);
     }
     committer.tell(

@@ -1,5 +1,6 @@
 package dev.troupe.journal.store;
 
+import dev.troupe.log.wal.BatchBuffer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -38,6 +39,10 @@ public sealed interface JournalRecord {
    * @param events the serialized events
    */
   record Write(String persistenceId, long first, List<byte[]> events) implements JournalRecord {
+
+    /** Leaves space in a batch of the log for the writes of other actors. */
+    private static final long MAX_BYTES = BatchBuffer.MAX_BYTES - (8 << 20);
+
     public Write {
       ByteSink.requireWellFormed("persistence id", persistenceId);
       events = List.copyOf(events);
@@ -51,6 +56,22 @@ public sealed interface JournalRecord {
       long bytes = persistenceId.length() + 26L;
       for (byte[] event : events) {
         bytes += Integer.BYTES + event.length;
+      }
+      return bytes;
+    }
+
+    /**
+     * Rejects a write that the log would fail on, which would stop the journal for all actors.
+     *
+     * @param earlier the size of the actor's earlier writes in the same batch
+     * @return the size of this write
+     */
+    public long requireFitsAfter(long earlier) {
+      long bytes = approximateBytes() + 2L * persistenceId.length();
+      if (earlier + bytes > MAX_BYTES) {
+        throw new IllegalArgumentException(
+            "%s writes %d bytes at once, but the limit is %d: split the write, or store the data elsewhere"
+                .formatted(persistenceId, earlier + bytes, MAX_BYTES));
       }
       return bytes;
     }

@@ -50,8 +50,8 @@ public final class JournalMigration {
 
   /**
    * Copies the events, the highest sequence number and the latest snapshot of each id. Metadata is
-   * copied too. Timestamps are passed on; {@code troupe.journal} keeps them, while other plugins
-   * may set their own.
+   * copied too. Timestamps are passed on; Troupe's journals keep them, while other plugins may set
+   * their own.
    *
    * @param ids the persistence ids, usually from the source's {@code currentPersistenceIds()}
    * @param tags returns the tags for a persistence id and an event, as the actor's {@code tagsFor}

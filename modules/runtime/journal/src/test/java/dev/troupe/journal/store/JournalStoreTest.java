@@ -9,6 +9,7 @@ import dev.troupe.log.storage.FaultyStorage;
 import dev.troupe.log.wal.CorruptLogException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -254,6 +255,14 @@ class JournalStoreTest {
     }
     assertThat(storage.list()).contains(first);
     assertThat(warnings).hasSize(1).first().asString().contains(first, "kept");
+  }
+
+  @Test
+  void writeThatExceedsABatchOfTheLogIsRejectedBeforehand() {
+    var write = new JournalRecord.Write("a", 1, Collections.nCopies(600, new byte[1 << 20]));
+    long bytes = write.requireFitsAfter(0);
+    assertThatThrownBy(() -> write.requireFitsAfter(bytes))
+        .hasMessageContaining("the limit is 1065353216");
   }
 
   @Test
