@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.journal.Tagged;
@@ -33,13 +32,22 @@ public final class DatabaseJournal extends AsyncWriteJournal {
   @Override
   public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(Iterable<AtomicWrite> writes) {
     List<Inserts> inserts = new ArrayList<>();
-    try {
-      writes.forEach(write -> inserts.add(inserts(write)));
-    } catch (RuntimeException notSerializable) {
-      return Futures.failed(notSerializable);
+    List<Optional<Exception>> results = new ArrayList<>();
+    for (AtomicWrite write : writes) {
+      try {
+        inserts.add(inserts(write));
+        results.add(Optional.empty());
+      } catch (Exception notSerializable) {
+        results.add(Optional.of(notSerializable));
+      }
     }
     database.writtenBy(serialization);
-    return database.ask("insert events", () -> insertAll(inserts));
+    return database.ask(
+        "insert events",
+        () -> {
+          insertAll(inserts);
+          return results;
+        });
   }
 
   private Inserts inserts(AtomicWrite write) {
@@ -63,16 +71,13 @@ public final class DatabaseJournal extends AsyncWriteJournal {
   }
 
   /** Inserts all events in one transaction. */
-  private Iterable<Optional<Exception>> insertAll(List<Inserts> all) {
+  private void insertAll(List<Inserts> all) {
     all.forEach(it -> events.check(it.persistenceId(), it.events().getFirst().sequenceNr()));
-    List<Optional<Exception>> results = new ArrayList<>();
     for (Inserts inserts : all) {
       for (Insert insert : inserts.events()) {
         events.insert(inserts.persistenceId(), insert.sequenceNr(), insert.tags(), insert.event());
       }
-      results.add(Optional.empty());
     }
-    return results;
   }
 
   @Override

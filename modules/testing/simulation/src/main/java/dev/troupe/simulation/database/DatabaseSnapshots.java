@@ -49,6 +49,9 @@ public final class DatabaseSnapshots extends SnapshotStore {
   }
 
   private TreeMap<Long, Saved> selected(String id, SnapshotSelectionCriteria criteria) {
+    if (criteria.minSequenceNr() > criteria.maxSequenceNr()) {
+      return new TreeMap<>();
+    }
     var selected =
         new TreeMap<>(
             database

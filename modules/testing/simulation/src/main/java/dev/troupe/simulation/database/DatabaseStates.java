@@ -87,12 +87,16 @@ public final class DatabaseStates<A> implements States<A> {
           rows.write(
               PersistentRepr.apply(payload, revision, id, manifest, false, ActorRef.noSender(), "")
                   .withTimestamp(rows.wallMillis()));
-    } catch (RuntimeException notSerializable) {
+    } catch (Exception notSerializable) {
       return CompletableFuture.failedStage(notSerializable);
     }
     return rows.ask(
         () -> {
           states.check(id, revision);
+          if (revision != states.highest(id) + 1) {
+            throw new IllegalStateException(
+                "revision %d of %s cannot follow %d".formatted(revision, id, states.highest(id)));
+          }
           states.insert(id, revision, manifest.equals(DELETED) ? currentTags(id) : tags, bytes);
           states.delete(id, revision - 1);
           return Done.getInstance();
