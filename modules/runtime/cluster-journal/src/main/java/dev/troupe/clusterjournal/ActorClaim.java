@@ -42,7 +42,7 @@ final class ActorClaim {
   private volatile CompletableFuture<Grant> grant = new CompletableFuture<>();
   private volatile boolean hasActorStopped;
   private CompletableFuture<Void> allSent = NOTHING;
-  private CompletableFuture<Void> allCompleted = NOTHING;
+  private CompletableFuture<Void> allCompleted;
 
   /** Whether the claim was made to load a snapshot, and nothing was submitted since. */
   private boolean isFresh;
@@ -51,7 +51,11 @@ final class ActorClaim {
   private long highestEvent;
   private long highestSnapshot;
 
-  ActorClaim(String id, Groups groups) {
+  /**
+   * @param predecessors completes when the id may be claimed
+   */
+  ActorClaim(String id, Groups groups, CompletableFuture<Void> predecessors) {
+    this.allCompleted = predecessors;
     this.id = id;
     this.groups = groups;
   }
@@ -133,6 +137,11 @@ final class ActorClaim {
 
   private static CompletableFuture<Void> completion(CompletableFuture<?> stage) {
     return stage.handle((result, failure) -> null);
+  }
+
+  /** Completes once all requests that were submitted so far have an outcome. */
+  synchronized CompletableFuture<Void> completed() {
+    return allCompleted;
   }
 
   void actorStopped() {

@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.NoSerializationVerificationNeeded;
@@ -30,17 +31,16 @@ final class Claims {
   static final long NOBODY = 0;
 
   /**
-   * Passes through the mailbox of each plugin, behind the last requests of a stopped actor. Those
-   * requests still need the actor's claims, which are released afterwards.
+   * Passes through the mailbox of each plugin, behind the requests that are waiting there, and then
+   * runs its action.
    */
-  record Drain(List<ActorRef> plugins, Runnable release)
-      implements NoSerializationVerificationNeeded {
+  record Drain(List<ActorRef> plugins, Runnable then) implements NoSerializationVerificationNeeded {
 
     void forward() {
       if (plugins.isEmpty()) {
-        release.run();
+        then.run();
       } else {
-        var rest = new Drain(plugins.subList(1, plugins.size()), release);
+        var rest = new Drain(plugins.subList(1, plugins.size()), then);
         plugins.getFirst().tell(rest, ActorRef.noSender());
       }
     }
@@ -89,8 +89,23 @@ final class Claims {
   }
 
   private synchronized void stopped(ActorRef actor) {
-    byActor.getOrDefault(actor, List.of()).forEach(ActorClaim::actorStopped);
-    new Drain(List.copyOf(plugins), () -> release(actor)).forward();
+    List<ActorClaim> claims = byActor.getOrDefault(actor, List.of());
+    claims.forEach(ActorClaim::actorStopped);
+    afterRequestsOf(claims).thenRun(() -> release(actor));
+  }
+
+  /** Completes once the requests that these actors have sent to the plugins have an outcome. */
+  private CompletableFuture<Void> afterRequestsOf(List<ActorClaim> claims) {
+    if (claims.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    var drained = new CompletableFuture<Void>();
+    new Drain(List.copyOf(plugins), () -> drained.complete(null)).forward();
+    CompletableFuture<Void> all = drained;
+    for (ActorClaim claim : claims) {
+      all = all.thenCompose(any -> claim.completed());
+    }
+    return all;
   }
 
   private synchronized void release(ActorRef actor) {
@@ -113,7 +128,8 @@ final class Claims {
     var claims = byId.computeIfAbsent(id, any -> new ArrayList<>(1));
     ActorClaim claim = own(id, actor).orElse(null);
     if (claim == null) {
-      claim = new ActorClaim(id, groups);
+      // Pekko expects a recovery to see what the id's previous actor on this node has sent.
+      claim = new ActorClaim(id, groups, afterRequestsOf(claims));
       byActor.computeIfAbsent(actor, any -> new ArrayList<>(1)).add(claim);
       watcher.tell(new Watch(actor));
     }
