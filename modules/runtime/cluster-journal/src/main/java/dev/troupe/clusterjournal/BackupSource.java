@@ -1,6 +1,7 @@
 package dev.troupe.clusterjournal;
 
 import dev.troupe.clusterjournal.Admin.Catalog;
+import dev.troupe.clusterjournal.ChunkClient.Owner;
 import dev.troupe.clusterjournal.Journal.BackupBegun;
 import dev.troupe.clusterjournal.Journal.BackupEnded;
 import dev.troupe.clusterjournal.Journal.Entities;
@@ -8,10 +9,13 @@ import dev.troupe.clusterjournal.Journal.Entity;
 import dev.troupe.clusterjournal.Journal.Found;
 import dev.troupe.clusterjournal.Journal.OrderedPage;
 import dev.troupe.clusterjournal.Journal.Part;
+import dev.troupe.clusterjournal.Journal.Placed;
 import dev.troupe.clusterjournal.Journal.Question;
+import dev.troupe.clusterjournal.Journal.ReadChunk;
 import dev.troupe.clusterjournal.Journal.ReadEntities;
 import dev.troupe.clusterjournal.Journal.ReadOrder;
 import dev.troupe.clusterjournal.Journal.ReadPart;
+import dev.troupe.clusterjournal.Journal.SaveChunk;
 import dev.troupe.clusterjournal.Journal.SavePart;
 import dev.troupe.clusterjournal.Journal.Wanted;
 import dev.troupe.clusterjournal.Order.Kind;
@@ -109,7 +113,7 @@ final class BackupSource {
 
   private CompletionStage<Optional<Pair<At, List<Object>>>> step(At at) {
     if (!at.read().isEmpty()) {
-      return tell(at.read().getFirst(), at).thenApply(Optional::of);
+      return withChunks(at.read().getFirst(), at).thenApply(Optional::of);
     }
     if (at.next().isEmpty()) {
       return at.later().isEmpty()
@@ -120,6 +124,53 @@ final class BackupSource {
     return groups
         .read(at.slices(), next::in)
         .thenApply(it -> Optional.of(Pair.create(at.with(next, it), List.of())));
+  }
+
+  /**
+   * Emits the chunks of an entity's large values, and then the entity. If a value was deleted or
+   * replaced meanwhile, this part of the entity is read again.
+   */
+  private CompletionStage<Pair<At, List<Object>>> withChunks(Entity entity, At at) {
+    return chunks(entity)
+        .thenCompose(
+            chunks -> {
+              if (chunks.isEmpty()) {
+                long after =
+                    entity.state().isPresent()
+                        ? ReadEntities.NOTHING
+                        : entity.events().getFirst().event().number() - 1;
+                var again = Optional.of(new ReadEntities(entity.id(), after));
+                return CompletableFuture.completedStage(
+                    Pair.create(at.with(List.of(), again, at.missed()), List.of()));
+              }
+              return tell(entity, at)
+                  .thenApply(it -> Pair.create(it.first(), concat(chunks.get(), it.second())));
+            });
+  }
+
+  private CompletionStage<Optional<List<SaveChunk>>> chunks(Entity entity) {
+    String id = entity.id();
+    Function<ReadChunk, CompletionStage<Part>> group =
+        query -> groups.read(Slices.of(id), same -> query).thenApply(it -> (Part) it.answer());
+    var all =
+        entity
+            .state()
+            .map(it -> ChunkClient.read(Owner.state(id, it.revision()), it.bytes(), group))
+            .orElse(CompletableFuture.completedStage(Optional.of(List.of())));
+    for (Placed placed : entity.events()) {
+      var owner = Owner.event(id, placed.event().number());
+      all =
+          all.thenCombine(
+              ChunkClient.read(owner, placed.event().bytes(), group),
+              (some, more) -> some.flatMap(first -> more.map(rest -> concat(first, rest))));
+    }
+    return all;
+  }
+
+  private static <T> List<T> concat(List<? extends T> first, List<? extends T> second) {
+    var both = new ArrayList<T>(first);
+    both.addAll(second);
+    return both;
   }
 
   /**

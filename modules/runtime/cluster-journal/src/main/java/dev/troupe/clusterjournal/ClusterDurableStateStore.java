@@ -1,5 +1,7 @@
 package dev.troupe.clusterjournal;
 
+import dev.troupe.clusterjournal.ChunkClient.Owner;
+import dev.troupe.clusterjournal.ChunkClient.Upload;
 import dev.troupe.clusterjournal.Journal.Ordered;
 import dev.troupe.clusterjournal.Journal.ReadState;
 import dev.troupe.clusterjournal.Journal.SaveState;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
@@ -39,12 +42,14 @@ public final class ClusterDurableStateStore<A> implements States<A> {
   public static final String IDENTIFIER = "troupe.cluster-state-store";
 
   private final JournalGroups groups;
+  private final ChunkClient chunks;
   private final OrderedStreams streams;
   private final Persistence persistence;
   private final EventCodec codec;
 
   ClusterDurableStateStore(ExtendedActorSystem system, Duration pollEvery) {
     this.groups = JournalGroups.in(Adapter.toTyped(system));
+    this.chunks = new ChunkClient(groups);
     this.streams = new OrderedStreams(Adapter.toTyped(system), pollEvery);
     this.persistence = Persistence.get(system);
     this.codec = new EventCodec(system);
@@ -56,12 +61,23 @@ public final class ClusterDurableStateStore<A> implements States<A> {
 
   @Override
   public CompletionStage<GetObjectResult<A>> getObject(String persistenceId) {
-    return read(persistenceId)
-        .thenApply(
-            found ->
-                new GetObjectResult<>(
-                    found.revision() == 0 ? Optional.empty() : decode(found.bytes()).value(),
-                    found.revision()));
+    return read(persistenceId).thenCompose(found -> load(persistenceId, found));
+  }
+
+  /** Starts again if a large state is replaced before its chunks were read. */
+  private CompletionStage<GetObjectResult<A>> load(String id, State found) {
+    long revision = found.revision();
+    if (revision == 0) {
+      return CompletableFuture.completedStage(new GetObjectResult<>(Optional.empty(), 0));
+    }
+    return chunks
+        .resolve(Owner.state(id, revision), found.bytes())
+        .thenCompose(
+            value ->
+                value
+                    .map(bytes -> new GetObjectResult<>(decode(bytes).value(), revision))
+                    .map(CompletableFuture::completedStage)
+                    .orElseGet(() -> getObject(id)));
   }
 
   private CompletionStage<State> read(String id) {
@@ -91,19 +107,45 @@ public final class ClusterDurableStateStore<A> implements States<A> {
   }
 
   private CompletionStage<Done> write(String id, long revision, Optional<A> value, String tag) {
-    byte[] bytes = encode(new Written<>(groups.now(), value));
+    byte[] bytes;
+    try {
+      ByteSink.requireWellFormed("tag", tag);
+      bytes = encode(new Written<>(groups.now(), value));
+    } catch (Exception invalid) { // serializers throw checked exceptions too
+      return CompletableFuture.failedStage(invalid);
+    }
     var tags = tag.isEmpty() ? List.<String>of() : List.of(tag);
     long write = groups.uniqueNumber();
     return groups
         .begunWith()
-        .thenCompose(
-            count -> groups.change(id, new SaveState(id, revision, write, tags, bytes, count)))
+        .thenCompose(count -> save(new SaveState(id, revision, write, tags, bytes, count)))
         .thenApply(done -> Done.getInstance());
   }
 
+  private CompletionStage<Object> save(SaveState state) {
+    String id = state.id();
+    if (fitsIntoOneCommand(state)) {
+      return groups.change(id, state);
+    }
+    ChunkClient.requireWithinLimit("the state of " + id, state.bytes().length);
+    Upload upload = chunks.prepare(Owner.state(id, state.revision()), state.bytes());
+    byte[] reference = upload.reference().bytes();
+    var commit =
+        new SaveState(id, state.revision(), state.write(), state.tags(), reference, state.groups());
+    return chunks.write(upload, state.write()).thenCompose(done -> groups.change(id, commit));
+  }
+
+  /** Encodes the command only if the cheap bounds do not decide. */
+  private boolean fitsIntoOneCommand(SaveState state) {
+    long bytes = state.bytes().length;
+    return bytes + 3L * state.id().length() + Journal.maxBytes(state.tags()) <= groups.maxBytes()
+        || bytes <= groups.maxCommandBytes()
+            && Journal.CODEC.bytes(state).length <= groups.maxCommandBytes();
+  }
+
   /**
-   * Stores a state. Fails if the revision is not the stored one plus 1, or if the state is larger
-   * than {@code troupe.replicated-log.max-command-bytes}. After a timeout the outcome is unknown.
+   * Stores a state. Fails if the revision is not the stored one plus 1, or if the serialized state
+   * is larger than 8 MiB. After a timeout the outcome is unknown.
    */
   @Override
   public CompletionStage<Done> upsertObject(

@@ -1,5 +1,9 @@
 package dev.troupe.clusterjournal;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.clusterjournal.ChunkClient.Owner;
+import dev.troupe.clusterjournal.ChunkClient.Upload;
 import dev.troupe.clusterjournal.Journal.Append;
 import dev.troupe.clusterjournal.Journal.DeleteEvents;
 import dev.troupe.clusterjournal.Journal.Event;
@@ -13,8 +17,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -39,9 +45,21 @@ public final class ClusterJournal extends AsyncWriteJournal {
   private final EventCodec codec = new EventCodec((ExtendedActorSystem) context().system());
   private final JournalGroups groups = JournalGroups.in(Adapter.toTyped(context().system()));
   private final int maxBytes = groups.maxBytes();
+  private final ChunkClient chunks = new ChunkClient(groups);
+  private final boolean isReadOnly;
 
   /** The actor whose request is being handled. The plugin API does not pass it on. */
   private ActorRef requester;
+
+  /** Creates a journal that can write. */
+  public ClusterJournal() {
+    this(ConfigFactory.empty());
+  }
+
+  /** Called by Pekko with the plugin's section. */
+  public ClusterJournal(Config config) {
+    this.isReadOnly = ReadOnly.isSet(config);
+  }
 
   @Override
   public void preStart() {
@@ -68,45 +86,34 @@ public final class ClusterJournal extends AsyncWriteJournal {
     super.aroundReceive(receive, message);
   }
 
-  /** Packs the writes into as few commands as possible, and sends those one after the other. */
+  /** An accepted write, and its index in the batch. */
+  private record Accepted(int index, EncodedWrite write) {}
+
   @Override
   public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(Iterable<AtomicWrite> writes) {
+    if (isReadOnly) {
+      return ReadOnly.failure();
+    }
     List<Optional<Exception>> results = new ArrayList<>();
-    var commands = new LinkedHashMap<String, List<List<Event>>>();
-    int bytes = 0;
-    String lastId = null;
+    var accepted = new LinkedHashMap<String, List<Accepted>>();
     for (AtomicWrite write : writes) {
-      List<Event> events;
       try {
-        events = encode(write);
+        var encoded = new Accepted(results.size(), encode(write));
+        accepted.computeIfAbsent(write.persistenceId(), id -> new ArrayList<>()).add(encoded);
         results.add(Optional.empty());
       } catch (Exception rejected) {
         results.add(Optional.of(rejected));
-        continue;
       }
-      var ofId = commands.computeIfAbsent(write.persistenceId(), id -> new ArrayList<>());
-      int size = maxEncodedBytes(events);
-      if (bytes + size > maxBytes || !write.persistenceId().equals(lastId)) {
-        ofId.add(new ArrayList<>());
-        bytes = 0;
-      }
-      ofId.getLast().addAll(events);
-      bytes += size;
-      lastId = write.persistenceId();
     }
     CompletionStage<Object> done = CompletableFuture.completedStage(null);
-    for (var ofId : commands.entrySet()) {
-      done = done.thenCombine(write(ofId.getKey(), ofId.getValue()), (before, next) -> next);
+    for (var ofId : accepted.entrySet()) {
+      done = done.thenCombine(write(ofId.getKey(), ofId.getValue(), results), (one, next) -> next);
     }
     return FutureConverters.asScala(done.thenApply(all -> results));
   }
 
-  private static int maxEncodedBytes(List<Event> events) {
-    return events.stream().mapToInt(Event::maxEncodedBytes).sum();
-  }
-
   /** Throws if the write has to be rejected. */
-  private List<Event> encode(AtomicWrite write) {
+  private EncodedWrite encode(AtomicWrite write) {
     String id = write.persistenceId();
     if (id.length() > MAX_ID_LENGTH) {
       throw new IllegalArgumentException(tooLong(id));
@@ -114,22 +121,12 @@ public final class ClusterJournal extends AsyncWriteJournal {
     var events = new ArrayList<Event>();
     long now = groups.now();
     for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
-      byte[] encoded = codec.encode(event.withTimestamp(now));
+      // Persistent actors leave the timestamp at 0; a migration passes the original one.
+      byte[] encoded = codec.encode(event.timestamp() == 0 ? event.withTimestamp(now) : event);
       var tags = EventCodec.tags(id, event.sequenceNr(), encoded);
       events.add(new Event(event.sequenceNr(), tags, encoded));
     }
-    if (maxEncodedBytes(events) > maxBytes) {
-      String what = "the atomic write of %s from event %d".formatted(id, write.lowestSequenceNr());
-      int payload = events.stream().mapToInt(event -> event.bytes().length).sum();
-      if (payload > maxBytes) {
-        throw ClusterJournalSettings.tooLarge(what, payload, maxBytes);
-      }
-      int command = Journal.CODEC.bytes(new Append(id, Long.MAX_VALUE, events)).length;
-      if (command > groups.maxCommandBytes()) {
-        throw ClusterJournalSettings.tooLarge(what, command, groups.maxCommandBytes());
-      }
-    }
-    return events;
+    return EncodedWrite.of(id, events, groups, chunks);
   }
 
   static String tooLong(String id) {
@@ -137,15 +134,65 @@ public final class ClusterJournal extends AsyncWriteJournal {
         .formatted(id.length(), MAX_ID_LENGTH);
   }
 
-  private CompletionStage<Object> write(String id, List<List<Event>> commands) {
-    long last = commands.getLast().getLast().number();
+  private CompletionStage<Object> write(
+      String id, List<Accepted> writes, List<Optional<Exception>> results) {
+    long last = writes.getLast().write().events().getLast().number();
+    LongFunction<CompletionStage<Object>> send =
+        writer ->
+            upload(writer, writes, results)
+                .thenCompose(done -> append(id, writer, pack(writes, results)));
     return groups
         .claims()
         .find(id, requester)
-        .map(claim -> claim.write(last, writer -> append(id, writer, commands)))
-        .orElseGet(() -> append(id, Claims.NOBODY, commands));
+        .map(claim -> claim.write(last, send))
+        .orElseGet(() -> send.apply(Claims.NOBODY));
   }
 
+  /** Sends the chunks of large events. Rejects their writes if the group cannot store chunks. */
+  private CompletionStage<Object> upload(
+      long writer, List<Accepted> writes, List<Optional<Exception>> results) {
+    CompletionStage<Object> done = CompletableFuture.completedStage(null);
+    for (Accepted accepted : writes) {
+      for (Upload upload : accepted.write().uploads()) {
+        done =
+            done.thenCompose(
+                before ->
+                    chunks
+                        .write(upload, writer)
+                        .exceptionally(failure -> reject(accepted, failure, results)));
+      }
+    }
+    return done;
+  }
+
+  private static Object reject(
+      Accepted write, Throwable failure, List<Optional<Exception>> results) {
+    if (!JournalGroups.isOlderBuild(failure)) {
+      throw new CompletionException(JournalGroups.cause(failure));
+    }
+    return results.set(write.index(), Optional.of((Exception) JournalGroups.cause(failure)));
+  }
+
+  /** Packs the writes that were not rejected into as few commands as possible. */
+  private List<List<Event>> pack(List<Accepted> writes, List<Optional<Exception>> results) {
+    var commands = new ArrayList<List<Event>>();
+    long bytes = 0;
+    for (Accepted accepted : writes) {
+      if (!accepted.write().uploads().isEmpty() && results.get(accepted.index()).isPresent()) {
+        continue;
+      }
+      long size = EncodedWrite.maxEncodedBytes(accepted.write().events());
+      if (commands.isEmpty() || bytes + size > maxBytes) {
+        commands.add(new ArrayList<>());
+        bytes = 0;
+      }
+      commands.getLast().addAll(accepted.write().events());
+      bytes += size;
+    }
+    return commands;
+  }
+
+  /** Sends the commands one after the other. */
   private CompletionStage<Object> append(String id, long writer, List<List<Event>> commands) {
     CompletionStage<Object> done = CompletableFuture.completedStage(null);
     for (List<Event> events : commands) {
@@ -156,6 +203,9 @@ public final class ClusterJournal extends AsyncWriteJournal {
 
   @Override
   public Future<Void> doAsyncDeleteMessagesTo(String id, long upTo) {
+    if (isReadOnly) {
+      return ReadOnly.failure();
+    }
     CompletionStage<Object> deleted =
         groups
             .claims()
@@ -176,7 +226,9 @@ public final class ClusterJournal extends AsyncWriteJournal {
   @Override
   public Future<Long> doAsyncReadHighestSequenceNr(String id, long from) {
     return FutureConverters.asScala(
-        groups.claims().beforeEvents(id, requester).thenApply(Journal.Claimed::highest));
+        isReadOnly
+            ? groups.read(id, new ReadHighest(id), Highest.class).thenApply(Highest::number)
+            : groups.claims().beforeEvents(id, requester).thenApply(Journal.Claimed::highest));
   }
 
   @Override
@@ -190,19 +242,47 @@ public final class ClusterJournal extends AsyncWriteJournal {
     if (from > to || most <= 0) {
       return CompletableFuture.completedStage(null);
     }
-    return groups
-        .readClaimed(id, new ReadEvents(id, from, to), Page.class)
+    var query = new ReadEvents(id, from, to);
+    return (isReadOnly
+            ? groups.read(id, query, Page.class)
+            : groups.readClaimed(id, query, Page.class))
         .thenCompose(
             page -> {
-              long left = most;
-              for (Event event : page.events()) {
-                if (left-- > 0) {
-                  replay.accept(codec.decode(id, event.number(), event.bytes()));
-                }
-              }
+              List<Event> events = page.events();
+              int count = (int) Math.min(events.size(), most);
+              var delivered = deliver(id, events.subList(0, count), replay);
               return page.isLast()
-                  ? CompletableFuture.completedStage(null)
-                  : replay(id, page.events().getLast().number() + 1, to, left, replay);
+                  ? delivered
+                  : delivered.thenCompose(
+                      done -> replay(id, events.getLast().number() + 1, to, most - count, replay));
+            });
+  }
+
+  private CompletionStage<Void> deliver(
+      String id, List<Event> events, Consumer<PersistentRepr> replay) {
+    for (int i = 0; i < events.size(); i++) {
+      Event event = events.get(i);
+      if (ChunkedValue.of(event.bytes()).isPresent()) {
+        List<Event> rest = events.subList(i + 1, events.size());
+        return load(id, event).thenAccept(replay).thenCompose(done -> deliver(id, rest, replay));
+      }
+      replay.accept(codec.decode(id, event.number(), event.bytes()));
+    }
+    return CompletableFuture.completedStage(null);
+  }
+
+  private CompletionStage<PersistentRepr> load(String id, Event event) {
+    long number = event.number();
+    return chunks
+        .resolve(Owner.event(id, number), event.bytes())
+        .thenApply(
+            value -> {
+              if (value.isEmpty()) {
+                throw new IllegalStateException(
+                    "event %d of %s was deleted during its replay: recover again"
+                        .formatted(number, id));
+              }
+              return codec.decode(id, number, value.get());
             });
   }
 }

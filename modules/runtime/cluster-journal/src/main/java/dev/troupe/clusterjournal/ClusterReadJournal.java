@@ -1,6 +1,7 @@
 package dev.troupe.clusterjournal;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.clusterjournal.ChunkClient.Owner;
 import dev.troupe.clusterjournal.Journal.Event;
 import dev.troupe.clusterjournal.Journal.Highest;
 import dev.troupe.clusterjournal.Journal.Ordered;
@@ -59,6 +60,7 @@ public final class ClusterReadJournal implements Queries, ConsumerOffsets {
   private final ActorSystem<?> system;
   private final Duration pollEvery;
   private final JournalGroups groups;
+  private final ChunkClient chunks;
   private final OrderedStreams streams;
   private final Persistence persistence;
   private final EventAdapters adapters;
@@ -69,6 +71,7 @@ public final class ClusterReadJournal implements Queries, ConsumerOffsets {
     this.system = Adapter.toTyped(system);
     this.pollEvery = pollEvery;
     this.groups = JournalGroups.in(this.system);
+    this.chunks = new ChunkClient(groups);
     this.streams = new OrderedStreams(this.system, pollEvery);
     this.persistence = Persistence.get(system);
     this.adapters = persistence.adaptersFor(ClusterJournalSettings.PATH, ConfigFactory.empty());
@@ -113,7 +116,8 @@ public final class ClusterReadJournal implements Queries, ConsumerOffsets {
                         .thenCompose(highest -> next(persistenceId, next, Math.min(to, highest)))
                         .thenApply(Optional::of))
         .mapConcat(found -> found)
-        .mapConcat(it -> read(it.number(), persistenceId, it.number(), it.bytes()))
+        .mapAsync(1, event -> read(persistenceId, event))
+        .mapConcat(found -> found)
         .map(ClusterReadJournal::envelope);
   }
 
@@ -135,6 +139,14 @@ public final class ClusterReadJournal implements Queries, ConsumerOffsets {
 
   private CompletionStage<Long> highest(String id) {
     return groups.read(id, new ReadHighest(id), Highest.class).thenApply(Highest::number);
+  }
+
+  /** Returns nothing for a large event that was deleted before its chunks were read. */
+  private CompletionStage<List<Read>> read(String id, Event event) {
+    long number = event.number();
+    return chunks
+        .resolve(Owner.event(id, number), event.bytes())
+        .thenApply(value -> value.map(it -> read(number, id, number, it)).orElse(List.of()));
   }
 
   private List<Read> read(long position, String id, long number, byte[] bytes) {
@@ -300,10 +312,11 @@ public final class ClusterReadJournal implements Queries, ConsumerOffsets {
   private CompletionStage<Optional<Read>> event(String id, long number) {
     return groups
         .read(id, new ReadEvents(id, number, number), Page.class)
-        .thenApply(
+        .thenCompose(
             page ->
-                page.events().stream()
-                    .flatMap(it -> read(number, id, number, it.bytes()).stream())
-                    .findFirst());
+                page.events().isEmpty()
+                    ? CompletableFuture.completedStage(List.<Read>of())
+                    : read(id, page.events().getFirst()))
+        .thenApply(found -> found.stream().findFirst());
   }
 }

@@ -1,5 +1,7 @@
 package dev.troupe.clusterjournal;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.clusterjournal.Journal.DeleteSnapshots;
 import dev.troupe.clusterjournal.Journal.FindSnapshot;
 import dev.troupe.clusterjournal.Journal.Found;
@@ -42,6 +44,18 @@ public final class ClusterSnapshotStore extends SnapshotStore {
 
   private final int partBytes = Math.clamp(groups.maxBytes(), 1024, MAX_PART_BYTES);
 
+  private final boolean isReadOnly;
+
+  /** Creates a snapshot store that can write. */
+  public ClusterSnapshotStore() {
+    this(ConfigFactory.empty());
+  }
+
+  /** Called by Pekko with the plugin's section. */
+  public ClusterSnapshotStore(Config config) {
+    this.isReadOnly = ReadOnly.isSet(config);
+  }
+
   @Override
   public void preStart() {
     groups.claims().register(self());
@@ -60,21 +74,24 @@ public final class ClusterSnapshotStore extends SnapshotStore {
         .onMessage();
   }
 
-  /** Claims the id first: the sender is about to recover, and no earlier writer may interfere. */
+  /** Unless it is read-only, claims the id first, so that no earlier writer changes it any more. */
   @Override
   public Future<Optional<SelectedSnapshot>> doLoadAsync(
       String id, SnapshotSelectionCriteria criteria) {
     var range = range(criteria);
+    CompletionStage<Found> newest =
+        isReadOnly
+            ? groups.read(id, new FindSnapshot(id, range), Found.class)
+            : groups
+                .claims()
+                .beforeSnapshot(id, sender())
+                .thenCompose(claimed -> find(id, claimed.newest(), range));
     return FutureConverters.asScala(
-        groups
-            .claims()
-            .beforeSnapshot(id, sender())
-            .thenCompose(claimed -> find(id, claimed.newest(), range))
-            .thenCompose(
-                found ->
-                    found.parts() == 0
-                        ? CompletableFuture.completedStage(Optional.empty())
-                        : load(id, found, 0, new ByteArrayOutputStream()).thenApply(Optional::of)));
+        newest.thenCompose(
+            found ->
+                found.parts() == 0
+                    ? CompletableFuture.completedStage(Optional.empty())
+                    : load(id, found, 0, new ByteArrayOutputStream()).thenApply(Optional::of)));
   }
 
   /** The claim reports the newest snapshot, which usually matches and saves a query. */
@@ -91,8 +108,10 @@ public final class ClusterSnapshotStore extends SnapshotStore {
       return CompletableFuture.completedStage(
           decode(id, found.snapshot(), ByteBuffer.wrap(bytes.toByteArray())));
     }
-    return groups
-        .readClaimed(id, new ReadPart(id, found.snapshot(), part), Part.class)
+    var query = new ReadPart(id, found.snapshot(), part);
+    return (isReadOnly
+            ? groups.read(id, query, Part.class)
+            : groups.readClaimed(id, query, Part.class))
         .thenCompose(
             read -> {
               bytes.writeBytes(read.bytes());
@@ -117,6 +136,9 @@ public final class ClusterSnapshotStore extends SnapshotStore {
 
   @Override
   public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object state) {
+    if (isReadOnly) {
+      return ReadOnly.failure();
+    }
     var sink = new ByteSink();
     codec.putObject(sink, state);
     Option<Object> extra = metadata.metadata();
@@ -166,6 +188,9 @@ public final class ClusterSnapshotStore extends SnapshotStore {
   }
 
   private Future<Void> delete(String id, Range range) {
+    if (isReadOnly) {
+      return ReadOnly.failure();
+    }
     CompletionStage<Object> deleted =
         groups
             .claims()

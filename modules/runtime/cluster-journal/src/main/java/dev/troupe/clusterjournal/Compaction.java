@@ -33,6 +33,7 @@ final class Compaction implements Survivors {
   private long heldBytes;
   private boolean wasRestored;
   private final BitSet given = new BitSet();
+  private final ChunkCollector chunks = new ChunkCollector();
 
   Compaction(Consumer<String> warnings) {
     this.warnings = warnings;
@@ -69,7 +70,7 @@ final class Compaction implements Survivors {
       }
       events.set(bit(StoredEvent.position(value)));
     }
-    return true;
+    return chunks.keeps(key, value);
   }
 
   private void held(int bytes) {

@@ -100,7 +100,8 @@ final class EntityCopies {
     Optional<PlacedState> state =
         from.after() == ReadEntities.NOTHING ? states.copy(id) : Optional.empty();
     if (state.isPresent()
-        && !page.takes(state.get().bytes().length + Journal.maxBytes(state.get().tags()))) {
+        && !page.takes(
+            ChunkedValue.sizeOf(state.get().bytes()) + Journal.maxBytes(state.get().tags()))) {
       return Optional.of(from);
     }
     var placed = new ArrayList<Placed>();
@@ -116,8 +117,15 @@ final class EntityCopies {
         page.entities.add(entity(id, head, placed, state, Found.NONE));
         return Optional.of(new ReadEntities(id, last));
       }
-      var event = new Event(number, EventCodec.tags(id, number, stored.bytes()), stored.bytes());
-      if (!page.takes(FRAME_BYTES + event.maxEncodedBytes())) {
+      var reference = ChunkedValue.of(stored.bytes());
+      var tags =
+          reference.isPresent()
+              ? order.tags(Kind.EVENTS, stored.position())
+              : EventCodec.tags(id, number, stored.bytes());
+      var event = new Event(number, tags, stored.bytes());
+      // The chunks count, because a backup holds those of one page in memory.
+      int chunks = reference.map(ChunkedValue::size).orElse(0);
+      if (!page.takes(FRAME_BYTES + event.maxEncodedBytes() + chunks)) {
         page.entities.add(entity(id, head, placed, state, Found.NONE));
         return Optional.of(new ReadEntities(id, last));
       }

@@ -1,5 +1,6 @@
 package dev.troupe.clusterjournal;
 
+import dev.troupe.clusterjournal.Journal.ChunkId;
 import dev.troupe.clusterjournal.Journal.Found;
 import dev.troupe.clusterjournal.Journal.Snapshot;
 import dev.troupe.clusterjournal.Order.Kind;
@@ -13,8 +14,9 @@ import java.util.Optional;
  * The keys of one persistence id in the tree. A key is the id's length (2 bytes), its UTF-8, a
  * letter, and numbers (8 bytes each, 4 for a part). The letters are: a for the {@link Head}, which
  * sorts first; d for a durable state; e for an event; i and j for the position at which the id is
- * listed in the {@link Order}; s for a snapshot; t for a part of a snapshot. If a snapshot has
- * several parts, its timestamp is between its sequence number and the part number.
+ * listed in the {@link Order}; p and q for a chunk of an event and of a state; s for a snapshot; t
+ * for a part of a snapshot. If a snapshot has several parts, its timestamp is between its sequence
+ * number and the part number.
  */
 final class EntityKeys {
 
@@ -103,6 +105,24 @@ final class EntityKeys {
     return key('t', NUMBER + Integer.BYTES).putLong(number).putInt(part).array();
   }
 
+  byte[] chunk(ChunkId chunk) {
+    return key(chunk.ofState() ? 'q' : 'p', 2 * NUMBER + Integer.BYTES)
+        .putLong(chunk.number())
+        .putLong(chunk.upload())
+        .putInt(chunk.index())
+        .array();
+  }
+
+  /** Returns the chunk that any key of the tree belongs to, if it is a chunk's key. */
+  static Optional<ChunkId> chunk(byte[] key) {
+    byte letter = letter(key);
+    if (letter != 'p' && letter != 'q') {
+      return Optional.empty();
+    }
+    var from = ByteBuffer.wrap(key).position(idLength(key) + 1);
+    return Optional.of(new ChunkId(letter == 'q', from.getLong(), from.getLong(), from.getInt()));
+  }
+
   byte[] state() {
     return key('d', 0).array();
   }
@@ -152,6 +172,19 @@ final class EntityKeys {
     return letter(key) == 'a';
   }
 
+  static boolean isState(byte[] key) {
+    return letter(key) == 'd';
+  }
+
+  static long eventNumber(byte[] key) {
+    return ByteBuffer.wrap(key).getLong(idLength(key) + 1);
+  }
+
+  /** Returns the length of a key up to its letter. It exceeds a key of the {@link Order}. */
+  static int idLength(byte[] key) {
+    return 2 + Short.toUnsignedInt(ByteBuffer.wrap(key).getShort());
+  }
+
   static boolean isEvent(byte[] key) {
     return letter(key) == 'e';
   }
@@ -167,7 +200,7 @@ final class EntityKeys {
   }
 
   private static byte letter(byte[] key) {
-    int at = 2 + Short.toUnsignedInt(ByteBuffer.wrap(key).getShort());
+    int at = idLength(key);
     return at < key.length ? key[at] : 0;
   }
 }

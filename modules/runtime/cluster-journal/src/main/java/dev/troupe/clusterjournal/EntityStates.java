@@ -56,7 +56,13 @@ final class EntityStates {
   }
 
   State read(String id) throws IOException {
-    return find(id).map(it -> new State(it.revision(), it.bytes())).orElse(State.NONE);
+    return tree.get(new EntityKeys(id).state()).map(EntityStates::decode).orElse(State.NONE);
+  }
+
+  /** Decodes the value of a state's key. */
+  static State decode(byte[] value) {
+    Stored stored = Stored.of(value);
+    return new State(stored.revision(), stored.bytes());
   }
 
   /** Replaces the state. From feature level 1, a deletion keeps the tags of what it deletes. */
@@ -70,9 +76,7 @@ final class EntityStates {
       return new Done();
     }
     if (change.revision() != revision + 1) {
-      return new Refused(
-          "revision %d of %s cannot follow %d: another writer uses this id"
-              .formatted(change.revision(), id, revision));
+      return conflict(id, change.revision(), revision);
     }
     List<String> tags = change.tags();
     if (last.isPresent()) {
@@ -88,6 +92,12 @@ final class EntityStates {
     tree.put(new EntityKeys(id).state(), next.stored());
     order.put(Kind.STATES, position, id, change.revision(), tags);
     return new Done();
+  }
+
+  static Refused conflict(String id, long revision, long stored) {
+    return new Refused(
+        "revision %d of %s cannot follow %d: another writer uses this id"
+            .formatted(revision, id, stored));
   }
 
   /** Reads a state for a backup. */

@@ -33,8 +33,16 @@ final class GroupClients implements Splitter.Groups {
   /** The delay before retrying at a new group. The end of a split takes only a few writes. */
   private static final Duration PAUSE = Duration.ofMillis(20);
 
+  /**
+   * @param chunks a queue of its own, so that no other change waits behind large values
+   */
   private record Client(
-      ActorRef<GroupClient.Message> actor, Batches batches, int maxCommandBytes) {}
+      ActorRef<GroupClient.Message> actor, Batches batches, Batches chunks, int maxCommandBytes) {
+
+    Batches queueFor(Change change) {
+      return change instanceof Journal.SaveChunk ? chunks : batches;
+    }
+  }
 
   private final ActorSystem<?> system;
   private final NodeContext node;
@@ -67,13 +75,15 @@ final class GroupClients implements Splitter.Groups {
             name,
             Props.empty());
     var config = system.settings().config();
-    var batches =
-        new Batches(
-            batch -> ask(actor, GroupClient.Ask.CHANGE, () -> encode(batch.get())),
-            settings.maxBytes(config),
-            node.monotonic(),
-            settings.patience());
-    return new Client(actor, batches, ClusterJournalSettings.maxCommandBytes(config, group));
+    Supplier<Batches> queue =
+        () ->
+            new Batches(
+                batch -> ask(actor, GroupClient.Ask.CHANGE, () -> encode(batch.get())),
+                settings.maxBytes(config),
+                node.monotonic(),
+                settings.patience());
+    return new Client(
+        actor, queue.get(), queue.get(), ClusterJournalSettings.maxCommandBytes(config, group));
   }
 
   private static Bytes encode(Object message) {
@@ -111,7 +121,7 @@ final class GroupClients implements Splitter.Groups {
             () ->
                 change instanceof Journal.SetConsumer || change instanceof Admin.Operation
                     ? proposeAlone(client, encoded)
-                    : client.batches().change(encoded, isWithdrawn))
+                    : client.queueFor(change).change(encoded, isWithdrawn))
         .thenApply(
             answer -> {
               if (answer instanceof Refused(String why)) {

@@ -62,6 +62,7 @@ final class Journal {
           Append,
           DeleteEvents,
           SavePart,
+          SaveChunk,
           DeleteSnapshots,
           SaveState,
           Pass,
@@ -117,6 +118,17 @@ final class Journal {
    */
   record SavePart(String id, long writer, Snapshot snapshot, int part, int parts, byte[] bytes)
       implements Change, OfId {}
+
+  /**
+   * Identifies a chunk of a {@link ChunkedValue} within its persistence id.
+   *
+   * @param number the sequence number of the event, or the revision of the state
+   * @param index counted from 0
+   */
+  record ChunkId(boolean ofState, long number, long upload, int index) {}
+
+  /** Saves a chunk of a large event or state. Requires feature level 2. */
+  record SaveChunk(String id, long writer, ChunkId chunk, byte[] bytes) implements Change, OfId {}
 
   record DeleteSnapshots(String id, long writer, Range range) implements Change, OfId {}
 
@@ -213,6 +225,7 @@ final class Journal {
       permits ReadEvents,
           FindSnapshot,
           ReadPart,
+          ReadChunk,
           ReadState,
           ReadHighest,
           ReadGroups,
@@ -230,6 +243,8 @@ final class Journal {
   record FindSnapshot(String id, Range range) implements Question, OfId {}
 
   record ReadPart(String id, Snapshot snapshot, int part) implements Question, OfId {}
+
+  record ReadChunk(String id, ChunkId chunk) implements Question, OfId {}
 
   record ReadState(String id) implements Question, OfId {}
 

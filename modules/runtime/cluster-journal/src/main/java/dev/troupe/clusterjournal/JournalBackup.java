@@ -15,6 +15,7 @@ import dev.troupe.clusterjournal.Journal.ReadRestore;
 import dev.troupe.clusterjournal.Journal.Refused;
 import dev.troupe.clusterjournal.Journal.Restorable;
 import dev.troupe.clusterjournal.Journal.Restore;
+import dev.troupe.clusterjournal.Journal.SaveChunk;
 import dev.troupe.clusterjournal.Journal.SavePart;
 import dev.troupe.clusterjournal.Journal.SetConsumer;
 import java.nio.file.Path;
@@ -234,6 +235,7 @@ public final class JournalBackup {
     return switch (record) {
       case Entity entity ->
           withRetries(() -> groups.change(entity.id(), new Restore(backup, entity)));
+      case SaveChunk chunk -> withRetries(() -> groups.change(chunk.id(), chunk));
       case SavePart part -> withRetries(() -> groups.change(part.id(), part));
       default -> CompletableFuture.completedStage(record);
     };

@@ -29,6 +29,7 @@ import dev.troupe.clusterjournal.Journal.OfSlices;
 import dev.troupe.clusterjournal.Journal.Pass;
 import dev.troupe.clusterjournal.Journal.Question;
 import dev.troupe.clusterjournal.Journal.Range;
+import dev.troupe.clusterjournal.Journal.ReadChunk;
 import dev.troupe.clusterjournal.Journal.ReadEntities;
 import dev.troupe.clusterjournal.Journal.ReadEvents;
 import dev.troupe.clusterjournal.Journal.ReadFiles;
@@ -40,6 +41,7 @@ import dev.troupe.clusterjournal.Journal.ReadRestore;
 import dev.troupe.clusterjournal.Journal.ReadState;
 import dev.troupe.clusterjournal.Journal.Refused;
 import dev.troupe.clusterjournal.Journal.Restoration;
+import dev.troupe.clusterjournal.Journal.SaveChunk;
 import dev.troupe.clusterjournal.Journal.SavePart;
 import dev.troupe.clusterjournal.Journal.SaveState;
 import dev.troupe.clusterjournal.Journal.SetConsumer;
@@ -72,6 +74,7 @@ final class JournalMachine implements StateMachine {
   private final EntityEvents events;
   private final EntitySnapshots snapshots;
   private final EntityStates states;
+  private final EntityChunks chunks;
   private final EntityCopies copies;
   private final Consumers consumers;
   private final Shares shares;
@@ -91,6 +94,7 @@ final class JournalMachine implements StateMachine {
     this.events = new EntityEvents(tree);
     this.snapshots = new EntitySnapshots(tree);
     this.states = new EntityStates(tree, order);
+    this.chunks = new EntityChunks(tree, events, states);
     this.copies = new EntityCopies(tree, order, events, snapshots, states);
     this.consumers = new Consumers(tree);
     this.layout = new StoredLayout(tree);
@@ -142,7 +146,8 @@ final class JournalMachine implements StateMachine {
           return Optional.of(change.getClass().getSimpleName() + " is not a change");
         }
         if (change instanceof SetConsumer && level < FeatureLevel.LEVEL_1
-            || change instanceof Admin.Operation && level < FeatureLevel.LEVEL_2) {
+            || (change instanceof Admin.Operation || change instanceof SaveChunk)
+                && level < FeatureLevel.LEVEL_2) {
           return Optional.of(Journal.NEEDS_UPGRADE);
         }
       }
@@ -213,6 +218,7 @@ final class JournalMachine implements StateMachine {
         order.pass(position);
         yield new Done();
       }
+      case SaveChunk chunk -> chunks.save(chunk, restoring.isInProgress());
       case SavePart part -> {
         var keys = new EntityKeys(part.id());
         if (events.head(keys).writer() != part.writer() && !restoring.isInProgress()) {
@@ -334,6 +340,7 @@ final class JournalMachine implements StateMachine {
       case ReadState(var id) -> states.read(id);
       case ReadHighest(var id) -> new Highest(events.head(new EntityKeys(id)).highest());
       case ReadOrder it -> order.read(it, content(it.kind()));
+      case ReadChunk it -> chunks.read(it);
       case ReadEvents it -> events.read(it);
       case FindSnapshot(var id, var range) -> snapshots.newest(new EntityKeys(id), range);
       case ReadPart(var id, var snapshot, int part) ->

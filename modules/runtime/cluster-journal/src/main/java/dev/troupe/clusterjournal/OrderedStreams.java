@@ -1,5 +1,6 @@
 package dev.troupe.clusterjournal;
 
+import dev.troupe.clusterjournal.ChunkClient.Owner;
 import dev.troupe.clusterjournal.Journal.Ordered;
 import dev.troupe.clusterjournal.Journal.OrderedPage;
 import dev.troupe.clusterjournal.Journal.Pass;
@@ -55,11 +56,13 @@ final class OrderedStreams {
 
   private final ActorSystem<?> system;
   private final JournalGroups groups;
+  private final ChunkClient chunks;
   private final Duration pollEvery;
 
   OrderedStreams(ActorSystem<?> system, Duration pollEvery) {
     this.system = system;
     this.groups = JournalGroups.in(system);
+    this.chunks = new ChunkClient(groups);
     this.pollEvery = pollEvery;
   }
 
@@ -138,7 +141,20 @@ final class OrderedStreams {
                     : read(at.get().parts(), kind, wanted)
                         .thenCompose(parts -> step(new At(parts, at.get().end())))
                         .thenApply(Optional::of))
+        .mapConcat(found -> found)
+        .mapAsync(1, item -> resolve(item, kind))
         .mapConcat(found -> found);
+  }
+
+  /** Loads a large value. If it is gone by now, it is skipped as a later query would skip it. */
+  private CompletionStage<List<Ordered>> resolve(Ordered item, Order.Kind kind) {
+    return chunks
+        .resolve(new Owner(item.id(), kind == Order.Kind.STATES, item.number()), item.bytes())
+        .thenApply(
+            value ->
+                value
+                    .map(it -> List.of(new Ordered(item.position(), item.id(), item.number(), it)))
+                    .orElse(List.of()));
   }
 
   /** Reads the next page of each group that has no held items. */

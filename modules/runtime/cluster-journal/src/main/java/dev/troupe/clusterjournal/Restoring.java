@@ -10,6 +10,7 @@ import dev.troupe.clusterjournal.Journal.Refused;
 import dev.troupe.clusterjournal.Journal.Restorable;
 import dev.troupe.clusterjournal.Journal.Restoration;
 import dev.troupe.clusterjournal.Journal.Restore;
+import dev.troupe.clusterjournal.Journal.SaveChunk;
 import dev.troupe.clusterjournal.Journal.SavePart;
 import dev.troupe.clusterjournal.Journal.SetConsumer;
 import dev.troupe.clusterjournal.Split.Standing;
@@ -105,6 +106,7 @@ final class Restoring {
             || change instanceof Register
             || change instanceof SetConsumer
             || change instanceof SavePart part && part.writer() == Claims.NOBODY
+            || change instanceof SaveChunk chunk && chunk.writer() == Claims.NOBODY
         ? Optional.empty()
         : Optional.of(new Refused(IN_PROGRESS));
   }

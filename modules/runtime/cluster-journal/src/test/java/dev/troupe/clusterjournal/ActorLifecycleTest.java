@@ -1,7 +1,6 @@
 package dev.troupe.clusterjournal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.clusterjournal.SwarmEntity.Command;
 import dev.troupe.clusterjournal.SwarmEntity.Delete;
@@ -46,7 +45,11 @@ class ActorLifecycleTest implements SwarmEntity.Listener {
 
   @BeforeEach
   void start() {
-    sim = SimulatedJournal.builder(1, 0, node -> {}).start();
+    start("");
+  }
+
+  private void start(String settings) {
+    sim = SimulatedJournal.builder(1, 0, node -> {}).config(settings).start();
     app = sim.node("app");
     journal = new SimulatedJournal(sim);
     journal.awaitHealth(1, Duration.ofMinutes(1));
@@ -197,20 +200,10 @@ class ActorLifecycleTest implements SwarmEntity.Listener {
   }
 
   @Test
-  void oversizedStateIsRejectedAtOnce() {
-    spawn(app, cart);
-    Duration before = sim.time();
-    assertThatThrownBy(
-            () ->
-                journal.await(
-                    "app",
-                    on -> SwarmStates.store(on).upsertObject("a", 1, "x".repeat(300_000), "")))
-        .hasMessageContaining("the limit is 131072");
-    assertThat(sim.time()).isEqualTo(before);
-  }
-
-  @Test
   void largestStateThatCanBeWrittenCanBeRestored(@TempDir Path folder) {
+    // Below feature level 2, the largest state is the largest that fits into one command.
+    sim.close();
+    start("troupe.replicated-log.max-feature-level = 1");
     var sizes = IntStream.iterate(SwarmWorkload.MAX_COMMAND_BYTES, size -> size - 20);
     String largest =
         sizes.mapToObj("x"::repeat).limit(50).filter(this::isAccepted).findFirst().orElseThrow();

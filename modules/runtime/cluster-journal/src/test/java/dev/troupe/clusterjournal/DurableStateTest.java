@@ -135,8 +135,8 @@ class DurableStateTest {
 
   @Test
   void aStateThatIsTooLargeIsRefusedWithARemedy() {
-    assertThatThrownBy(() -> now(store.upsertObject("Basket|one", 1, "x".repeat(2_000_000), "")))
-        .hasStackTraceContaining("max-command-bytes");
+    assertThatThrownBy(() -> now(store.upsertObject("Basket|one", 1, "x".repeat(8 << 20), "")))
+        .hasStackTraceContaining("the limit is 8388608: split it");
     now(store.upsertObject("Basket|one", 1, "ale", ""));
   }
 

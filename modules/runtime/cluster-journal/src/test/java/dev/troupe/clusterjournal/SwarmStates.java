@@ -23,6 +23,8 @@ import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 /** Writes and deletes durable states on any node, and checks every read against a model. */
 final class SwarmStates {
 
+  private static final int CHUNKED_BYTES = 300_000;
+
   private static final String TAG = "states";
 
   private final Simulation sim;
@@ -70,7 +72,7 @@ final class SwarmStates {
     int limit = SwarmWorkload.MAX_COMMAND_BYTES;
     int bytes =
         switch (isLarge ? random.nextInt(12) : -1) {
-          case 0 -> 300_000;
+          case 0 -> CHUNKED_BYTES;
           case 1, 2 -> limit - 100 - random.nextInt(200);
           case 3 -> limit - 6000 - random.nextInt(400);
           default -> 100;
@@ -113,9 +115,12 @@ final class SwarmStates {
     return known.containsKey(id) ? known.get(id).lastKey() : 0;
   }
 
-  /** An upper bound of the live data: a write with an unknown outcome may be the latest. */
+  /**
+   * An upper bound of the live data: a write with an unknown outcome may be the latest, and the
+   * chunks of a failed one stay until the next.
+   */
   long maxLiveBytes() {
-    return ids.size() * (isLarge ? SwarmWorkload.MAX_COMMAND_BYTES : 500L)
+    return ids.size() * (isLarge ? 2L * CHUNKED_BYTES : 500L)
         + ids.stream().mapToLong(id -> 12L * Math.min(4096, id.length())).sum();
   }
 

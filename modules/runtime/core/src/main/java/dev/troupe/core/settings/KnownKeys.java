@@ -31,8 +31,10 @@ public final class KnownKeys {
           "anti-entropy",
           "clock",
           "cluster-journal",
+          "cluster-journal-read-only",
           "cluster-read-journal",
           "cluster-snapshot-store",
+          "cluster-snapshot-store-read-only",
           "cluster-state-store",
           "coordination",
           "cqrs",
@@ -74,6 +76,7 @@ public final class KnownKeys {
           "home",
           "max-seeds",
           "model",
+          "programs",
           "scenario",
           "seed",
           "seeds",
@@ -145,8 +148,14 @@ public final class KnownKeys {
 
   private static ConfigObject known() {
     Config reference = ConfigFactory.defaultReference(KnownKeys.class.getClassLoader());
-    Config all = withPekkos(reference, "journal", "journal-plugin-fallback");
-    all = withPekkos(all, "snapshot-store", "snapshot-store-plugin-fallback");
+    Config all = reference;
+    for (String section : SECTIONS) {
+      if (section.matches("(cluster-)?journal(-read-only)?")) {
+        all = withPekkos(all, section, "journal-plugin-fallback");
+      } else if (section.contains("snapshot-store")) {
+        all = withPekkos(all, section, "snapshot-store-plugin-fallback");
+      }
+    }
     return all.withFallback(ConfigFactory.parseString(ROOT + " {}")).getObject(ROOT);
   }
 

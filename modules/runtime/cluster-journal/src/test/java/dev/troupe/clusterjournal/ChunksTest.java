@@ -1,0 +1,104 @@
+package dev.troupe.clusterjournal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.clusterjournal.Journal.Append;
+import dev.troupe.clusterjournal.Journal.ChunkId;
+import dev.troupe.clusterjournal.Journal.Claim;
+import dev.troupe.clusterjournal.Journal.DeleteEvents;
+import dev.troupe.clusterjournal.Journal.Event;
+import dev.troupe.clusterjournal.Journal.Fenced;
+import dev.troupe.clusterjournal.Journal.Part;
+import dev.troupe.clusterjournal.Journal.ReadChunk;
+import dev.troupe.clusterjournal.Journal.Refused;
+import dev.troupe.clusterjournal.Journal.SaveChunk;
+import dev.troupe.clusterjournal.Journal.SaveState;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The chunks of large values in one replica: which are accepted, and which survive compaction. */
+class ChunksTest {
+
+  private static final String ID = "cart";
+  private static final long WRITER = 7;
+  private static final int BYTES = 50_000;
+
+  private OneGroup group;
+
+  @BeforeEach
+  void claim(@TempDir Path folder) throws IOException {
+    group = new OneGroup(folder);
+    group.change(new Claim(ID, WRITER, 1));
+    group.saveAndRestart(); // a small first file, with which the next one is merged
+  }
+
+  private Object upload(ChunkId chunk) {
+    return group.change(new SaveChunk(ID, WRITER, chunk, new byte[BYTES]));
+  }
+
+  private ChunkId uploaded(boolean ofState, long number, long upload) {
+    var chunk = new ChunkId(ofState, number, upload, 0);
+    upload(chunk);
+    return chunk;
+  }
+
+  private ChunkId committed(boolean ofState, long number, long upload) {
+    ChunkId chunk = uploaded(ofState, number, upload);
+    byte[] reference = new ChunkedValue(upload, BYTES, 1).bytes();
+    group.change(
+        ofState
+            ? new SaveState(ID, number, upload, List.of(), reference, 1)
+            : new Append(ID, WRITER, List.of(new Event(number, List.of(), reference))));
+    return chunk;
+  }
+
+  private boolean exists(ChunkId chunk) {
+    return ((Part) group.ask(new ReadChunk(ID, chunk))).bytes().length > 0;
+  }
+
+  @Test
+  void compactionDropsTheChunksOfDeletedAndSupersededEvents() throws IOException {
+    ChunkId deleted = committed(false, 1, 10);
+    ChunkId abandoned = uploaded(false, 2, 20);
+    ChunkId live = committed(false, 2, 21);
+    ChunkId notRestoredYet = uploaded(false, 3, 30);
+    ChunkId afterAGap = committed(false, 4, 40);
+    ChunkId inProgress = uploaded(false, 5, 50);
+    group.change(new DeleteEvents(ID, WRITER, 1));
+    group.saveAndRestart();
+    assertThat(List.of(deleted, abandoned)).noneMatch(this::exists);
+    assertThat(List.of(live, notRestoredYet, afterAGap, inProgress)).allMatch(this::exists);
+  }
+
+  @Test
+  void compactionDropsTheChunksOfReplacedStates() throws IOException {
+    ChunkId replaced = committed(true, 1, 10);
+    ChunkId loser = uploaded(true, 2, 20);
+    ChunkId live = committed(true, 2, 21);
+    ChunkId inProgress = uploaded(true, 3, 30);
+    group.saveAndRestart();
+    assertThat(List.of(replaced, loser)).noneMatch(this::exists);
+    assertThat(List.of(live, inProgress)).allMatch(this::exists);
+  }
+
+  @Test
+  void chunksOfAWriteThatCannotSucceedAreRejected() {
+    assertThat(upload(new ChunkId(true, 2, 10, 0))).isInstanceOf(Refused.class);
+    group.change(new Claim(ID, WRITER + 1, 1));
+    assertThat(upload(new ChunkId(false, 1, 11, 0))).isInstanceOf(Fenced.class);
+  }
+
+  @Test
+  void referencesAndKeysKeepTheirStoredFormat() {
+    var hex = HexFormat.of();
+    assertThat(hex.formatHex(new ChunkedValue(1, 2, 3).bytes()))
+        .isEqualTo("7f6368756e6b656401" + "0000000000000001" + "00000002" + "00000003");
+    assertThat(hex.formatHex(new EntityKeys("a").chunk(new ChunkId(true, 1, 2, 3))))
+        .isEqualTo("000161" + "71" + "0000000000000001" + "0000000000000002" + "00000003");
+  }
+}
