@@ -21,7 +21,6 @@
     <ratis.version>3.2.2</ratis.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <failsafe.version>3.3.2</failsafe.version>
-    <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
     <leveldbjni.version>1.8</leveldbjni.version>
     <postgresql.version>42.7.7</postgresql.version>
     <jfr-converter.version>4.5</jfr-converter.version>
@@ -83,7 +82,6 @@
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-jdbc_${scala.binary}</artifactId>
-      <version>${pekko-persistence-jdbc.version}</version>
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
