@@ -221,14 +221,14 @@ final class Committer extends AbstractActorWithTimers {
     }
   }
 
-  private <T> void answer(Promise<T> promise, Callable<T> question) {
+  private <T> void answer(Promise<T> promise, Callable<T> request) {
     commit();
     if (failure != null) {
       promise.failure(failure);
       return;
     }
     try {
-      promise.success(question.call());
+      promise.success(request.call());
     } catch (Exception unexpected) {
       promise.failure(unexpected);
     }

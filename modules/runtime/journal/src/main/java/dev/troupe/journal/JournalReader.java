@@ -110,9 +110,9 @@ public final class JournalReader {
     this.replay = new Replay(journal, codec, executor);
   }
 
-  private <T> CompletionStage<T> ask(Function<Promise<T>, Command> question) {
+  private <T> CompletionStage<T> ask(Function<Promise<T>, Command> request) {
     Promise<T> answer = Futures.promise();
-    journal.tell(question.apply(answer), ActorRef.noSender());
+    journal.tell(request.apply(answer), ActorRef.noSender());
     return FutureConverters.asJava(answer.future());
   }
 
@@ -165,12 +165,12 @@ public final class JournalReader {
   }
 
   /** Returns a limited number of an id's events, in order. */
-  public CompletionStage<OfId> events(String persistenceId, long from, long to, int most) {
+  public CompletionStage<OfId> events(String persistenceId, long from, long to, int max) {
     var events = new ArrayList<PersistentRepr>();
     long[] next = {from};
     var done =
         replay.run(
-            new Replay.Range(persistenceId, from, to, most),
+            new Replay.Range(persistenceId, from, to, max),
             event -> {
               next[0] = event.sequenceNr() + 1;
               events.addAll(adapt(event));

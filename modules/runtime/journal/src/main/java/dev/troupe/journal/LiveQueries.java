@@ -77,7 +77,7 @@ final class LiveQueries {
 
   /** Notifies the queries that the last commit concerns. */
   void tell(JournalStore store) {
-    store.tellNews(
+    store.reportNewWrites(
         (id, tags) -> {
           var own = byId.remove(id);
           if (own != null) {

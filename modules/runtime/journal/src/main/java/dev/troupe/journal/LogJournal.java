@@ -50,7 +50,7 @@ public final class LogJournal extends AsyncWriteJournal {
   /** Called by Pekko. */
   public LogJournal(Config config, String path) {
     ExtendedActorSystem system = (ExtendedActorSystem) context().system();
-    JournalSettings settings = settingsOrTell(system, config, path, "journal-plugin-fallback");
+    JournalSettings settings = readSettings(system, config, path, "journal-plugin-fallback");
     codec = new EventCodec(system);
     failsWhenDiskIsFull = settings.failsWhenDiskIsFull();
     committer =
@@ -72,7 +72,7 @@ public final class LogJournal extends AsyncWriteJournal {
    *     system's configuration
    * @param fallback the section of Pekko's keys for this kind of plugin
    */
-  static JournalSettings settingsOrTell(
+  static JournalSettings readSettings(
       ActorSystem system, Config config, String path, String fallback) {
     try {
       return JournalSettings.from(
@@ -121,7 +121,7 @@ public final class LogJournal extends AsyncWriteJournal {
   @Override
   public PartialFunction<Object, BoxedUnit> receivePluginInternal() {
     return ReceiveBuilder.create()
-        .match(Committer.Command.class, question -> committer.forward(question, context()))
+        .match(Committer.Command.class, request -> committer.forward(request, context()))
         .build()
         .onMessage();
   }

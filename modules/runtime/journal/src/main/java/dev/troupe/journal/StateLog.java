@@ -38,7 +38,7 @@ public final class StateLog {
    * @param path where that is
    */
   public StateLog(ExtendedActorSystem system, Config config, String path) {
-    var settings = LogJournal.settingsOrTell(system, config, path, "state-plugin-fallback");
+    var settings = LogJournal.readSettings(system, config, path, "state-plugin-fallback");
     var log = Logging.getLogger(system, StateLog.class);
     var store = settings.store().forStates();
     this.codec = new EventCodec(system);

@@ -50,7 +50,7 @@ class CommitterTest {
             "committer",
             ConfigFactory.parseString("pekko.loglevel = OFF, pekko.stdout-loglevel = OFF")
                 .withFallback(ConfigFactory.load()));
-    // On a thread of its own, since the test makes its start wait.
+    // On its own thread, because the test blocks its start.
     committer =
         system.actorOf(
             Committer.props(
@@ -65,7 +65,7 @@ class CommitterTest {
   }
 
   @Test
-  void whatWaitsIsCommittedWithOneForce() throws Exception {
+  void waitingWritesShareOneFsync() throws Exception {
     List<Future<String>> writes = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
       writes.add(write("id-" + i, 1));
@@ -74,12 +74,12 @@ class CommitterTest {
     for (Future<String> write : writes) {
       assertThat(Await.result(write, PATIENCE)).isEqualTo("written");
     }
-    // One when the first segment is begun, one for all writes.
+    // One fsync for the new segment, and one for all writes.
     assertThat(storage.forces()).isEqualTo(2);
   }
 
   @Test
-  void aQuestionIsAnsweredAfterTheWritesBeforeIt() throws Exception {
+  void querySeesEarlierWrites() throws Exception {
     Future<String> write = write("a", 1);
     Promise<Long> highest = Futures.promise();
     committer.tell(new Committer.Command.Highest("a", highest), ActorRef.noSender());
@@ -89,7 +89,7 @@ class CommitterTest {
   }
 
   @Test
-  void aQuestionIsNotAnsweredFromWhatIsNotDurable() throws Exception {
+  void queryDoesNotSeeWritesThatAreNotDurable() throws Exception {
     opening.countDown();
     assertThat(Await.result(write("a", 1), PATIENCE)).isEqualTo("written");
     CountDownLatch held = holdTheCommitter();
@@ -102,7 +102,7 @@ class CommitterTest {
         .isInstanceOf(PoisonedLogException.class);
   }
 
-  /** Keeps the committer in a step, in which it keeps a promise, until the latch is open. */
+  /** Blocks the committer in a promise's callback until the latch opens. */
   private CountDownLatch holdTheCommitter() {
     CountDownLatch held = new CountDownLatch(1);
     Promise<Long> kept = Futures.promise();
@@ -133,7 +133,7 @@ class CommitterTest {
   }
 
   @Test
-  void afterAFailedForceEveryWriteUnderWayAndEveryLaterOneFails() throws Exception {
+  void failedFsyncFailsInFlightAndLaterWrites() throws Exception {
     opening.countDown();
     assertThat(Await.result(write("a", 1), PATIENCE)).isEqualTo("written");
     storage.failForces();
@@ -152,7 +152,7 @@ class CommitterTest {
   }
 
   @Test
-  void aFullDiskWhileTheIndexIsWrittenIsNotTriedAgainAtTheEnd() throws Exception {
+  void checkpointThatFilledTheDiskIsNotRetriedOnClose() throws Exception {
     checkpointBytes = 150;
     opening.countDown();
     assertThat(Await.result(write("a", 1), PATIENCE)).isEqualTo("written");
@@ -167,7 +167,7 @@ class CommitterTest {
   }
 
   @Test
-  void underIntervalTheDiskIsForcedWhenNobodyWrites() throws Exception {
+  void intervalPolicyFsyncsAnIdleJournal() throws Exception {
     FaultyStorage disk = new FaultyStorage();
     FsyncPolicy.Interval interval = new FsyncPolicy.Interval(Duration.ofMillis(20));
     StoreSettings settings =

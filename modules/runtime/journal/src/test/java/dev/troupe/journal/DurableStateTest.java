@@ -30,13 +30,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Actors without a history, on the log. */
+/** Tests the durable state store with {@code DurableStateBehavior}. */
 @Timeout(120)
 class DurableStateTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  /** Nothing is put into a basket by who wants to see what is in it. */
+  /** Putting nothing into a basket only reads its content. */
   private record Put(String item, ActorRef<String> replyTo) {}
 
   private static final class Basket extends DurableStateBehavior<Put, String> {
@@ -111,7 +111,7 @@ class DurableStateTest {
   }
 
   @Test
-  void theLatestStateIsThereAfterARestartAndTheOthersTakeNoRoom() throws Exception {
+  void latestStateSurvivesARestartAndOlderOnesAreReclaimed() throws Exception {
     var basket = kit.spawn(new Basket("one"));
     for (int i = 0; i < 500; i++) {
       put(basket, "x");
@@ -129,7 +129,7 @@ class DurableStateTest {
   }
 
   @Test
-  void ofTwoWritersOneIsRefused() {
+  void secondWriterOfARevisionIsRejected() {
     now(store.upsertObject("Basket|one", 1, "ale", ""));
     assertThatThrownBy(() -> now(store.upsertObject("Basket|one", 1, "bread", "")))
         .hasStackTraceContaining("Another writer uses this id");
@@ -153,7 +153,7 @@ class DurableStateTest {
   }
 
   @Test
-  void whatChangesIsToldByTagAndBySlice() {
+  void changesAreReportedByTagAndBySlice() {
     var live =
         store
             .changes("basket", Offset.noOffset())

@@ -26,14 +26,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Entities on real ActorSystems that are ended, crashed and started anew on what is left. */
+/** Entities on real ActorSystems that terminate or crash, and restart on the same disk. */
 @Timeout(120)
 class EventSourcedRestartTest {
 
   @TempDir Path folder;
 
   @Test
-  void entitiesRecoverFromTheFolderOfAnEndedSystem() throws Exception {
+  void entitiesRecoverFromTheFolderOfATerminatedSystem() throws Exception {
     List<String> expected = new ArrayList<>();
     for (int life = 0; life < 3; life++) {
       ActorSystem<Recorder.ToRecorder> system = start(folderSettings());
@@ -83,7 +83,7 @@ class EventSourcedRestartTest {
   }
 
   @Test
-  void aFailedForceAcknowledgesNothingAndTellsTheHostOnce() throws Exception {
+  void failedFsyncAcknowledgesNothingAndCallsTheFailureHookOnce() throws Exception {
     FaultyStorage journal = new FaultyStorage();
     AtomicInteger told = new AtomicInteger();
     CompletableFuture<Throwable> failure = new CompletableFuture<>();
@@ -106,7 +106,7 @@ class EventSourcedRestartTest {
     assertThat(told).hasValue(1);
   }
 
-  /** The actor that was refused ends, and what waits for it is lost; the next one answers. */
+  /** The rejected actor stops and loses its stash; its successor replies. */
   private static List<String> getFromTheNext(ActorSystem<Recorder.ToRecorder> system, String id) {
     for (int i = 0; i < 100; i++) {
       try {
@@ -119,7 +119,7 @@ class EventSourcedRestartTest {
   }
 
   @Test
-  void whileTheDiskIsFullActorsReadAndThenTheyGoOnWithoutARestart() throws Exception {
+  void fullDiskAllowsRecoveryAndWritesResumeWithoutARestart() throws Exception {
     FaultyStorage journal = new FaultyStorage();
     AtomicInteger failures = new AtomicInteger();
     ActorSystem<Recorder.ToRecorder> system =
@@ -142,7 +142,7 @@ class EventSourcedRestartTest {
   }
 
   @Test
-  void aFolderInUseFailsTheSecondSystemAndTellsItsHost() throws Exception {
+  void lockedFolderFailsTheSecondSystemAndCallsItsFailureHook() throws Exception {
     ActorSystem<Recorder.ToRecorder> first = start(folderSettings());
     done(Recorder.add(first, "one", "mine"));
     CompletableFuture<Throwable> failure = new CompletableFuture<>();
@@ -159,7 +159,7 @@ class EventSourcedRestartTest {
   }
 
   @Test
-  void impossibleSettingsTellTheHostNamingTheKey() throws Exception {
+  void invalidSettingsCallTheFailureHookWithTheKey() throws Exception {
     for (String line :
         List.of(
             "troupe.journal.fsync = sometimes",

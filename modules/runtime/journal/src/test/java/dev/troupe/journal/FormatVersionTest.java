@@ -55,7 +55,7 @@ class FormatVersionTest {
     assertGolden(withCheckpoint);
   }
 
-  /** The index cannot be read any more, but it says how much there was. */
+  /** The checkpoint's format is obsolete, but it still shows that the log had data. */
   @Test
   void aJournalOfVersion1WhoseLogIsGoneIsNotTakenForANewOne() throws IOException {
     FaultyStorage storage = new FaultyStorage();
@@ -86,7 +86,7 @@ class FormatVersionTest {
   }
 
   @Test
-  void aWriteThatWasMovedRemembersWhereItWas() throws IOException {
+  void movedRecordKeepsItsOriginalPosition() throws IOException {
     var write = new JournalRecord.Write("account-7", 1, List.of(codec.encode(event(1, "opened"))));
     ByteBuffer moved = JournalRecord.moved(write.encode(), 497);
     assertThat(moved).isEqualTo(ByteBuffer.wrap(resource("format-2", "moved.record")));
@@ -95,9 +95,9 @@ class FormatVersionTest {
     assertThat(head.position()).isEqualTo(497);
   }
 
-  /** They came later; who knows nothing of tags reads the rest, which is as it was. */
+  /** Tags were added at the end, so a build without tag support can still read the event. */
   @Test
-  void aTaggedEventIsKeptAsItAlwaysWas() throws IOException {
+  void taggedEventKeepsItsStoredFormat() throws IOException {
     FaultyStorage storage = new FaultyStorage();
     try (JournalStore store = open(storage)) {
       Tagged opened = new Tagged("opened", new TreeSet<>(List.of("vip", "new")));
@@ -145,7 +145,7 @@ class FormatVersionTest {
     }
   }
 
-  /** What the files were made by. */
+  /** The writes that produced the stored files. */
   private void writeGolden(FaultyStorage journal, FaultyStorage snapshots) throws IOException {
     try (JournalStore store = open(journal)) {
       store.write(

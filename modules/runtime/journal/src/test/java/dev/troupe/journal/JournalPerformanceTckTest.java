@@ -3,7 +3,7 @@ package dev.troupe.journal;
 import org.apache.pekko.persistence.CapabilityFlag;
 import org.apache.pekko.persistence.japi.journal.JavaJournalPerfSpec;
 
-/** Pekko's own load on a journal; it asserts no times. */
+/** Pekko's performance TCK, without assertions on time. */
 public class JournalPerformanceTckTest extends JavaJournalPerfSpec {
 
   public JournalPerformanceTckTest() {

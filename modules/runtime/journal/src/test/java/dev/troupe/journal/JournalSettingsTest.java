@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class JournalSettingsTest {
 
   @Test
-  void theReferenceIsWhatTheCodeCallsDefaults() {
+  void referenceConfMatchesTheDefaultsInCode() {
     JournalSettings settings = settings("");
     assertThat(settings.store()).isEqualTo(StoreSettings.defaults());
     assertThat(settings.folder()).isEqualTo("data/journal");

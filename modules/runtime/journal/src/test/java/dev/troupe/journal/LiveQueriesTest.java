@@ -49,7 +49,7 @@ class LiveQueriesTest {
   }
 
   @Test
-  void eachIsToldOfWhatItWaitsForAlone() throws IOException {
+  void queryIsNotifiedOnlyOfMatchingWrites() throws IOException {
     var ofId = await(new Awaited.OfId("a", 0));
     var ofAll = await(new Awaited.OfAll(OF_A, 0));
     var newId = await(new Awaited.NewId(1));
@@ -59,9 +59,9 @@ class LiveQueriesTest {
     assertThat(List.of(ofId, ofAll, newId)).allMatch(Promise::isCompleted);
   }
 
-  /** Between a query's last question and this one. */
+  /** The write arrives between a query's last read and its wait. */
   @Test
-  void whatCameMeanwhileIsToldAtOnce() throws IOException {
+  void writeBeforeTheWaitNotifiesImmediately() throws IOException {
     write("a", 1);
     assertThat(await(new Awaited.OfId("a", 0)).isCompleted()).isTrue();
     assertThat(await(new Awaited.OfAll(OF_A, 0)).isCompleted()).isTrue();
@@ -70,15 +70,15 @@ class LiveQueriesTest {
   }
 
   @Test
-  void nobodyWaitsForAJournalThatHasFailed() {
+  void journalFailureFailsWaitingQueries() {
     var there = await(new Awaited.OfId("a", 0));
     live.fail(new IOException("full"));
     assertThat(there.future().value().get().isFailure()).isTrue();
   }
 
-  /** Each request of a web page may be one: they must not pile up. */
+  /** Each HTTP request may start a live query, so cancelled ones must not accumulate. */
   @Test
-  void whoWasCancelledIsForgotten() {
+  void cancelledQueriesAreRemoved() {
     for (int i = 0; i < 10_000; i++) {
       await(new Awaited.OfId("a", 0)).trySuccess(null);
       await(new Awaited.OfAll(OF_A, 0)).trySuccess(null);

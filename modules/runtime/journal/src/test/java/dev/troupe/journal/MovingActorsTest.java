@@ -24,7 +24,7 @@ import org.apache.pekko.event.Logging;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** In a real cluster of one node: who may be placed on another one next time is warned of. */
+/** In a real one-node cluster, an actor that may restart on another node causes a warning. */
 @Timeout(180)
 class MovingActorsTest {
 
@@ -32,7 +32,7 @@ class MovingActorsTest {
   private static final EntityTypeKey<Recorder.Command> KEY =
       EntityTypeKey.create(Recorder.Command.class, "recorder");
 
-  /** What is warned of when this recorder, and then a second one, has persisted something. */
+  /** Returns the warnings after this recorder and then a second one have persisted an event. */
   private static List<String> warnings(
       Function<ActorTestKit, List<RecipientRef<Recorder.Command>>> start) {
     var cluster =
@@ -67,7 +67,7 @@ class MovingActorsTest {
   }
 
   @Test
-  void aShardedEntityIsWarnedOfOnce() {
+  void shardedEntityCausesOneWarning() {
     var warnings =
         warnings(
             kit -> {
@@ -80,7 +80,7 @@ class MovingActorsTest {
   }
 
   @Test
-  void soIsASingleton() {
+  void singletonCausesOneWarning() {
     var warnings =
         warnings(
             kit ->
@@ -92,7 +92,7 @@ class MovingActorsTest {
   }
 
   @Test
-  void anActorThatStaysOnItsNodeIsNot() {
+  void localActorCausesNoWarning() {
     assertThat(warnings(kit -> List.of(kit.spawn(new Recorder("here"))))).isEmpty();
   }
 }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What Pekko's users override and configure for a journal works on this one. */
+/** Tags, event adapters and per-actor plugin settings work with this journal. */
 @Timeout(120)
 class PekkoFeaturesTest {
 
@@ -39,7 +39,7 @@ class PekkoFeaturesTest {
 
   @TempDir Path folder;
 
-  /** Each list is one write; then what the same actor recovers in another system. */
+  /** Persists each list as one write, and returns what the actor recovers in a new system. */
   @SafeVarargs
   private List<String> recovered(
       String settings, Supplier<Recorder> recorder, List<String>... writes) {
@@ -126,7 +126,7 @@ class PekkoFeaturesTest {
         .containsExactly(List.of("apple", "fruit"), List.of(), List.of("berry", "fruit"));
   }
 
-  /** A text of digits is kept as a number, with a tag. */
+  /** Stores a string of digits as a tagged number. */
   public static final class ToNumber implements WriteEventAdapter {
     @Override
     public String manifest(Object event) {
@@ -139,7 +139,7 @@ class PekkoFeaturesTest {
     }
   }
 
-  /** A number comes back as two texts. */
+  /** Reads a number as two strings. */
   public static final class FromNumber implements ReadEventAdapter {
     @Override
     public org.apache.pekko.persistence.journal.EventSeq fromJournal(
@@ -163,7 +163,7 @@ class PekkoFeaturesTest {
     assertThat(tags("journal", "one")).containsExactly(List.of("counted"), List.of("counted"));
   }
 
-  /** As an entity changes its events: an old form, told by its manifest, becomes two events. */
+  /** Schema evolution: an old event, recognised by its manifest, becomes two events. */
   private static final class Versions extends EventAdapter<String, Long> {
     @Override
     public Long toJournal(String event) {
@@ -238,7 +238,7 @@ class PekkoFeaturesTest {
   }
 
   @Test
-  void anActorBringsTheSettingsOfItsJournalWithIt() {
+  void actorCanSupplyItsJournalSettings() {
     Config own =
         ConfigFactory.parseString(
             """

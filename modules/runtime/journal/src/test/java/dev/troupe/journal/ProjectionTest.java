@@ -72,7 +72,7 @@ class ProjectionTest {
     }
   }
 
-  /** A row for each event, in the transaction that keeps the offset. */
+  /** Inserts a row for each event, in the transaction that stores the offset. */
   private static final class Rows<E> extends JdbcHandler<E, Session> {
     private final java.util.function.Function<E, String> text;
 

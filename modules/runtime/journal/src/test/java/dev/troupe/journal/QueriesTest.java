@@ -40,7 +40,7 @@ class QueriesTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  /** Its events have the tag {@code fruit}, but for those that say otherwise. */
+  /** Its events have the tag {@code fruit}, unless they specify otherwise. */
   private static final class Tagging extends Recorder {
     Tagging(String id) {
       super(id);
@@ -88,7 +88,7 @@ class QueriesTest {
     kit.shutdownTestKit();
   }
 
-  /** Nothing is left but the log itself, of which the beginning is gone. */
+  /** Only the log remains, and its first segments are deleted. */
   private void restartWithoutIndex() throws IOException {
     stop();
     try (var files = Files.list(folder.resolve("journal"))) {
@@ -137,7 +137,7 @@ class QueriesTest {
   }
 
   @Test
-  void whatOneActorWroteIsReadFromAnyNumberToAnyOther() {
+  void eventsByIdHonourTheSequenceNumberRange() {
     add(recorder("one"), "a", "b", "c");
     var found = all(journal.currentEventsByPersistenceId("one", 2, Long.MAX_VALUE));
     assertThat(events(found)).containsExactly("b", "c");
@@ -152,7 +152,7 @@ class QueriesTest {
   }
 
   @Test
-  void liveQueriesAreToldWhatIsNew() {
+  void liveQueriesEmitNewEvents() {
     var ids = follow(journal.persistenceIds());
     var own = follow(journal.eventsByPersistenceId("one", 0, 3));
     var fruit = follow(journal.eventsByTag("fruit", Offset.noOffset()));
@@ -174,9 +174,9 @@ class QueriesTest {
     assertThat(now(silence).orElseThrow().event()).isEqualTo("damson");
   }
 
-  /** More than are read at a time. */
+  /** More events than one page holds. */
   @Test
-  void nothingIsLeftOutOfALongAnswer() {
+  void resultOfSeveralPagesIsComplete() {
     var ids = IntStream.range(0, 250).mapToObj(i -> "id-" + i).toList();
     ids.forEach(id -> add(recorder(id), "one of many"));
     assertThat(all(journal.currentPersistenceIds())).isEqualTo(ids);
@@ -200,7 +200,7 @@ class QueriesTest {
   }
 
   @Test
-  void anOffsetMeansTheSameAfterARestartThoughTheJournalHasGivenRoomBack() throws IOException {
+  void offsetStaysValidAfterCleaningAndRestart() throws IOException {
     var kept = recorder("kept");
     add(kept, "first");
     var busy = recorder("busy");
@@ -220,9 +220,9 @@ class QueriesTest {
         .isEqualTo(before.subList(5, 7));
   }
 
-  /** Snapshots let most events go, but for one who has not seen them. */
+  /** Retention deletes most events, but they are kept for a consumer that has not seen them. */
   @Test
-  void aViewMissesNothingThatItHasAskedToKeep() {
+  void registeredConsumerMissesNoDeletedEvent() {
     now(journal.seen("view", Offset.noOffset()));
     var busy = recorder("busy");
     for (int i = 0; i < 100; i++) {
@@ -239,7 +239,7 @@ class QueriesTest {
   }
 
   @Test
-  void whereAllEventsAreDeletedALiveQueryGoesOnBehindThem() {
+  void liveQueryContinuesAfterDeletedEvents() {
     var busy = recorder("busy");
     for (int i = 0; i < 60; i++) {
       add(busy, "x");
@@ -250,9 +250,9 @@ class QueriesTest {
         .isGreaterThan(5);
   }
 
-  /** Pekko takes it for one of a replicated entity, and finds no replica in it. */
+  /** Pekko would parse this id as a replicated entity's, and fail to find its replica. */
   @Test
-  void anyTextMayBeAnIdWhileSomebodyFollowsSlices() {
+  void queryBySliceToleratesAnyPersistenceId() {
     var live = follow(journal.<String>eventsBySlices("order", 0, 1023, Offset.noOffset()));
     add(recorder("order|42|"), "odd");
     assertThat(next(live).event()).isEqualTo("odd");
@@ -270,7 +270,7 @@ class QueriesTest {
   }
 
   @Test
-  void slicesTogetherHaveAllEventsOfTheirKindOnce() {
+  void slicesPartitionTheEventsOfAnEntityType() {
     IntStream.range(0, 20).forEach(i -> add(recorder("Cart|" + i), "a" + i, "b" + i));
     add(recorder("Order|1"), "other");
     var ranges = journal.sliceRanges(4);

@@ -67,13 +67,13 @@ class ReplayTest {
   }
 
   @Test
-  void exactlyOnePageEnds() throws Exception {
+  void replayOfExactlyOnePageCompletes() throws Exception {
     write(1, 1024, 1);
     assertThat(replay(new Replay.Range("a", 1, Long.MAX_VALUE, Long.MAX_VALUE))).hasSize(1024);
   }
 
   @Test
-  void ofAnAtomicWriteOnlyWhatIsWantedAndNotDeletedIsShown() throws Exception {
+  void replaySkipsDeletedAndUnrequestedEventsOfAnAtomicWrite() throws Exception {
     write(1, 9, 3);
     assertThat(replay(new Replay.Range("a", 2, 8, Long.MAX_VALUE)))
         .containsExactly(2L, 3L, 4L, 5L, 6L, 7L, 8L);
@@ -83,7 +83,7 @@ class ReplayTest {
   }
 
   @Test
-  void aRecordThatWasMovedMeanwhileIsAskedForAgain() throws Exception {
+  void recordMovedDuringReplayIsLocatedAgain() throws Exception {
     write(1, 5, 1);
     long[] moved = store.addresses("a", 1, 5, 5);
     moved[2] = 1 << 30;
@@ -91,7 +91,7 @@ class ReplayTest {
   }
 
   @Test
-  void aRecordThatIsNowhereFailsAndDoesNotTurnForEver() throws Exception {
+  void missingRecordFailsTheReplayWithoutLooping() throws Exception {
     write(1, 5, 1);
     long[] lost = store.addresses("a", 1, 5, 5);
     lost[2] = 1 << 30;
@@ -123,7 +123,7 @@ class ReplayTest {
     return seen;
   }
 
-  /** Answers like the committer, but with these addresses first. */
+  /** Replies like the committer, but with these addresses first. */
   private static final class Locator extends AbstractActor {
     private final JournalStore store;
     private final Deque<long[]> firstAnswers;

@@ -24,7 +24,7 @@ public record ChecksummedFile(long magic, int version, ByteBuffer body) {
   public static final String TEMPORARY_SUFFIX = ".tmp";
 
   private static final int HEADER_BYTES = 20;
-  private static final int MOST_BYTES = Integer.MAX_VALUE - 8;
+  private static final int MAX_BYTES = Integer.MAX_VALUE - 8;
 
   /**
    * Writes the file durably. After an exception the old content remains, unless the fsync of the
@@ -39,10 +39,10 @@ public record ChecksummedFile(long magic, int version, ByteBuffer body) {
       Storage storage, String file, long magic, int version, List<ByteBuffer> body)
       throws IOException {
     long bytes = body.stream().mapToLong(ByteBuffer::remaining).sum();
-    if (bytes > MOST_BYTES - HEADER_BYTES) {
+    if (bytes > MAX_BYTES - HEADER_BYTES) {
       throw new IllegalArgumentException(
           "file %s would have %d bytes, and can have %d"
-              .formatted(file, bytes + HEADER_BYTES, MOST_BYTES));
+              .formatted(file, bytes + HEADER_BYTES, MAX_BYTES));
     }
     ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
     header.putLong(magic).putInt(version).putInt((int) bytes);
@@ -77,7 +77,7 @@ public record ChecksummedFile(long magic, int version, ByteBuffer body) {
   public static ChecksummedFile read(Storage storage, String file, long magic) throws IOException {
     try (ReadFile in = storage.openForRead(file)) {
       long size = in.size();
-      if (size < HEADER_BYTES || size > MOST_BYTES) {
+      if (size < HEADER_BYTES || size > MAX_BYTES) {
         throw new CorruptFileException(storage, file, "its size is " + size + " bytes");
       }
       ByteBuffer all = ByteBuffer.allocate((int) size);

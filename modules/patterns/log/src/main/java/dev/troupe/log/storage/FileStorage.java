@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 public final class FileStorage implements Storage {
 
   private static final String LOCK_FILE = ".lock";
-  private static final int MOST_AT_ONCE = 1 << 20;
+  private static final int MAX_TRANSFER_BYTES = 1 << 20;
   private static final boolean FOLDERS_CAN_BE_FORCED =
       !System.getProperty("os.name", "").startsWith("Windows");
 
@@ -233,7 +233,7 @@ public final class FileStorage implements Storage {
    * caches.
    */
   private static ByteBuffer part(ByteBuffer bytes) {
-    return bytes.slice(bytes.position(), Math.min(bytes.remaining(), MOST_AT_ONCE));
+    return bytes.slice(bytes.position(), Math.min(bytes.remaining(), MAX_TRANSFER_BYTES));
   }
 
   private record AppendChannel(FileChannel channel) implements AppendFile {

@@ -68,7 +68,7 @@ public final class BatchBuffer {
    */
   public long append(ByteBuffer payload) {
     int length = payload.remaining();
-    makeRoom(length);
+    ensureCapacity(length);
     long address = offset + fullBytes + buffer.position();
     buffer.putInt(length).putInt(frame.checksum(address, payload)).put(payload.duplicate());
     count++;
@@ -85,7 +85,7 @@ public final class BatchBuffer {
     return parts;
   }
 
-  private void makeRoom(int length) {
+  private void ensureCapacity(int length) {
     long record = (long) RecordFrame.HEADER_BYTES + length;
     int gathered = fullBytes + buffer.position();
     if (gathered + record > maxBytes) {

@@ -28,7 +28,7 @@ public final class BatchScanner {
     record End() implements Found {}
   }
 
-  private static final int MOST_GUESSED_BYTES = 1 << 20;
+  private static final int MAX_GUESSED_BYTES = 1 << 20;
 
   private final FileWindow file;
   private final long base;
@@ -134,7 +134,7 @@ public final class BatchScanner {
     for (long at = position + 1; at + RecordFrame.HEADER_BYTES <= limit; at++) {
       int length = file.at(at, Integer.BYTES).getInt();
       long batch = at - BatchHeader.BYTES;
-      if ((length <= MOST_GUESSED_BYTES || (batch > position && headerAt(batch).isPresent()))
+      if ((length <= MAX_GUESSED_BYTES || (batch > position && headerAt(batch).isPresent()))
           && recordAt(at, limit).isPresent()) {
         return OptionalLong.of(at);
       }

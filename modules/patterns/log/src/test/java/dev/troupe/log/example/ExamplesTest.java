@@ -28,7 +28,7 @@ class ExamplesTest {
   }
 
   @Test
-  void whatWasCommittedIsThereAfterARestart() throws IOException {
+  void committedRecordsSurviveARestart() throws IOException {
     var settings = LogSettings.defaults();
     try (var log = SegmentedLog.open(FileStorage.open(folder), settings, System::nanoTime)) {
       log.append(bytes("charge card 4711"));
@@ -59,7 +59,7 @@ class ExamplesTest {
   }
 
   @Test
-  void filesBelowASnapshotGiveTheirRoomBack() throws IOException {
+  void segmentsBelowASnapshotAreDeleted() throws IOException {
     aRecordKeepsItsAddressWhenTheLogGrowsByFiles();
     var settings = LogSettings.defaults();
     try (var log = SegmentedLog.open(FileStorage.open(folder), settings, System::nanoTime)) {

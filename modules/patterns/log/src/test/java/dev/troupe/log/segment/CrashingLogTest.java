@@ -44,7 +44,7 @@ class CrashingLogTest {
     for (int seed = 0; seed < SEEDS; seed++) {
       cuts += new Run(seed, policy).play();
     }
-    // Else the disk was too kind, and the test says nothing.
+    // Otherwise no crash lost anything, and the test proves nothing.
     assertThat(cuts).isGreaterThan(SEEDS / 10);
   }
 

@@ -37,7 +37,7 @@ class FormatVersionTest {
   }
 
   @Test
-  void aVersionOfTheFutureIsRefusedAndLeftAlone() throws IOException {
+  void newerFormatVersionIsRejectedAndNotChanged() throws IOException {
     byte[] future = resource(FIRST);
     future[11] = 2;
     CRC32C crc = new CRC32C();

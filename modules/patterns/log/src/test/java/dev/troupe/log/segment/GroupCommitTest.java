@@ -25,7 +25,7 @@ class GroupCommitTest {
   private final FaultyStorage storage = new FaultyStorage();
 
   @Test
-  void everyThreadFindsItsRecordsWhereItWasTold() throws Exception {
+  void everyThreadFindsItsRecordsAtTheReturnedAddresses() throws Exception {
     Map<Long, String> written = new ConcurrentHashMap<>();
     try (SegmentedLog log = open(storage)) {
       GroupCommit commits = new GroupCommit(log);
@@ -47,7 +47,7 @@ class GroupCommitTest {
   }
 
   @Test
-  void whenTheLogFailsNobodyWaitsForEver() throws Exception {
+  void logFailureFailsAllWaitingThreads() throws Exception {
     ConcurrentLinkedQueue<Exception> failures = new ConcurrentLinkedQueue<>();
     SegmentedLog log = open(storage);
     GroupCommit commits = new GroupCommit(log);

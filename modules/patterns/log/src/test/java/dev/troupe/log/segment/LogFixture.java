@@ -32,7 +32,7 @@ final class LogFixture {
     return SegmentedLog.open(storage, settings, () -> 0);
   }
 
-  /** Commits these records as one batch and returns the offset behind it. */
+  /** Commits these records as one batch and returns the offset after it. */
   static long commit(SegmentedLog log, String... records) throws IOException {
     for (String record : records) {
       log.append(bytes(record));
@@ -47,7 +47,7 @@ final class LogFixture {
     return found;
   }
 
-  /** What opening the log in this folder finds. */
+  /** Opens the log in this folder, and returns its records. */
   static List<String> reopened(Storage storage) throws IOException {
     try (SegmentedLog log = open(storage)) {
       return all(log);

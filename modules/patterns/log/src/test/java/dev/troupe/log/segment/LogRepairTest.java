@@ -56,7 +56,7 @@ class LogRepairTest {
   }
 
   @Test
-  void whateverByteIsDamagedNothingIntactIsLost() throws IOException {
+  void repairLosesNoIntactRecordForAnyDamagedByte() throws IOException {
     int repaired = 0;
     for (int at = 0; at < closed.length; at++) {
       byte[] damaged = flipped(closed, at);
@@ -76,12 +76,12 @@ class LogRepairTest {
         assertThat(at).isBetween(SegmentFormat.HEADER_BYTES, closed.length);
       }
     }
-    // The header, the last record, and the mark behind it.
+    // The header, the last record, and the mark after it.
     assertThat(repaired).isGreaterThanOrEqualTo(SegmentFormat.HEADER_BYTES + 10 + 36);
   }
 
   @Test
-  void damageWithIntactRecordsBehindItIsRefused() throws IOException {
+  void damageBeforeIntactRecordsIsNotRepaired() throws IOException {
     for (int at = SegmentFormat.HEADER_BYTES; at < lastAt; at++) {
       List<Step> steps = LogRepair.plan(folderWith(FIRST, flipped(closed, at)), 0);
       assertThat(steps)
@@ -91,7 +91,7 @@ class LogRepairTest {
   }
 
   @Test
-  void ofADamagedBatchTheRecordsBeforeTheDamageStay() throws IOException {
+  void repairKeepsTheIntactPrefixOfADamagedBatch() throws IOException {
     FaultyStorage storage = folderWith(FIRST, flipped(closed, crashed.length - 1));
     assertThatThrownBy(() -> reopened(storage)).isInstanceOf(CorruptLogException.class);
     Step step = LogRepair.plan(storage, 0).getFirst();
@@ -101,7 +101,7 @@ class LogRepairTest {
   }
 
   @Test
-  void aTornTailIsCutAsOpeningWouldCutIt() throws IOException {
+  void repairTruncatesATornTailAsOpeningDoes() throws IOException {
     for (int size = lastAt + 1; size < crashed.length; size++) {
       FaultyStorage storage = folderWith(FIRST, Arrays.copyOf(crashed, size));
       Step step = LogRepair.plan(storage, 0).getFirst();
@@ -113,7 +113,7 @@ class LogRepairTest {
   }
 
   @Test
-  void aLogThatWasLongerIsNotTakenForWhole() throws IOException {
+  void shortenedLogIsNotReportedAsIntact() throws IOException {
     FaultyStorage storage = folderWith(FIRST, Arrays.copyOf(crashed, lastAt));
     assertThat(LogRepair.plan(storage, lastAt)).isEmpty();
     assertThat(LogRepair.plan(storage, crashed.length))
@@ -121,7 +121,7 @@ class LogRepairTest {
   }
 
   @Test
-  void ofABatchThatIsCutShortTheFirstRecordsStay() throws IOException {
+  void repairKeepsThePrefixOfATruncatedBatch() throws IOException {
     int size = crashed.length - 1;
     FaultyStorage storage = folderWith(FIRST, Arrays.copyOf(crashed, size));
     Step step = LogRepair.plan(storage, crashed.length).getFirst();
@@ -131,7 +131,7 @@ class LogRepairTest {
   }
 
   @Test
-  void anEarlierFileIsNeverCut() throws IOException {
+  void earlierSegmentIsNeverTruncated() throws IOException {
     FaultyStorage storage = new FaultyStorage();
     try (SegmentedLog log = open(storage, LogFixture.SETTINGS.withSegmentBytes(4096))) {
       commit(log, "x".repeat(5000));

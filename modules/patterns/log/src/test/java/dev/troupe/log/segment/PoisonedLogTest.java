@@ -29,7 +29,7 @@ class PoisonedLogTest {
   }
 
   @Test
-  void aFailedForceIsNeverRetriedAndEveryLaterCallSaysWhy() throws IOException {
+  void failedFsyncIsNeverRetriedAndLaterCallsReportIt() throws IOException {
     LogReader reader = log.newReader();
     storage.failForces();
     log.append(bytes("lost?"));
@@ -62,7 +62,7 @@ class PoisonedLogTest {
   }
 
   @Test
-  void aFullDiskPoisonsAndARestartWithRoomGoesOn() throws IOException {
+  void fullDiskPoisonsTheLogUntilARestartWithFreeSpace() throws IOException {
     storage.limitRoom(50);
     assertThatThrownBy(() -> commit(log, "does not fit", "does not fit"))
         .isInstanceOf(PoisonedLogException.class)
@@ -85,7 +85,7 @@ class PoisonedLogTest {
   }
 
   @Test
-  void aPoisonedLogGivesItsFolderBack() throws IOException {
+  void poisonedLogReleasesItsFolder() throws IOException {
     storage.failForces();
     assertThatThrownBy(() -> commit(log, "x")).isInstanceOf(PoisonedLogException.class);
     log.close();

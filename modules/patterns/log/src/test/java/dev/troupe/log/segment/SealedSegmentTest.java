@@ -77,7 +77,7 @@ class SealedSegmentTest {
   }
 
   @Test
-  void aSealedSegmentThatWasCutShortIsFound() throws IOException {
+  void truncatedSealedSegmentIsDetected() throws IOException {
     for (int size = 0; size < first.length; size++) {
       FaultyStorage cut = folder(Arrays.copyOf(first, size), second);
       try (SegmentedLog log = open(cut, SMALL)) {
@@ -114,7 +114,7 @@ class SealedSegmentTest {
   }
 
   @Test
-  void aNewSegmentWhoseHeaderWasTornByACrashIsBegunAnew() throws IOException {
+  void newSegmentWithATornHeaderIsRecreated() throws IOException {
     for (int size = 0; size < SegmentFormat.HEADER_BYTES; size++) {
       assertGoesOn(folder(first, Arrays.copyOf(second, size)));
       assertGoesOn(folder(first, new byte[size]));
@@ -123,7 +123,7 @@ class SealedSegmentTest {
   }
 
   @Test
-  void aNewSegmentWhoseNameWasLostByACrashIsBegunAnew() throws IOException {
+  void newSegmentLostInACrashIsRecreated() throws IOException {
     FaultyStorage lost = new FaultyStorage();
     lost.put(FIRST, first);
     assertGoesOn(lost);

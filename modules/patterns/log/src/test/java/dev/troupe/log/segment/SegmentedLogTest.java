@@ -97,7 +97,7 @@ class SegmentedLogTest {
 
   /** It goes to the file in parts. */
   @Test
-  void aLargeBatchIsThereAsAWholeOrNotAtAll() throws IOException {
+  void largeBatchIsAtomic() throws IOException {
     FaultyStorage crashing = new FaultyStorage();
     var addresses = new ArrayList<Long>();
     try (SegmentedLog log = open(crashing)) {
@@ -124,7 +124,7 @@ class SegmentedLogTest {
   }
 
   @Test
-  void aSegmentGrownOldIsRolledByThePassedClock() throws IOException {
+  void segmentIsRolledByAgeOnTheGivenClock() throws IOException {
     AtomicLong clock = new AtomicLong();
     LogSettings aged = SETTINGS.withSegmentAge(Duration.ofSeconds(1));
     try (SegmentedLog log = SegmentedLog.open(storage, aged, clock::get)) {
@@ -138,7 +138,7 @@ class SegmentedLogTest {
   }
 
   @Test
-  void whatIsNotCommittedIsNotThere() throws IOException {
+  void uncommittedRecordsAreNotVisible() throws IOException {
     try (SegmentedLog log = open(storage)) {
       commit(log, "committed");
       long address = log.append(bytes("gathered"));

@@ -22,7 +22,9 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Every cut and every flipped byte of a log of four batches, all of which were acknowledged. */
+/**
+ * Every truncation and every flipped byte of a log of four batches, all of which were acknowledged.
+ */
 class TornTailTest {
 
   private final FaultyStorage written = new FaultyStorage();
@@ -44,7 +46,7 @@ class TornTailTest {
   }
 
   @Test
-  void aCutAtEveryByteOfTheLastTwoBatchesOpensToAPrefixWithEverythingDurable() throws IOException {
+  void everyTruncationOfTheLastTwoBatchesOpensToADurablePrefix() throws IOException {
     for (int size = thirdAt; size <= crashed.length; size++) {
       FaultyStorage cut = folderWith(FIRST, Arrays.copyOf(crashed, size));
       List<String> expected =
@@ -59,7 +61,7 @@ class TornTailTest {
   }
 
   @Test
-  void aLogGoesOnAfterEveryCut() throws IOException {
+  void logAcceptsWritesAfterEveryTruncation() throws IOException {
     for (int size = thirdAt; size < crashed.length; size++) {
       FaultyStorage cut = folderWith(FIRST, Arrays.copyOf(crashed, size));
       try (SegmentedLog log = open(cut)) {
@@ -91,7 +93,7 @@ class TornTailTest {
   }
 
   @Test
-  void aFlippedByteAboveEveryMarkIsCut() throws IOException {
+  void flippedByteAboveEveryMarkIsTruncated() throws IOException {
     for (int at = fourthAt; at < crashed.length; at++) {
       FaultyStorage flipped = folderWith(FIRST, flipped(crashed, at));
       assertThat(reopened(flipped))
@@ -116,7 +118,7 @@ class TornTailTest {
   }
 
   @Test
-  void aTailOfZerosOrGarbageIsCut() throws IOException {
+  void tailOfZerosOrGarbageIsTruncated() throws IOException {
     Random random = new Random(7);
     for (int extra : new int[] {1, 35, 36, 37, 512, 4096}) {
       byte[] zeros = Arrays.copyOf(crashed, crashed.length + extra);
@@ -129,7 +131,7 @@ class TornTailTest {
   }
 
   @Test
-  void aBatchThatClaimsToBeHugeIsCutWithoutAllocatingIt() throws IOException {
+  void batchWithAHugeLengthIsTruncatedWithoutAllocation() throws IOException {
     ByteBuffer header = ByteBuffer.allocate(36);
     new BatchHeader(
             BatchHeader.Kind.DATA,
@@ -166,7 +168,7 @@ class TornTailTest {
   }
 
   @Test
-  void theProofMayStandFurtherOnThanTheNextBatch() throws IOException {
+  void durableMarkIsFoundBeyondTheNextBatch() throws IOException {
     FaultyStorage disk = new FaultyStorage();
     SegmentedLog log = open(disk, LogFixture.SETTINGS.withFsync(new FsyncPolicy.Never()));
     int first = (int) log.end();
@@ -198,7 +200,7 @@ class TornTailTest {
   }
 
   @Test
-  void whatWasReadAtOpeningIsForcedBeforeAnybodySeesIt() throws IOException {
+  void recoveredTailIsFsyncedBeforeItIsVisible() throws IOException {
     FaultyStorage cache = new FaultyStorage();
     SegmentedLog log = open(cache, LogFixture.SETTINGS.withFsync(new FsyncPolicy.Never()));
     commit(log, "only in the page cache");

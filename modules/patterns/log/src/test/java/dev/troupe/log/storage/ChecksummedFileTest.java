@@ -41,7 +41,7 @@ class ChecksummedFileTest {
   }
 
   @Test
-  void inPartsItIsTheSameFile() throws IOException {
+  void writingInPartsGivesTheSameFile() throws IOException {
     FaultyStorage storage = new FaultyStorage();
     ByteBuffer body = ByteBuffer.allocate(100).putInt(40, 7);
     new ChecksummedFile(MAGIC, 1, body).write(storage, "whole");
@@ -51,7 +51,7 @@ class ChecksummedFileTest {
   }
 
   @Test
-  void everyFlippedByteAndEveryCutIsNoticed() throws IOException {
+  void everyFlippedByteAndTruncationIsDetected() throws IOException {
     FaultyStorage storage = new FaultyStorage();
     write(storage, 5);
     byte[] content = storage.content("f");

@@ -11,7 +11,7 @@ final class FaultyFile {
 
   private static final int SECTOR_BYTES = 512;
 
-  /** An unforced change. */
+  /** A change that is not fsynced yet. */
   private sealed interface Change {
     record Append(byte[] bytes) implements Change {}
 
@@ -88,7 +88,7 @@ final class FaultyFile {
     };
   }
 
-  /** A part of the bytes; behind it nothing, zeros, or whatever lay on the disk. */
+  /** A prefix of the bytes, followed by nothing, zeros or garbage. */
   private static byte[] torn(byte[] content, byte[] bytes, Random random) {
     int written = random.nextInt(bytes.length + 1);
     byte[] part = Arrays.copyOf(bytes, random.nextBoolean() ? written : bytes.length);
@@ -100,7 +100,7 @@ final class FaultyFile {
     return apply(content, new Change.Append(part));
   }
 
-  /** Sectors reach the disk in any order, so some that nobody forced may be missing. */
+  /** Sectors reach the disk in any order, so some that were not fsynced may be missing. */
   private byte[] withLostSectors(byte[] content, Random random) {
     byte[] result = content.clone();
     int common = Math.min(durable.length, result.length);

@@ -11,9 +11,9 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * A folder in memory that forgets, at a {@link #crash}, what was not forced: bytes and names, each
- * in part and in any order. It can also crash in the middle of its n-th write operation, fail its
- * forces, and be full.
+ * A folder in memory. A {@link #crash} loses bytes and names that were not fsynced, each in part
+ * and in any order. It can also crash in the middle of its n-th write operation, fail its fsyncs,
+ * and be full.
  */
 public final class FaultyStorage implements Storage {
 
@@ -43,12 +43,12 @@ public final class FaultyStorage implements Storage {
     crashAt = operations + n;
   }
 
-  /** From now on every force fails. */
+  /** Makes every later fsync fail. */
   public synchronized void failForces() {
     failForces = true;
   }
 
-  /** From now on the disk has room for this much more. */
+  /** Limits the free space to this many bytes. */
   public synchronized void limitRoom(long bytes) {
     roomBytes = bytes;
   }
@@ -62,7 +62,7 @@ public final class FaultyStorage implements Storage {
     return operations;
   }
 
-  /** The forces of files so far. */
+  /** The number of file fsyncs so far. */
   public synchronized long forces() {
     return forces;
   }
@@ -72,7 +72,7 @@ public final class FaultyStorage implements Storage {
     return readBytes;
   }
 
-  /** What a file holds now, forced or not. */
+  /** Returns a file's current content, fsynced or not. */
   public synchronized byte[] content(String file) throws IOException {
     return existing(file).bytes();
   }
@@ -84,14 +84,14 @@ public final class FaultyStorage implements Storage {
     durableNames.put(file, whole);
   }
 
-  /** A copy as an orderly end of the process would leave it. */
+  /** Returns a copy, as a clean exit of the process would leave it. */
   public synchronized FaultyStorage copy() {
     FaultyStorage copy = new FaultyStorage();
     names.forEach((name, file) -> copy.put(name, file.bytes()));
     return copy;
   }
 
-  /** The power fails. This storage is of no more use; the new one holds what was left. */
+  /** Simulates a power failure. Returns the surviving content; this storage becomes unusable. */
   public synchronized FaultyStorage crash(Random random) {
     crashed = true;
     Map<String, FaultyFile> left = new TreeMap<>(durableNames);
@@ -219,7 +219,7 @@ public final class FaultyStorage implements Storage {
     }
   }
 
-  /** What is done but not forced may be lost or kept at the crash, so it may as well be done. */
+  /** A change that is not fsynced may or may not survive the crash, so applying it is valid. */
   private void operation(Runnable effect) throws IOException {
     checkAlive();
     operations++;

@@ -39,7 +39,7 @@ class FileStorageTest {
   }
 
   @Test
-  void writingAnewChangesNothing() throws IOException {
+  void rewritingKeepsTheContent() throws IOException {
     String content = "0123456789".repeat(20_000);
     write("f", content);
     storage.rewrite("f", 7);
@@ -64,9 +64,9 @@ class FileStorageTest {
     assertThatThrownBy(() -> storage.openForRead("b")).isInstanceOf(NoSuchFileException.class);
   }
 
-  /** In parts, as the operating system gets it. */
+  /** The buffer is passed to the operating system in parts. */
   @Test
-  void whatIsLargeIsWrittenAndReadWhole() throws IOException {
+  void largeBufferIsWrittenAndReadCompletely() throws IOException {
     StringBuilder content = new StringBuilder();
     for (int i = 0; content.length() < 3_000_000; i++) {
       content.append(i).append(' ');
@@ -77,7 +77,7 @@ class FileStorageTest {
   }
 
   @Test
-  void aReadBeyondTheEndReturnsWhatThereIs() throws IOException {
+  void readPastTheEndReturnsTheRemainingBytes() throws IOException {
     write("f", "abc");
     try (ReadFile file = storage.openForRead("f")) {
       assertThat(file.read(ByteBuffer.allocate(10), 1)).isEqualTo(2);
@@ -99,7 +99,7 @@ class FileStorageTest {
   }
 
   @Test
-  void aRefusedSecondLockLeavesTheFirstStandingAgainstOtherProcesses() throws Exception {
+  void rejectedSecondLockDoesNotReleaseTheFirst() throws Exception {
     try (StorageLock lock = storage.lock()) {
       assertThatThrownBy(storage::lock).isInstanceOf(StorageLockedException.class);
       assertThat(otherProcessLocks())
@@ -109,7 +109,7 @@ class FileStorageTest {
   }
 
   @Test
-  void aFolderThatCannotBeIsRefusedWithAClearSentence() throws IOException {
+  void folderThatCannotBeCreatedGivesAClearError() throws IOException {
     Path file = temporary.resolve("file");
     Files.writeString(file, "not a folder");
     for (Path impossible : List.of(file, file.resolve("below"))) {

@@ -25,7 +25,7 @@ class BatchBufferTest {
   }
 
   @Test
-  void growingKeepsWhatWasGathered() {
+  void growingKeepsTheBufferedRecords() {
     BatchBuffer small = new BatchBuffer();
     small.start(5);
     byte[] content = new byte[50_000];

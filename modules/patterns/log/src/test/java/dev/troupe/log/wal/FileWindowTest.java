@@ -16,7 +16,7 @@ class FileWindowTest {
   private final FaultyStorage storage = new FaultyStorage();
 
   @Test
-  void bytesOfAWriteUnderWayAreNotKept() throws IOException {
+  void bytesOfAWriteInProgressAreNotCached() throws IOException {
     storage.put("f", new byte[] {1, 2, 99, 99});
     AtomicLong end = new AtomicLong(2);
     FileWindow window = new FileWindow(storage.openForRead("f"), 4096, 4096, end::get);

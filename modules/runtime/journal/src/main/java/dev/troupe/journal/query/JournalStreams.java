@@ -132,11 +132,11 @@ public final class JournalStreams {
   }
 
   /** Selects the entities of a type in a range of slices. */
-  public Selection slices(Persistence persistence, String entityType, int least, int most) {
+  public Selection slices(Persistence persistence, String entityType, int min, int max) {
     return new Selection(
         id -> {
           int slice = persistence.sliceForPersistenceId(id);
-          return slice >= least && slice <= most && entityType(id).equals(entityType);
+          return slice >= min && slice <= max && entityType(id).equals(entityType);
         },
         Optional.empty());
   }

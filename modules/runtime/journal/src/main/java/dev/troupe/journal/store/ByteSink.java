@@ -36,19 +36,19 @@ public final class ByteSink {
 
   /** One byte. */
   public ByteSink putByte(int value) {
-    room(1).put((byte) value);
+    reserve(1).put((byte) value);
     return this;
   }
 
   /** Four bytes, big-endian. */
   public ByteSink putInt(int value) {
-    room(Integer.BYTES).putInt(value);
+    reserve(Integer.BYTES).putInt(value);
     return this;
   }
 
   /** Eight bytes, big-endian. */
   public ByteSink putLong(long value) {
-    room(Long.BYTES).putLong(value);
+    reserve(Long.BYTES).putLong(value);
     return this;
   }
 
@@ -57,7 +57,7 @@ public final class ByteSink {
    */
   public ByteSink putVarLong(long value) {
     long rest = value;
-    room(10);
+    reserve(10);
     while ((rest & ~0x7fL) != 0) {
       buffer.put((byte) (rest | 0x80));
       rest >>>= 7;
@@ -68,7 +68,7 @@ public final class ByteSink {
 
   /** The length in four bytes, then the bytes. */
   public ByteSink putBytes(byte[] bytes) {
-    room((long) Integer.BYTES + bytes.length).putInt(bytes.length).put(bytes);
+    reserve((long) Integer.BYTES + bytes.length).putInt(bytes.length).put(bytes);
     return this;
   }
 
@@ -133,7 +133,7 @@ public final class ByteSink {
     return new String(bytes(source), StandardCharsets.UTF_8);
   }
 
-  private ByteBuffer room(long bytes) {
+  private ByteBuffer reserve(long bytes) {
     if (buffer.position() >= partBytes) {
       parts.accept(bytes());
       buffer = ByteBuffer.allocate(partBytes + 256);

@@ -16,7 +16,7 @@ import java.util.function.LongPredicate;
 final class Index {
 
   /** Limits the writes examined for one page, so that a query does not delay writers. */
-  private static final int MOST_LOOKED_AT = 50_000;
+  private static final int MAX_SCANNED = 50_000;
 
   /** Fills the slot of an erased id, so that the other ids keep their numbers. Always empty. */
   private final IdIndex erased = new IdIndex("", -1);
@@ -35,7 +35,7 @@ final class Index {
   /** Deleted writes after this address are kept for consumers. */
   private long mark = Long.MAX_VALUE;
 
-  /** The position up to which {@link #tellNews} has reported writes. */
+  /** The position up to which {@link #reportNewWrites} has reported writes. */
   private long told;
 
   /**
@@ -151,9 +151,9 @@ final class Index {
   }
 
   /** Returns the ids in a range of slots, skipping erased ones. */
-  List<String> ids(int from, int most) {
+  List<String> ids(int from, int max) {
     int begin = Math.min(from, numbered.size());
-    int end = (int) Math.min(numbered.size(), (long) begin + most);
+    int end = (int) Math.min(numbered.size(), (long) begin + max);
     return numbered.subList(begin, end).stream()
         .filter(id -> id != erased)
         .map(IdIndex::name)
@@ -170,11 +170,11 @@ final class Index {
    * @param after the position of the last event seen
    * @param newest a position that no event follows
    */
-  Page page(long after, Selection selection, int most, long newest) {
+  Page page(long after, Selection selection, int max, long newest) {
     var places = new ArrayList<Page.Place>();
     Order.Cursor next = order.from(after);
     boolean isMore = next.next();
-    for (int i = 0; isMore && i < MOST_LOOKED_AT && places.size() < most; i++) {
+    for (int i = 0; isMore && i < MAX_SCANNED && places.size() < max; i++) {
       Order.Entry entry = next.entry();
       IdIndex id = numbered.get(entry.id());
       if (selection.has(id.name(), entry.tags())) {
@@ -196,7 +196,7 @@ final class Index {
   }
 
   /** Reports the id and tags of each write since the last call. */
-  void tellNews(BiConsumer<String, List<String>> listener) {
+  void reportNewWrites(BiConsumer<String, List<String>> listener) {
     for (var next = order.from(told); next.next(); ) {
       Order.Entry entry = next.entry();
       if (entry.position() > told) {

@@ -367,8 +367,8 @@ public final class JournalStore implements Closeable {
   }
 
   /** Reports the id and tags of each write since the last call. */
-  public void tellNews(BiConsumer<String, List<String>> listener) {
-    index.tellNews(listener);
+  public void reportNewWrites(BiConsumer<String, List<String>> listener) {
+    index.reportNewWrites(listener);
   }
 
   /** Returns a reader of records, which another thread may use. */

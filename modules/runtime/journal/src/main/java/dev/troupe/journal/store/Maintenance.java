@@ -37,7 +37,7 @@ final class Maintenance {
   private long garbageAtPlan = -1;
 
   private boolean wasFullAtPlan;
-  private boolean lastWriteWasRefused;
+  private boolean lastWriteWasRejected;
 
   /** Set while files are written, so that closing does not retry what the disk has refused. */
   private boolean failed;
@@ -70,8 +70,8 @@ final class Maintenance {
 
   /** Returns whether events of this size fit on the disk without using the reserve. */
   boolean admits(long bytes) throws IOException {
-    lastWriteWasRefused = !hasMoreThan(settings.reserveBytes() + bytes);
-    return !lastWriteWasRefused;
+    lastWriteWasRejected = !hasMoreThan(settings.reserveBytes() + bytes);
+    return !lastWriteWasRejected;
   }
 
   boolean hasRoom() throws IOException {
@@ -97,7 +97,7 @@ final class Maintenance {
     boolean isCheckpointDue =
         log.end() - checkpointOffset >= Math.max(settings.checkpointBytes(), 4 * checkpointBytes);
     boolean hasChanged = index.garbageBytes() != garbageAtPlan || consumers.mark() != droppedAtMark;
-    if (!isCheckpointDue && !hasChanged && !lastWriteWasRefused && !cleaner.hasWork()) {
+    if (!isCheckpointDue && !hasChanged && !lastWriteWasRejected && !cleaner.hasWork()) {
       return false;
     }
     if (!hasReserve()) {
@@ -105,7 +105,7 @@ final class Maintenance {
       return false;
     }
     failed = true;
-    boolean isFull = lastWriteWasRefused || !hasRoom();
+    boolean isFull = lastWriteWasRejected || !hasRoom();
     long threshold = isFull ? 1 : Math.max(settings.log().segmentBytes() / 2, checkpointBytes);
     droppedAtMark = Math.min(droppedAtMark, consumers.mark());
     if (isCheckpointDue || consumers.mark() - droppedAtMark >= threshold) {

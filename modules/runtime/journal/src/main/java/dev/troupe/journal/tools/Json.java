@@ -72,16 +72,16 @@ final class Json {
     return node;
   }
 
-  static long number(JsonNode json, String name, long least, long most) throws IOException {
+  static long number(JsonNode json, String name, long min, long max) throws IOException {
     JsonNode node = json.path(name);
     boolean fits =
         node.isIntegralNumber()
             && node.canConvertToLong()
-            && node.asLong() >= least
-            && node.asLong() <= most;
+            && node.asLong() >= min
+            && node.asLong() <= max;
     if (!fits) {
       throw new IOException(
-          "'%s' must be there, a whole number from %d to %d".formatted(name, least, most));
+          "'%s' must be there, a whole number from %d to %d".formatted(name, min, max));
     }
     return node.asLong();
   }

@@ -7,7 +7,7 @@ import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 
-/** Tells of orders, whichever actor has them. */
+/** Follows the order events of all actors. */
 public final class NewOrders {
 
   private NewOrders() {}

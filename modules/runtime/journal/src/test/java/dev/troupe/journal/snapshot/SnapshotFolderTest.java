@@ -20,7 +20,7 @@ class SnapshotFolderTest {
   private final List<String> warnings = new ArrayList<>();
 
   @Test
-  void aDamagedSnapshotIsPassedOverWithAWarningForTheOneBefore() throws IOException {
+  void damagedSnapshotFallsBackToThePreviousWithAWarning() throws IOException {
     try (SnapshotFolder folder = open(storage)) {
       save(folder, "a", 10, "ten");
       save(folder, "a", 20, "twenty");
@@ -100,7 +100,7 @@ class SnapshotFolderTest {
   }
 
   @Test
-  void idsThatLookAlikeOnADiskAreKeptApart() throws IOException {
+  void similarIdsGetDistinctFileNames() throws IOException {
     List<String> ids =
         List.of("a", "A", "a~1", "a|1", "a/1", "../a", ".", "ä", "x".repeat(400), "x".repeat(401));
     try (SnapshotFolder folder = open(storage)) {

@@ -4,7 +4,7 @@ import dev.troupe.journal.TckConfig;
 import org.apache.pekko.persistence.CapabilityFlag;
 import org.apache.pekko.persistence.japi.snapshot.JavaSnapshotStoreSpec;
 
-/** Pekko's own test of a snapshot store, with every capability claimed. */
+/** Pekko's snapshot store TCK, with every capability enabled. */
 public class SnapshotStoreTckTest extends JavaSnapshotStoreSpec {
 
   public SnapshotStoreTckTest() {

@@ -46,7 +46,7 @@ class ConsumersTest {
   }
 
   @Test
-  void whatIsNotSeenStaysAndGoesWhenItIs() throws IOException {
+  void deletedEventsAreRetainedUntilTheyAreSeen() throws IOException {
     store.seen("view", 0);
     write(1, 100);
     assertThat(all().places()).hasSize(100);
@@ -59,7 +59,7 @@ class ConsumersTest {
   }
 
   @Test
-  void aCrashForgetsNoConsumer() throws IOException {
+  void consumersSurviveACrash() throws IOException {
     store.seen("view", 0);
     storage = storage.crash(FaultyStorage.random(1));
     store = open();
@@ -67,9 +67,9 @@ class ConsumersTest {
     assertThat(all().places()).hasSize(100);
   }
 
-  /** It said that it has seen the first of three that were written together. */
+  /** The consumer has seen only the first of three events of an atomic write. */
   @Test
-  void whatCameTogetherMayBeSeenInParts() throws IOException {
+  void partlySeenAtomicWriteIsRetained() throws IOException {
     store.write(new JournalRecord.Write("b", 1, List.of(new byte[1], new byte[1], new byte[1])));
     store.commit();
     store.seen("view", all().places().getFirst().position());
@@ -78,9 +78,9 @@ class ConsumersTest {
     assertThat(all().places()).hasSize(21);
   }
 
-  /** Its actor has the word of the journal that they are gone. */
+  /** The journal has acknowledged their deletion to the actor. */
   @Test
-  void whatIsKeptForOthersIsDeletedForItsActor() throws IOException {
+  void retainedEventsAreNotReplayed() throws IOException {
     store.seen("view", 0);
     write(1, 10);
     assertThat(store.addresses("a", 1, 99, 99)).hasSize(1);
@@ -91,7 +91,7 @@ class ConsumersTest {
   }
 
   @Test
-  void whoComesToALongJournalIsNotBehindAtOnce() throws IOException {
+  void newConsumerOfALongJournalIsNotCutOff() throws IOException {
     write(1, 1000);
     store.seen("new", 0);
     write(1001, 1100);
@@ -100,7 +100,7 @@ class ConsumersTest {
   }
 
   @Test
-  void whoIsTooFarBehindIsCutOffAndToldSo() throws IOException {
+  void laggingConsumerIsCutOffWithAnError() throws IOException {
     store.seen("slow", 0);
     store.seen("quick", 0);
     for (int i = 0; i < 10; i++) {
@@ -117,7 +117,7 @@ class ConsumersTest {
   }
 
   @Test
-  void aDamagedFileLetsNothingGo() throws IOException {
+  void damagedConsumerFileReleasesNoEvents() throws IOException {
     store.seen("view", 0);
     write(1, 10);
     store.close();

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Writes, deletes, checkpoints and cleans; crashes in the middle of anything; opens again. The
  * journal must hold what it held after some batch: under {@code always} the last acknowledged one
- * or the one under way, under {@code never} any since the last that was durable.
+ * or the one in flight, under {@code never} any since the last that was durable.
  */
 class CrashingJournalTest {
 
@@ -28,7 +28,7 @@ class CrashingJournalTest {
     return new StoreSettings(log, 1500, 0.6);
   }
 
-  /** What the journal holds after a batch that ends here. */
+  /** The journal's content after the batch that ends at this offset. */
   private record State(StoreModel model, long end) {}
 
   @Test
@@ -87,7 +87,7 @@ class CrashingJournalTest {
     assertThat(deleted).isGreaterThan(100);
   }
 
-  /** One life of a journal, from opening to the crash. */
+  /** One incarnation of a journal, from opening to the crash. */
   private static final class Life {
     private final FaultyStorage storage;
     private final StoreSettings settings;

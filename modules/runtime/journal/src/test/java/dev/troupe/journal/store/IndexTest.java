@@ -14,7 +14,7 @@ class IndexTest {
 
   private record Found(JournalRecord.Head head, long offset) {}
 
-  /** What an index answers, and what it would keep from the cleaner. */
+  /** An index's query results, and the records that it considers live. */
   private record Answers(long highest, long deletedTo, List<Long> addresses, List<Long> live) {}
 
   @Test
@@ -37,7 +37,7 @@ class IndexTest {
     assertThat(orders).isEqualTo(5040);
   }
 
-  /** The file of the earlier one may be gone. */
+  /** The segment of the earlier copy may be deleted. */
   @Test
   void ofTwoCopiesTheLaterOneCounts() {
     for (List<Found> order : permutations(List.of(write(1, 1, 100), write(1, 1, 400)))) {
@@ -48,7 +48,7 @@ class IndexTest {
   /** A large one is encoded in parts. */
   @ParameterizedTest
   @ValueSource(ints = {100, 200_000})
-  void anEncodedIndexIsTheSameAgain(int writes) {
+  void indexSurvivesEncodingAndDecoding(int writes) {
     Index index = new Index();
     for (int i = 0; i < writes; i++) {
       long offset = 1000L * i;

@@ -43,7 +43,7 @@ class JournalStoreTest {
   }
 
   @Test
-  void openingReadsTheIndexAndTheLogBehindItNotTheWholeLog() throws IOException {
+  void openingReadsOnlyTheCheckpointAndTheLogAfterIt() throws IOException {
     JournalStore store = open(storage);
     writeMany(store, 20, 2500);
     assertThat(store.log().end()).isGreaterThan(10_000_000);
@@ -83,7 +83,7 @@ class JournalStoreTest {
   }
 
   @Test
-  void aDamagedCheckpointIsPassedOverForTheOneBeforeOrForTheLog() throws IOException {
+  void damagedCheckpointFallsBackToThePreviousOrToTheLog() throws IOException {
     try (JournalStore store = open(storage)) {
       writeMany(store, 20, 300);
     }
@@ -122,9 +122,9 @@ class JournalStoreTest {
         .hasMessageContaining(segment);
   }
 
-  /** Nothing but deletions is written then, and those are too few for the usual cleaning. */
+  /** A full disk accepts only deletions, which are too small to trigger a checkpoint. */
   @Test
-  void onAFullDiskADeletionGivesRoomBackAtOnce() throws IOException {
+  void deletionFreesSpaceOnAFullDiskImmediately() throws IOException {
     var disk = new FaultyStorage();
     var settings =
         new StoreSettings(LogSettings.defaults().withSegmentBytes(4096), 1 << 20, 0.3)
@@ -149,9 +149,9 @@ class JournalStoreTest {
     }
   }
 
-  /** Others have taken the reserve too: what gives room back would fail, and end the journal. */
+  /** Other programs have used the reserve, so cleaning would fail and stop the journal. */
   @Test
-  void withoutAnyRoomNothingIsTriedUntilThereIsSome() throws IOException {
+  void maintenanceWaitsWhileTheReserveIsExhausted() throws IOException {
     var disk = new FaultyStorage();
     var settings =
         new StoreSettings(LogSettings.defaults().withSegmentBytes(4096), 4096, 0.3)
@@ -208,7 +208,7 @@ class JournalStoreTest {
   }
 
   @Test
-  void aMostlyDeadSegmentIsRewrittenAndItsRoomGivenBack() throws IOException {
+  void mostlyDeadSegmentIsRewrittenAndDeleted() throws IOException {
     try (JournalStore store = open(storage)) {
       write(store, "kept", 1, "still needed");
       for (int round = 0; round < 40; round++) {
@@ -266,7 +266,7 @@ class JournalStoreTest {
   }
 
   @Test
-  void aNumberThatIsAlreadyThereIsRefused() throws IOException {
+  void duplicateSequenceNumberIsRejected() throws IOException {
     try (JournalStore store = open(storage)) {
       write(store, "a", 1, "first");
       assertThatThrownBy(() -> write(store, "a", 1, "of another writer"))
@@ -281,7 +281,7 @@ class JournalStoreTest {
   }
 
   @Test
-  void ofSeveralWritesAllAreGatheredOrNone() throws IOException {
+  void batchOfWritesIsBufferedAtomically() throws IOException {
     try (JournalStore store = open(storage)) {
       JournalRecord.Write first =
           new JournalRecord.Write("a", 1, StoreModel.bytes(List.of("one", "two")));
@@ -309,7 +309,7 @@ class JournalStoreTest {
     }
   }
 
-  /** Where the records of all ids are, by number. */
+  /** Returns the addresses of all ids' records, by sequence number. */
   private record StoreModelIds(List<Long> highest, List<Integer> records) {
     static StoreModelIds of(JournalStore store) {
       List<Long> highest = new ArrayList<>();

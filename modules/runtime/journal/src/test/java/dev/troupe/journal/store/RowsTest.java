@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 
 class RowsTest {
 
-  /** Keys that mostly rise, as those that are logged do, and some between them. */
+  /** Mostly ascending keys, as in the log, with some out of order. */
   @Test
-  void rowsAreFoundAsTheyWerePutWhateverComesBetween() {
+  void rowsAreFoundAfterOutOfOrderInserts() {
     for (int seed = 0; seed < 30; seed++) {
       Random random = FaultyStorage.random(seed);
       var rows = new Rows(3);

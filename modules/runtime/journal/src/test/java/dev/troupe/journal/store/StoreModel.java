@@ -48,7 +48,7 @@ record StoreModel(
     order.removeIf(event -> event.id().equals(id) && event.number() <= to);
   }
 
-  /** What this store holds, read through its index and its log. */
+  /** Reads a store's content through its index and its log. */
   static StoreModel of(JournalStore store) throws IOException {
     StoreModel found = new StoreModel();
     try (LogReader reader = store.newReader()) {
@@ -69,7 +69,7 @@ record StoreModel(
     return found;
   }
 
-  /** A few at a time, as a query reads them. */
+  /** Reads in small pages, as a query does. */
   private static List<Event> order(JournalStore store, LogReader reader) throws IOException {
     var order = new ArrayList<Event>();
     var all = new Selection(id -> true, Optional.empty());

@@ -52,7 +52,7 @@ class EventLineTest {
   }
 
   @Test
-  void everyEventComesBackAsItWas() throws IOException {
+  void everyEventSurvivesTheRoundTrip() throws IOException {
     for (int seed = 0; seed < 5_000; seed++) {
       EventLine line = line(new Random(seed * 31L));
       String json = line.toJson();
@@ -67,7 +67,7 @@ class EventLineTest {
     }
   }
 
-  /** Pieces of good lines in each other's places: accepted or refused in a sentence. */
+  /** Recombines fragments of valid lines; each is accepted, or rejected with a clear message. */
   @Test
   void noInputBreaksTheParser() {
     int accepted = 0;
@@ -93,7 +93,7 @@ class EventLineTest {
   }
 
   @Test
-  void aMistakeIsToldWithWhatToWriteInstead() {
+  void parseErrorNamesTheRemedy() {
     String good = "\"persistenceId\":\"a\",\"sequenceNr\":1,\"serializerId\":1,";
     for (List<String> bad :
         List.of(

@@ -35,7 +35,7 @@ class EventLinesTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final String IN_MEMORY = "pekko.persistence.journal.inmem";
 
-  /** Keeps texts in a journal of its choice; without any it tells what it has. */
+  /** Persists strings in the given journal; without any, it replies with its state. */
   private record Add(List<String> texts, ActorRef<List<String>> replyTo) {}
 
   private static final class Texts extends EventSourcedBehavior<Add, String, List<String>> {
@@ -151,7 +151,7 @@ class EventLinesTest {
         .get(30, TimeUnit.SECONDS);
   }
 
-  /** With tags and atomic writes, which queries do not tell. */
+  /** Includes tags and atomic writes, which queries do not report. */
   @Test
   void anExportOfFilesGoesIntoAnotherJournal() throws Exception {
     inSystem("first", kit -> add(kit, "a", "troupe.journal", "one", "two"));

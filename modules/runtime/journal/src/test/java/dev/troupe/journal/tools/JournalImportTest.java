@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class JournalImportTest {
 
-  /** So small that the cleaner moves events, and whole files go. */
+  /** Small enough that the cleaner moves events and deletes segments. */
   private static final StoreSettings SMALL =
       new StoreSettings(LogSettings.defaults().withSegmentBytes(4096), 1024, 0.7);
 
@@ -155,7 +155,7 @@ class JournalImportTest {
   }
 
   @Test
-  void toLookChangesNothingNotEvenATornTail() throws IOException {
+  void viewChangesNothingNotEvenATornTail() throws IOException {
     FaultyStorage journal = new FaultyStorage();
     JournalStore store = JournalView.open(journal, StoreSettings.defaults(), warning -> {});
     write(store, FaultyStorage.random(1));
@@ -181,7 +181,7 @@ class JournalImportTest {
   }
 
   @Test
-  void aLineThatDoesNotFitIsNamedAndNothingIsLeft() {
+  void invalidLineIsReportedAndNothingIsImported() {
     assertRefused("", "no line");
     assertRefused(
         ONE + "\r\n\n" + line("a", 3, ""), "line 4: event 2 of a is missing before event 3");
@@ -196,7 +196,7 @@ class JournalImportTest {
   }
 
   @Test
-  void toAJournalThatIsThereAllIsAddedOrNothing() throws IOException {
+  void importIntoAnExistingJournalIsAtomic() throws IOException {
     Path target = folder.resolve("new");
     create(target, ONE);
     List<String> before = exported(target);
@@ -215,7 +215,7 @@ class JournalImportTest {
   }
 
   @Test
-  void whatIsAddedKeepsItsTagsAndWhatWasWrittenTogether() throws IOException {
+  void importKeepsTagsAndAtomicWrites() throws IOException {
     Path target = folder.resolve("new");
     create(target, ONE);
     String together = ",\"tags\":[\"paid\",\"vip\"],\"atomicWithNext\":true";
@@ -230,7 +230,7 @@ class JournalImportTest {
   }
 
   @Test
-  void whatAnInterruptedImportLeftIsClearedAway() throws IOException {
+  void remainsOfAnInterruptedImportAreRemoved() throws IOException {
     Path target = folder.resolve("new");
     Path left = Files.createDirectories(target.resolve(JournalImport.UNFINISHED));
     create(folder.resolve("other"), line("old", 1, ""));
@@ -243,7 +243,7 @@ class JournalImportTest {
 
   /** As a crash could leave it while the files of a new journal are moved up. */
   @Test
-  void aJournalOfWhichAFileIsNotThereYetIsRefused() throws IOException {
+  void partlyImportedJournalDoesNotOpen() throws IOException {
     Path target = folder.resolve("new");
     String large = "x".repeat(1 << 20);
     create(
