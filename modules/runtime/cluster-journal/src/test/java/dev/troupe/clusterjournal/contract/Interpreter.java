@@ -50,7 +50,7 @@ final class Interpreter {
     }
   }
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("steptimeout", 40));
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final ExtendedActorSystem system;
   private final Plugins plugins;
