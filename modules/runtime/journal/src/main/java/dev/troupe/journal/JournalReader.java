@@ -170,7 +170,7 @@ public final class JournalReader {
     long[] next = {from};
     var done =
         replay.run(
-            new Replay.Range(persistenceId, from, to, max),
+            new Replay.Range(persistenceId, from, to, max, PAGE_BYTES),
             event -> {
               next[0] = event.sequenceNr() + 1;
               events.addAll(adapt(event));

@@ -18,15 +18,23 @@ import scala.concurrent.Promise;
  */
 final class Replay {
 
-  /** At most {@code max} events, from sequence number {@code from} to {@code to}. */
-  record Range(String persistenceId, long from, long to, long max) {
+  /**
+   * At most {@code max} events, from sequence number {@code from} to {@code to}.
+   *
+   * @param maxBytes the range ends with the event that reaches this size
+   */
+  record Range(String persistenceId, long from, long to, long max, long maxBytes) {
 
-    boolean isEmpty() {
-      return from > to || max <= 0;
+    Range(String persistenceId, long from, long to, long max) {
+      this(persistenceId, from, to, max, Long.MAX_VALUE);
     }
 
-    Range after(long sequenceNr) {
-      return new Range(persistenceId, sequenceNr + 1, to, max - 1);
+    boolean isEmpty() {
+      return from > to || max <= 0 || maxBytes <= 0;
+    }
+
+    Range after(long sequenceNr, int bytes) {
+      return new Range(persistenceId, sequenceNr + 1, to, max - 1, maxBytes - bytes);
     }
   }
 
@@ -95,7 +103,7 @@ final class Replay {
       long sequenceNr = write.first() + i;
       if (sequenceNr >= rest.from() && sequenceNr <= rest.to() && sequenceNr > deletedTo) {
         visitor.accept(codec.decode(range.persistenceId(), sequenceNr, write.events().get(i)));
-        rest = rest.after(sequenceNr);
+        rest = rest.after(sequenceNr, write.events().get(i).length);
       }
     }
     return rest;

@@ -34,7 +34,7 @@ import scala.concurrent.duration.FiniteDuration;
 @Timeout(60)
 class ReplayTest {
 
-  private static final FiniteDuration PATIENCE = FiniteDuration.apply(30, TimeUnit.SECONDS);
+  private static final FiniteDuration TIMEOUT = FiniteDuration.apply(30, TimeUnit.SECONDS);
 
   private ActorSystem system;
   private EventCodec codec;
@@ -64,6 +64,12 @@ class ReplayTest {
         .isEqualTo(LongStream.rangeClosed(1, 3000).boxed().toList());
     assertThat(replay(new Replay.Range("a", 900, 2100, 1180)))
         .isEqualTo(LongStream.rangeClosed(900, 2079).boxed().toList());
+  }
+
+  @Test
+  void rangeEndsWithTheEventThatReachesItsSizeLimit() throws Exception {
+    write(1, 5, 1);
+    assertThat(replay(new Replay.Range("a", 2, 5, 5, 1))).containsExactly(2L);
   }
 
   @Test
@@ -119,7 +125,7 @@ class ReplayTest {
     Await.result(
         new Replay(locator, codec, system.dispatcher())
             .run(range, event -> seen.add(event.sequenceNr())),
-        PATIENCE);
+        TIMEOUT);
     return seen;
   }
 
