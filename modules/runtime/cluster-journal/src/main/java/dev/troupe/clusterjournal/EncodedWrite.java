@@ -17,6 +17,9 @@ import java.util.stream.IntStream;
  */
 record EncodedWrite(List<Event> events, List<Upload> uploads) {
 
+  /** Each upload takes at least one round trip, and the write must not time out. */
+  private static final int MAX_UPLOADS = 100;
+
   /**
    * Replaces as few events by references as it takes.
    *
@@ -35,6 +38,7 @@ record EncodedWrite(List<Event> events, List<Upload> uploads) {
         IntStream.range(0, events.size())
             .boxed()
             .sorted(Comparator.comparingInt(i -> -events.get(i).bytes().length))
+            .limit(MAX_UPLOADS)
             .iterator();
     while (excess > 0 && largestFirst.hasNext()) {
       int index = largestFirst.next();
@@ -46,7 +50,7 @@ record EncodedWrite(List<Event> events, List<Upload> uploads) {
     }
     if (excess > 0) {
       throw ClusterJournalSettings.tooLarge(
-          "the list of events and tags in " + what,
+          "%s, without its %d largest events,".formatted(what, MAX_UPLOADS),
           Math.toIntExact(maxEncodedBytes(replaced)),
           groups.maxBytes());
     }

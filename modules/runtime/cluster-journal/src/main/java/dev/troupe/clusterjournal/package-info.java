@@ -37,6 +37,10 @@
  * <p><b>Durable state.</b> {@link dev.troupe.clusterjournal.ClusterDurableStateStore} keeps only
  * the latest state of each actor. Of two writers of the same revision, the second is rejected.
  *
+ * <p><b>Large values.</b> An event or state that exceeds one command is replicated in chunks, and
+ * then written as a reference to them ({@code ChunkedValue}). Readers follow the reference, and
+ * compaction drops chunks that nothing refers to.
+ *
  * <p><b>Erasure.</b> {@link dev.troupe.clusterjournal.ClusterJournalMaintenance} erases entities,
  * and removes their bytes from all replicas.
  *
