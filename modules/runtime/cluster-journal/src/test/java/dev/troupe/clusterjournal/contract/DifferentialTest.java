@@ -67,21 +67,6 @@ class DifferentialTest {
     var random = new SplittableRandom(seed);
     var programs = Stream.generate(() -> Generator.program(random)).limit(PROGRAMS).toList();
     List<Difference> found = compare(seed, programs);
-    found.stream()
-        .limit(8)
-        .forEach(
-            d ->
-                System.out.println(
-                    d.program().steps().subList(0, d.step()).stream()
-                            .map(Object::toString)
-                            .map(x -> x.replaceAll("[a-zA-Z]+=|Value|PLAIN, ", ""))
-                            .toList()
-                        + "\n>> "
-                        + d.program().steps().get(d.step())
-                        + "\n"
-                        + d.description())); // DEBUG
-    if (Boolean.getBoolean("noshrink") && !found.isEmpty())
-      throw new AssertionError(found.size()); // DEBUG
     if (!found.isEmpty()) {
       Difference smallest = shrink(seed, found.getFirst());
       throw new AssertionError(
@@ -150,14 +135,6 @@ class DifferentialTest {
                       .map(Interpreter::next)
                       .toArray(CompletableFuture<?>[]::new)));
     }
-    System.out.println(
-        java.time.LocalTime.now()
-            + plugins.journal()
-            + ProcessHandle.current().info().totalCpuDuration()); // DEBUG
-    all.stream()
-        .filter(Interpreter::hasFailed)
-        .limit(3)
-        .forEach(it -> System.out.println("FAILED " + it.observations().getLast())); // DEBUG
     return all;
   }
 

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.Recovery;
@@ -177,9 +178,15 @@ final class Interpreter {
                       ? 2
                       : step.revisionOffset();
               long revision = before.revision() + offset;
-              return observe(
-                  id, states.upsertObject(id, revision, step.state().payload(), step.tag()));
+              return observe(id, write(id, revision, step));
             });
+  }
+
+  /** JDBC throws if the state cannot be serialized; the others must return a failed stage. */
+  private CompletionStage<Done> write(String id, long revision, Upsert step) {
+    Supplier<CompletionStage<Done>> upsert =
+        () -> states.upsertObject(id, revision, step.state().payload(), step.tag());
+    return plugins.isReference() ? completedStage(upsert).thenCompose(Supplier::get) : upsert.get();
   }
 
   /** JDBC expects the stored revision where Pekko passes the next one, so it gets none. */

@@ -43,10 +43,12 @@ class JdbcMigrationTest {
   private static final List<String> STATE_IDS = List.of("absent", "large", "updated");
   private static final int LARGE_BYTES = 8_000_000;
 
-  private final RealSystem real =
-      new RealSystem(
-          "troupe.cluster-journal { nodes = [only], node = only, replication-factor = 1, timeout = 40s, groups = 2 }");
-  private final ExtendedActorSystem system = (ExtendedActorSystem) real.system();
+  /** Its Raft logs would be among the ids of {@code troupe.journal}, so it runs only if needed. */
+  private static final String CLUSTER_JOURNAL =
+      "troupe.cluster-journal { nodes = [only], node = only, replication-factor = 1, timeout = 40s, groups = 2 }";
+
+  private RealSystem real;
+  private ExtendedActorSystem system;
   private int runs;
 
   @AfterEach
@@ -61,6 +63,8 @@ class JdbcMigrationTest {
   @ParameterizedTest
   @MethodSource("journals")
   void everythingSurvivesTheRoundTrip(Plugins troupe) throws SQLException {
+    real = new RealSystem(troupe.equals(Plugins.CLUSTER) ? CLUSTER_JOURNAL : "");
+    system = (ExtendedActorSystem) real.system();
     fillDatabase();
     List<String> original = content(Plugins.JDBC);
     List<String> timestamps = tagged(Plugins.JDBC, it -> it.timestamp());
@@ -119,7 +123,7 @@ class JdbcMigrationTest {
     }
   }
 
-  private void migrate(Plugins from, Plugins to) {
+  private void migrate(Plugins from, Plugins to) throws SQLException {
     var events =
         JournalMigration.copyEvents(
             Source.from(ids(from)),
@@ -149,8 +153,23 @@ class JdbcMigrationTest {
     return seen;
   }
 
-  private List<String> ids(Plugins plugins) {
-    return sorted(plugins.query(CurrentPersistenceIdsQuery.class, system).currentPersistenceIds());
+  /** JDBC's own query omits an id whose events are all deleted. */
+  private List<String> ids(Plugins plugins) throws SQLException {
+    if (!plugins.isReference()) {
+      return sorted(
+          plugins.query(CurrentPersistenceIdsQuery.class, system).currentPersistenceIds());
+    }
+    var ids = new ArrayList<String>();
+    try (var connection = DriverManager.getConnection(real.databaseUrl());
+        var statement = connection.createStatement();
+        var rows =
+            statement.executeQuery(
+                "SELECT persistence_id FROM event_journal UNION SELECT persistence_id FROM snapshot")) {
+      while (rows.next()) {
+        ids.add(rows.getString(1));
+      }
+    }
+    return ids;
   }
 
   private List<String> tagged(Plugins plugins, Function<EventEnvelope, Object> detail) {

@@ -66,7 +66,7 @@ final class QueryRunner {
             before ->
                 follow(sources, before, () -> write.get().thenCompose(done -> list(current)))
                     .thenCompose(after -> resume(query, sources, after))
-                    .thenApply(after -> observation(query, before, after)));
+                    .thenApply(after -> observation(query, id, before, after)));
   }
 
   /** Checks that a live query emits the old items, and after the write the new ones. */
@@ -114,7 +114,12 @@ final class QueryRunner {
     }
   }
 
-  private Observation observation(Query query, List<Item> before, List<Item> after) {
+  private Observation observation(Query query, String id, List<Item> before, List<Item> after) {
+    if (query.kind() == QueryKind.IDS) { // JDBC omits an id whose events are all deleted
+      return new Observation(
+          "lists the id just written: " + after.contains(id(id)),
+          show(before, Item::portable) + " then " + show(after, Item::portable));
+    }
     boolean isPortable = query.kind() != QueryKind.STATES_BY_SLICE;
     return new Observation(
         isPortable ? show(before, Item::portable) + " then " + show(after, Item::portable) : "",

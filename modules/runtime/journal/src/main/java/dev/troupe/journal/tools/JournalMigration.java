@@ -53,7 +53,9 @@ public final class JournalMigration {
    * copied too. Timestamps are passed on; Troupe's journals keep them, while other plugins may set
    * their own.
    *
-   * @param ids the persistence ids, usually from the source's {@code currentPersistenceIds()}
+   * @param ids the persistence ids, usually from the source's {@code currentPersistenceIds()}. That
+   *     query of {@code pekko-persistence-jdbc} omits ids whose events are all deleted, so select
+   *     its ids with SQL
    * @param tags returns the tags for a persistence id and an event, as the actor's {@code tagsFor}
    *     does; Pekko has no way to read them from a journal
    * @return fails with {@link IllegalStateException} if the copy of an id differs from its source
