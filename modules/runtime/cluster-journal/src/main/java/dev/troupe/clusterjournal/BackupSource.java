@@ -143,7 +143,7 @@ final class BackupSource {
                 return CompletableFuture.completedStage(
                     Pair.create(at.with(List.of(), again, at.missed()), List.of()));
               }
-              return tell(entity, at)
+              return withSnapshot(entity, at)
                   .thenApply(it -> Pair.create(it.first(), concat(chunks.get(), it.second())));
             });
   }
@@ -177,7 +177,7 @@ final class BackupSource {
    * Emits an entity with its snapshot. If that was deleted meanwhile, the entity is read again to
    * get the newer snapshot and events.
    */
-  private CompletionStage<Pair<At, List<Object>>> tell(Entity entity, At at) {
+  private CompletionStage<Pair<At, List<Object>>> withSnapshot(Entity entity, At at) {
     var records = new ArrayList<Object>(List.of(entity));
     return parts(entity.id(), entity.newest(), 0, records)
         .handle(

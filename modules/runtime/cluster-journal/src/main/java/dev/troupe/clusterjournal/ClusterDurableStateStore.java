@@ -117,7 +117,7 @@ public final class ClusterDurableStateStore<A> implements States<A> {
     var tags = tag.isEmpty() ? List.<String>of() : List.of(tag);
     long write = groups.uniqueNumber();
     return groups
-        .begunWith()
+        .initialGroups()
         .thenCompose(count -> save(new SaveState(id, revision, write, tags, bytes, count)))
         .thenApply(done -> Done.getInstance());
   }

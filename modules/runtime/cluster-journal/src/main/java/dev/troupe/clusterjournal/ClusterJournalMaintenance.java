@@ -82,7 +82,7 @@ public final class ClusterJournalMaintenance {
     }
     long writer = groups.uniqueNumber();
     return groups
-        .begunWith()
+        .initialGroups()
         .thenCompose(count -> groups.change(persistenceId, new Claim(persistenceId, writer, count)))
         .thenCompose(claimed -> erase(persistenceId, writer, 0));
   }

@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * @param journalId the identity that the journal must have; 0 for any
  * @param groups the number of Raft groups
  * @param copies the replication factor
- * @param patience the request timeout
+ * @param timeout the request timeout
  * @param spareLag how long entries may be held back from replicas that no majority needs
  */
 record ClusterJournalSettings(
@@ -28,7 +28,7 @@ record ClusterJournalSettings(
     long journalId,
     int groups,
     int copies,
-    Duration patience,
+    Duration timeout,
     Duration spareLag,
     Duration scrubInterval,
     String folder) {
@@ -83,7 +83,7 @@ record ClusterJournalSettings(
 
   /** Returns the time after which a request is retried. All requests are idempotent. */
   Duration retryInterval() {
-    return patience.dividedBy(4);
+    return timeout.dividedBy(4);
   }
 
   /** Returns the limit for the changes of one batch. */

@@ -41,7 +41,7 @@ final class EntityCopies {
     private boolean isEmpty = true;
     private boolean isFull;
 
-    boolean hasRoom() {
+    boolean hasSpace() {
       return !isFull && bytes < PAGE_BYTES;
     }
 
@@ -80,7 +80,7 @@ final class EntityCopies {
   Entities read(ReadEntities question, long releasedTo) throws IOException {
     var page = new Page();
     var next = Optional.of(question);
-    for (int ids = 0; next.isPresent() && page.hasRoom() && ids < MAX_IDS; ids++) {
+    for (int ids = 0; next.isPresent() && page.hasSpace() && ids < MAX_IDS; ids++) {
       String id = next.get().id();
       next =
           question.slices().overlap(Slices.of(id))

@@ -57,19 +57,19 @@ final class GroupClient {
     }
 
     /** Returns whether any member that has applied enough can answer without the leader. */
-    boolean isForOne() {
+    boolean allowsAnyMember() {
       return isRead() && after != EVERYTHING;
     }
   }
 
   private record Answered(Reply reply) implements Message {}
 
-  private record Again(long id) implements Message {}
+  private record Retry(long id) implements Message {}
 
   /**
    * @param whom the target of the last attempt
    */
-  private record Pending(Ask ask, long until, Optional<NodeId> whom) {}
+  private record Pending(Ask ask, long until, Optional<NodeId> target) {}
 
   private static final Duration PAUSE = Duration.ofMillis(50);
   private static final Duration SEARCH_EVERY = Duration.ofMillis(200);
@@ -135,15 +135,15 @@ final class GroupClient {
 
   private Behavior<Message> receive(Message message) {
     switch (message) {
-      case Ask ask -> begin(ask, node.monotonic().nanos() + settings.patience().toNanos());
-      case Answered(Status status) -> heard(status);
+      case Ask ask -> begin(ask, node.monotonic().nanos() + settings.timeout().toNanos());
+      case Answered(Status status) -> observed(status);
       case Answered(Reply reply) when pending.containsKey(reply.id()) -> answered(reply);
       case Answered late -> {
         // The request was retried, and another attempt was answered first.
       }
-      case Again(long id) -> {
+      case Retry(long id) -> {
         if (leader.equals(
-            pending.get(id).whom())) { // keep a leader that was learned since this attempt
+            pending.get(id).target())) { // keep a leader that was learned since this attempt
           leader = Optional.empty();
         }
         send(id, leader);
@@ -160,12 +160,12 @@ final class GroupClient {
   }
 
   /** Retries as a linearizable read, under a new id so that a late stale reply is ignored. */
-  private void askForEverything(long id) {
+  private void retryLinearizably(long id) {
     Pending asked = pending.get(id);
     begin(new Ask(Ask.EVERYTHING, asked.ask().bytes(), end(id)), asked.until());
   }
 
-  private void send(long id, Optional<NodeId> whom) {
+  private void send(long id, Optional<NodeId> target) {
     Pending asked = pending.get(id);
     if (node.monotonic().nanos() > asked.until()) {
       end(id)
@@ -173,7 +173,7 @@ final class GroupClient {
               new IllegalStateException(
                   "no majority of the group replied within %s, so a write may or may not have been applied. Last status: %s. %s"
                       .formatted(
-                          settings.patience(),
+                          settings.timeout(),
                           lastStatus,
                           placement.bootstrapObstacle(group).orElse(""))));
       return;
@@ -183,15 +183,15 @@ final class GroupClient {
         asked.ask().isRead()
             ? new Read(
                 id,
-                asked.ask().isForOne() ? ReadPolicy.LOCAL : ReadPolicy.LINEARIZABLE,
+                asked.ask().allowsAnyMember() ? ReadPolicy.LOCAL : ReadPolicy.LINEARIZABLE,
                 bytes,
                 replies)
             : new Propose(Propose.NO_SESSION, id, bytes, replies);
-    pending.put(id, new Pending(asked.ask(), asked.until(), whom));
-    var member = whom.flatMap(peers::find);
+    pending.put(id, new Pending(asked.ask(), asked.until(), target));
+    var member = target.flatMap(peers::find);
     member.ifPresentOrElse(it -> it.tell(request), this::search);
     timers.startSingleTimer(
-        id, new Again(id), member.isPresent() ? settings.retryInterval() : PAUSE);
+        id, new Retry(id), member.isPresent() ? settings.retryInterval() : PAUSE);
   }
 
   /** Asks all nodes for the leader at once. In turn, each dead node would cost a timeout. */
@@ -204,7 +204,7 @@ final class GroupClient {
     }
   }
 
-  private void heard(Status status) {
+  private void observed(Status status) {
     status.leader().ifPresent(candidates::add);
     if (status.role() == Role.LEADER) {
       leader = Optional.of(status.node());
@@ -216,9 +216,9 @@ final class GroupClient {
     switch (reply) {
       case Applied(long id, long index, Bytes result) -> answer(id, result);
       case Value(long id, long index, Bytes result) when isEnough(id, index) -> answer(id, result);
-      case Value tooOld -> askForEverything(tooOld.id());
-      case ReplicatedLog.Refused no when pending.get(no.id()).ask().isForOne() ->
-          askForEverything(no.id());
+      case Value tooOld -> retryLinearizably(tooOld.id());
+      case ReplicatedLog.Refused no when pending.get(no.id()).ask().allowsAnyMember() ->
+          retryLinearizably(no.id());
       case ReplicatedLog.Refused no when no.lasting() && !no.why().contains(Journal.DAMAGED) ->
           end(no.id()).completeExceptionally(new IllegalArgumentException(no.why()));
       case NotLeader(long id, var other) when other.isPresent() && !other.equals(leader) -> {
@@ -227,14 +227,14 @@ final class GroupClient {
       }
       default -> {
         lastStatus = reply.toString();
-        timers.startSingleTimer(reply.id(), new Again(reply.id()), PAUSE);
+        timers.startSingleTimer(reply.id(), new Retry(reply.id()), PAUSE);
       }
     }
   }
 
   private boolean isEnough(long id, long index) {
     Ask ask = pending.get(id).ask();
-    return !ask.isForOne() || index >= ask.after();
+    return !ask.allowsAnyMember() || index >= ask.after();
   }
 
   private void answer(long id, Bytes result) {

@@ -81,7 +81,7 @@ final class GroupClients implements Splitter.Groups {
                 batch -> ask(actor, GroupClient.Ask.CHANGE, () -> encode(batch.get())),
                 settings.maxBytes(config),
                 node.monotonic(),
-                settings.patience());
+                settings.timeout());
     return new Client(
         actor, queue.get(), queue.get(), ClusterJournalSettings.maxCommandBytes(config, group));
   }
@@ -144,7 +144,7 @@ final class GroupClients implements Splitter.Groups {
   }
 
   private CompletionStage<Object> served(Supplier<CompletionStage<Object>> ask) {
-    return served(ask, node.monotonic().nanos() + settings.patience().toNanos());
+    return served(ask, node.monotonic().nanos() + settings.timeout().toNanos());
   }
 
   private CompletionStage<Object> served(Supplier<CompletionStage<Object>> ask, long until) {
@@ -157,7 +157,7 @@ final class GroupClients implements Splitter.Groups {
               if (node.monotonic().nanos() > until) {
                 throw new IllegalStateException(
                     "the request was not applied: its slices are moving to a new group, and the move did not complete within "
-                        + settings.patience());
+                        + settings.timeout());
               }
               return Patterns.after(PAUSE, system, () -> served(ask, until));
             });

@@ -14,7 +14,7 @@ final class GroupCount {
   interface Groups {
 
     /** Returns the initial number of groups that this group has recorded, or 0 if none yet. */
-    CompletionStage<Integer> begunWith(int group);
+    CompletionStage<Integer> initialGroups(int group);
 
     /** Gives a new journal its identity, and its groups their first position. Idempotent. */
     CompletionStage<?> identify(int count);
@@ -39,25 +39,25 @@ final class GroupCount {
 
   synchronized CompletionStage<Routes> routes() {
     if (known == null || known.isCompletedExceptionally()) {
-      known = begunWith().thenApply(this::routes);
+      known = initialGroups().thenApply(this::routes);
     }
     return known;
   }
 
-  private Routes routes(int begunWith) {
-    if (begunWith > count) {
-      throw new IllegalStateException(Journal.otherGroupCount(begunWith, count));
+  private Routes routes(int initialGroups) {
+    if (initialGroups > count) {
+      throw new IllegalStateException(Journal.otherGroupCount(initialGroups, count));
     }
-    return new Routes(begunWith);
+    return new Routes(initialGroups);
   }
 
   /** One group that has recorded the number suffices. The journal is new only if none has. */
-  private CompletableFuture<Integer> begunWith() {
+  private CompletableFuture<Integer> initialGroups() {
     var first = new CompletableFuture<Integer>();
     var all = new CompletableFuture<?>[count];
     for (int group = 0; group < count; group++) {
       all[group] =
-          begunWith(group).thenApply(it -> it != 0 && first.complete(it)).toCompletableFuture();
+          initialGroups(group).thenApply(it -> it != 0 && first.complete(it)).toCompletableFuture();
     }
     CompletableFuture.allOf(all)
         .thenCompose(any -> first.isDone() ? first : begin())
@@ -67,9 +67,9 @@ final class GroupCount {
     return first;
   }
 
-  private CompletionStage<Integer> begunWith(int group) {
+  private CompletionStage<Integer> initialGroups(int group) {
     return groups
-        .begunWith(group)
+        .initialGroups(group)
         .exceptionally(
             failure -> {
               if (JournalGroups.isOlderBuild(failure)) {

@@ -116,15 +116,15 @@ public final class JournalBackup {
   }
 
   /** Reports progress to the listener, at a limited rate. */
-  private Source<Object, NotUsed> told(Source<Object, NotUsed> records, Tally tally) {
+  private Source<Object, NotUsed> withProgress(Source<Object, NotUsed> records, Tally tally) {
     var listening = Flow.of(Content.class).throttle(1, PACE).to(Sink.foreach(listener::accept));
     return records
-        .map(record -> new Told(record, tally.add(record)))
-        .wireTap(Flow.of(Told.class).map(Told::all).to(listening))
-        .map(Told::record);
+        .map(record -> new Counted(record, tally.add(record)))
+        .wireTap(Flow.of(Counted.class).map(Counted::all).to(listening))
+        .map(Counted::record);
   }
 
-  private record Told(Object record, Content all) {}
+  private record Counted(Object record, Content all) {}
 
   private CompletionStage<Content> write() {
     var tally = new Tally();
@@ -133,7 +133,7 @@ public final class JournalBackup {
             groups.uniqueNumber(),
             (slices, question) -> withRetries(() -> groups.read(slices, question)));
     return withRetries(groups::catalog)
-        .thenCompose(catalog -> file.write(told(source.records(catalog), tally)))
+        .thenCompose(catalog -> file.write(withProgress(source.records(catalog), tally)))
         .thenApply(done -> tally.all);
   }
 
@@ -160,13 +160,13 @@ public final class JournalBackup {
 
   private CompletionStage<Content> restore(long backup, Catalog catalog, long position) {
     var tally = new Tally();
-    return look(backup)
+    return checkEmpty(backup)
         .thenCompose(any -> each(group -> groups.change(group, new BeginRestore(backup))))
         .thenCompose(any -> restoreConsumers(catalog))
         .thenCompose(
             any ->
-                told(file.read(), tally)
-                    .mapConcat(this::fitted)
+                withProgress(file.read(), tally)
+                    .mapConcat(this::splitIfTooLarge)
                     .mapAsync(MAX_IN_FLIGHT, record -> restore(backup, record))
                     .runWith(Sink.ignore(), system))
         .thenCompose(any -> restoreGaps(backup, catalog, position))
@@ -211,7 +211,7 @@ public final class JournalBackup {
   }
 
   /** Splits an entity that is too large for one command into its state and its single events. */
-  private List<Object> fitted(Object record) {
+  private List<Object> splitIfTooLarge(Object record) {
     if (!(record instanceof Entity it) || Journal.CODEC.bytes(it).length <= groups.maxBytes()) {
       return List.of(record);
     }
@@ -243,11 +243,11 @@ public final class JournalBackup {
 
   /** Runs a request on each initial group in turn. Splits start only after the restore. */
   private CompletionStage<Object> each(IntFunction<CompletionStage<Object>> ask) {
-    return groups.begunWith().thenCompose(count -> JournalGroups.each(count, ask));
+    return groups.initialGroups().thenCompose(count -> JournalGroups.each(count, ask));
   }
 
   /** Checks that every group is empty, before anything is written to any of them. */
-  private CompletionStage<Object> look(long backup) {
+  private CompletionStage<Object> checkEmpty(long backup) {
     var open = new int[1];
     return each(group ->
             groups

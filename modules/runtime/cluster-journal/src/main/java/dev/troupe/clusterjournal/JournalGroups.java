@@ -217,8 +217,8 @@ public final class JournalGroups implements Extension {
   }
 
   /** Returns the number of groups that the journal was bootstrapped with. */
-  CompletionStage<Integer> begunWith() {
-    return count.routes().thenApply(Routes::begunWith);
+  CompletionStage<Integer> initialGroups() {
+    return count.routes().thenApply(Routes::initialGroups);
   }
 
   /** Returns the groups that were split off this one, or are being split off. */
@@ -238,7 +238,7 @@ public final class JournalGroups implements Extension {
   /** A withdrawn claim succeeds with an empty result: only its stopped actor would receive it. */
   private CompletionStage<ActorClaim.Grant> claim(String id, BooleanSupplier isWithdrawn) {
     long writer = uniqueNumber();
-    return begunWith()
+    return initialGroups()
         .thenApply(groups -> new Claim(id, writer, groups))
         .thenCompose(claim -> ask(id, group -> clients.change(group, claim, isWithdrawn)))
         .thenApply(
@@ -358,7 +358,7 @@ public final class JournalGroups implements Extension {
   /** The requests that precede all routing. */
   private final class Counted implements GroupCount.Groups {
     @Override
-    public CompletionStage<Integer> begunWith(int group) {
+    public CompletionStage<Integer> initialGroups(int group) {
       return read(group, new ReadGroups()).thenApply(answer -> ((GroupsBegun) answer).count());
     }
 

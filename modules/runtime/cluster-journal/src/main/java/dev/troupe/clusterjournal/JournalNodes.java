@@ -34,7 +34,7 @@ public final class JournalNodes {
   private static final Duration PACE = Duration.ofSeconds(1);
 
   private enum Tick {
-    LOOK,
+    POLL,
     GIVE_UP
   }
 
@@ -49,11 +49,11 @@ public final class JournalNodes {
    * @param system the actor system of any node that uses this journal
    * @param gone the name of the lost node
    * @param by the name of the new node
-   * @param patience the timeout. The failure names the obstacle. Completed steps are kept, and
+   * @param timeout how long to wait. The failure names the obstacle. Completed steps are kept, and
    *     another call continues from there
    */
   public static CompletionStage<Done> replace(
-      ActorSystem<?> system, String gone, String by, Duration patience) {
+      ActorSystem<?> system, String gone, String by, Duration timeout) {
     var groups = JournalGroups.in(system);
     return withSplits(
         groups,
@@ -69,7 +69,7 @@ public final class JournalNodes {
                   group,
                   done);
           system.systemActorOf(
-              Behaviors.supervise(replacing.behavior(patience))
+              Behaviors.supervise(replacing.behavior(timeout))
                   .onFailure(SupervisorStrategy.resume()),
               group + "-without-" + gone,
               Props.empty());
@@ -116,25 +116,25 @@ public final class JournalNodes {
       this.done = done;
     }
 
-    Behavior<Object> behavior(Duration patience) {
+    Behavior<Object> behavior(Duration timeout) {
       return Behaviors.setup(
           context ->
               Behaviors.withTimers(
                   timers -> {
                     ActorRef<Reply> self = context.getSelf().narrow();
-                    timers.startTimerWithFixedDelay(Tick.LOOK, PACE);
-                    timers.startSingleTimer(Tick.GIVE_UP, patience);
+                    timers.startTimerWithFixedDelay(Tick.POLL, PACE);
+                    timers.startSingleTimer(Tick.GIVE_UP, timeout);
                     return Behaviors.receive(Object.class)
-                        .onMessageEquals(Tick.LOOK, () -> look(self))
+                        .onMessageEquals(Tick.POLL, () -> requestStatus(self))
                         .onMessageEquals(Tick.GIVE_UP, this::giveUp)
-                        .onMessage(Status.class, status -> go(status, self))
+                        .onMessage(Status.class, status -> advance(status, self))
                         .onMessage(Refused.class, this::refused)
                         .onAnyMessage(other -> Behaviors.same())
                         .build();
                   }));
     }
 
-    private Behavior<Object> look(ActorRef<Reply> self) {
+    private Behavior<Object> requestStatus(ActorRef<Reply> self) {
       var asked = new TreeSet<>(known);
       asked.add(by);
       asked.forEach(node -> members.tell(node, new GetStatus(0, self)));
@@ -153,7 +153,7 @@ public final class JournalNodes {
       return Behaviors.stopped();
     }
 
-    private Behavior<Object> go(Status status, ActorRef<Reply> self) {
+    private Behavior<Object> advance(Status status, ActorRef<Reply> self) {
       Members now = status.members();
       if (status.role() != Role.LEADER || now.isJoint()) {
         return Behaviors.same();

@@ -43,9 +43,9 @@ final class OrderedStreams {
       return seenTo == newest;
     }
 
-    Part after(long told) {
+    Part after(long emitted) {
       return new Part(
-          share, held.stream().filter(it -> it.position() > told).toList(), seenTo, newest);
+          share, held.stream().filter(it -> it.position() > emitted).toList(), seenTo, newest);
     }
   }
 
@@ -218,21 +218,21 @@ final class OrderedStreams {
             .flatMap(part -> part.held().stream())
             .sorted(Comparator.comparingLong(Ordered::position))
             .toList();
-    var told = held.stream().filter(it -> it.position() <= last).toList();
+    var emitted = held.stream().filter(it -> it.position() <= last).toList();
     if (at.end().isPresent() && seenTo >= at.end().get()) {
-      return CompletableFuture.completedStage(Pair.create(Optional.empty(), told));
+      return CompletableFuture.completedStage(Pair.create(Optional.empty(), emitted));
     }
     var next = new At(parts.stream().map(part -> part.after(last)).toList(), at.end());
     long goal = at.end().orElse(held.isEmpty() ? 0 : held.getLast().position());
     CompletionStage<?> ready = CompletableFuture.completedStage("at once");
-    if (told.isEmpty() && seenTo < goal) {
+    if (emitted.isEmpty() && seenTo < goal) {
       ready =
           all(
               parts.stream().filter(part -> part.isAtEnd() && part.newest() < goal).toList(),
               part -> groups.change(part.share().group(), new Pass(goal)));
-    } else if (told.isEmpty() && parts.stream().allMatch(Part::isAtEnd)) {
+    } else if (emitted.isEmpty() && parts.stream().allMatch(Part::isAtEnd)) {
       ready = Patterns.after(pollEvery, system, () -> CompletableFuture.completedStage("later"));
     }
-    return ready.thenApply(any -> Pair.create(Optional.of(next), told));
+    return ready.thenApply(any -> Pair.create(Optional.of(next), emitted));
   }
 }

@@ -76,7 +76,7 @@ final class Parcels {
   Parcel read(ReadParcel question, boolean isSealed) throws IOException {
     var pieces = new ArrayList<Piece>();
     Cursor next = question.from();
-    int room = question.bytes();
+    int remaining = question.bytes();
     int passed = 0;
     Entries at = tree.from(next.key());
     boolean hasMore;
@@ -87,13 +87,13 @@ final class Parcels {
       if (question.share().slices().has(slice(key))) {
         int length = isNote(key) ? value.length - 1 : value.length;
         int from = Arrays.equals(key, next.key()) ? Math.min(next.offset(), value.length) : 0;
-        if (frame + length - from > room && !pieces.isEmpty()) {
+        if (frame + length - from > remaining && !pieces.isEmpty()) {
           break;
         }
-        int to = Math.min(length, from + room);
+        int to = Math.min(length, from + remaining);
         var bytes = length < 0 ? null : Arrays.copyOfRange(value, from, to);
         pieces.add(new Piece(subject(key), from, Optional.ofNullable(bytes)));
-        room -= frame + to - from;
+        remaining -= frame + to - from;
         if (to < length) {
           next = new Cursor(key, to);
           break;

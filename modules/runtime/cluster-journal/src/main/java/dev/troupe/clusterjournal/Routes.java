@@ -18,17 +18,17 @@ final class Routes {
    */
   record Answered(Share share, Object answer) {}
 
-  private final int begunWith;
+  private final int initialGroups;
   private final int[] groups = new int[Slices.ALL.size()];
 
-  Routes(int begunWith) {
-    this.begunWith = begunWith;
-    Arrays.setAll(groups, slice -> slice / (groups.length / begunWith));
+  Routes(int initialGroups) {
+    this.initialGroups = initialGroups;
+    Arrays.setAll(groups, slice -> slice / (groups.length / initialGroups));
   }
 
   /** Returns the initial number of groups. */
-  int begunWith() {
-    return begunWith;
+  int initialGroups() {
+    return initialGroups;
   }
 
   /** Sends a request to the first slice's group, about as many of the slices as it has. */

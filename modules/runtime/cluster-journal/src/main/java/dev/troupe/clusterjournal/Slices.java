@@ -22,8 +22,8 @@ record Slices(int from, int to) {
   }
 
   /** Returns a group's initial slices, given the initial number of groups. */
-  static Slices ofGroup(int group, int begunWith) {
-    int size = ALL.size() / begunWith;
+  static Slices ofGroup(int group, int initialGroups) {
+    int size = ALL.size() / initialGroups;
     return new Slices(group * size, (group + 1) * size - 1);
   }
 

@@ -60,7 +60,7 @@ final class SplitDriver {
       }
       case Stepped(var taking) -> {
         isBusy = false;
-        taking.filter(any -> leads).ifPresent(this::goOn);
+        taking.filter(any -> leads).ifPresent(this::proceed);
       }
       case Failed(var cause) -> {
         isBusy = false;
@@ -73,7 +73,7 @@ final class SplitDriver {
     return Behaviors.same();
   }
 
-  private void goOn(Taking taking) {
+  private void proceed(Taking taking) {
     Share share = taking.share();
     if (taking.whole() || taking.parcels() % PARCELS_PER_LOG_LINE == 0) {
       context

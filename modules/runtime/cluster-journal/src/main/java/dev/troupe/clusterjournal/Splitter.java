@@ -44,29 +44,29 @@ record Splitter(Groups groups, int group, int wanted, int parcelBytes) {
     return groups
         .read(group, GroupClient.Ask.ANYTHING, new ReadGroups())
         .thenApply(answer -> ((GroupsBegun) answer).count())
-        .thenCompose(begunWith -> begunWith == 0 ? none() : begin(begunWith));
+        .thenCompose(initialGroups -> initialGroups == 0 ? none() : begin(initialGroups));
   }
 
-  private CompletionStage<Optional<Taking>> begin(int begunWith) {
+  private CompletionStage<Optional<Taking>> begin(int initialGroups) {
     return groups
         .read(group, GroupClient.Ask.ANYTHING, new ReadStanding())
-        .thenApply(standing -> due((Standing) standing, begunWith))
-        .thenCompose(share -> share.isEmpty() ? none() : begin(share.get(), begunWith));
+        .thenApply(standing -> due((Standing) standing, initialGroups))
+        .thenCompose(share -> share.isEmpty() ? none() : begin(share.get(), initialGroups));
   }
 
-  private CompletionStage<Optional<Taking>> begin(Share share, int begunWith) {
-    return take(share, new Expect(share, begunWith))
+  private CompletionStage<Optional<Taking>> begin(Share share, int initialGroups) {
+    return take(share, new Expect(share, initialGroups))
         .thenCompose(taking -> give(new Begin(share), taking));
   }
 
   /** With n groups, group g gives the upper half of its slices to group g + n. */
-  private Optional<Share> due(Standing standing, int begunWith) {
+  private Optional<Share> due(Standing standing, int initialGroups) {
     if (standing.giving().isPresent()) {
       return standing.giving().map(Giving::share);
     }
     Optional<Slices> atFirst =
-        group < begunWith
-            ? Optional.of(Slices.ofGroup(group, begunWith))
+        group < initialGroups
+            ? Optional.of(Slices.ofGroup(group, initialGroups))
             : standing.taking().filter(Taking::whole).map(it -> it.share().slices());
     return atFirst.flatMap(
         slices -> {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A backup of version 1 is still read, with the same meaning, and so is what a log has of it. */
+/** Backups and restore commands of version 1 keep their meaning. */
 class BackupFileTest {
 
   private static final ActorTestKit KIT = ActorTestKit.create();
@@ -77,9 +77,9 @@ class BackupFileTest {
         .get(30, TimeUnit.SECONDS);
   }
 
-  /** With {@code -Dtroupe.golden=FOLDER} it is made there. */
+  /** With {@code -Dtroupe.golden=FOLDER} the golden file is written there. */
   @Test
-  void theFirstVersionIsRead() throws Exception {
+  void backupOfVersionOneIsRead() throws Exception {
     String folder = System.getProperty("troupe.golden");
     if (folder != null) {
       write(Path.of(folder, "backup-1.gz"), RECORDS);
@@ -89,7 +89,7 @@ class BackupFileTest {
   }
 
   @Test
-  void whatALogHasOfARestoreIsReadByItsNames() throws Exception {
+  void restoreCommandsKeepTheirStoredForm() throws Exception {
     var lines = String.join("\n", lines(IN_THE_LOG));
     StoredFormTest.write("restore-1.txt", lines);
     assertThat(lines).isEqualTo(StoredFormTest.golden("restore-1.txt"));
@@ -100,7 +100,7 @@ class BackupFileTest {
   }
 
   @Test
-  void aFileThatIsThereIsNotReplaced(@TempDir Path folder) throws Exception {
+  void existingFileIsNotOverwritten(@TempDir Path folder) throws Exception {
     Path file = folder.resolve("backup.gz");
     write(file, RECORDS);
     assertThatThrownBy(() -> write(file, RECORDS.subList(0, 1)))

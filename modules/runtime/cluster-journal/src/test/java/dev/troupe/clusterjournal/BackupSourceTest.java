@@ -49,7 +49,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Actors write, save and delete, and groups split, between any two questions of a backup. */
+/** Actors write, save and delete, and groups split, between any two queries of a backup. */
 class BackupSourceTest {
 
   private static final ActorTestKit KIT = ActorTestKit.create();
@@ -106,7 +106,7 @@ class BackupSourceTest {
   }
 
   @Test
-  void eachActorIsTakenWithAStateThatItHad() throws Exception {
+  void backupHasAConsistentStateOfEachActor() throws Exception {
     for (int seed = 1; seed <= 40; seed++) {
       var random = new Random(seed);
       var groups = new Splitting(folder.resolve("from-" + seed), random);
@@ -121,7 +121,8 @@ class BackupSourceTest {
                 actors.write(random.nextInt(8));
                 try {
                   return CompletableFuture.completedStage(groups.ask(slices, question));
-                } catch (IllegalStateException | CompletionException gone) { // as the log tells it
+                } catch (IllegalStateException
+                    | CompletionException gone) { // as the log reports it
                   return CompletableFuture.failedStage(new IllegalArgumentException(gone));
                 }
               });
@@ -151,7 +152,7 @@ class BackupSourceTest {
     }
   }
 
-  /** Its last event, if there are all that it takes to get there. */
+  /** Recovers an actor, checks that no event is missing, and returns its last sequence number. */
   private static long recovered(OneGroup group, String id) {
     var claimed = (Claimed) group.change(new Claim(id, 8, 1));
     Found newest = claimed.newest();
@@ -184,9 +185,9 @@ class BackupSourceTest {
     return positions;
   }
 
-  /** It would ask for ever otherwise. */
+  /** Otherwise the backup would retry indefinitely. */
   @Test
-  void aSnapshotThatIsThereAndCannotBeReadEndsTheBackup() throws Exception {
+  void unreadableSnapshotFailsTheBackup() throws Exception {
     var groups = new Splitting(folder, new Random(1));
     new Actors(groups, new Random(1)).write(30);
     var source =

@@ -83,7 +83,7 @@ class BatchesTest {
 
   /** As when thousands of actors start at once. */
   @Test
-  void aBurstOfSmallChangesFitsIntoEntriesOfTheLog() {
+  void burstOfSmallChangesFitsIntoLogEntries() {
     var config = ConfigFactory.load();
     var many =
         new Batches(

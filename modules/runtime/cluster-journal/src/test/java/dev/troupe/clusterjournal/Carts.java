@@ -28,7 +28,7 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 
-/** Sharded carts, as anybody would write them, on five nodes whose journal is the cluster's. */
+/** Ordinary sharded carts on five nodes that use the cluster journal. */
 final class Carts {
 
   static final EntityTypeKey<Add> CART = EntityTypeKey.create(Add.class, "cart");
@@ -72,13 +72,13 @@ final class Carts {
     }
   }
 
-  /** The most that each cart was heard to have. */
+  /** The highest item count that each cart has acknowledged. */
   final Map<String, Integer> heard = new TreeMap<>();
 
-  /** How often somebody was told of a piece. */
+  /** The number of acknowledged items. */
   int answers;
 
-  /** A cart that tells the same number twice has lost a piece in between. */
+  /** A cart that acknowledges the same count twice has lost an item in between. */
   private final List<Content> told = new ArrayList<>();
 
   private boolean keepsEvents;
@@ -143,8 +143,8 @@ final class Carts {
   }
 
   /**
-   * A piece goes into each of ten carts in turn, five times a second; each cart is asked for by one
-   * node after the other, since one may have been left out when its cluster formed anew.
+   * Adds five items a second, to ten carts in turn. Requests rotate over the nodes, because a node
+   * may be left out when the cluster forms again.
    */
   void fill(Simulation sim, Duration time) {
     for (int i = 0; i < time.toMillis() / 200; i++) {
@@ -154,8 +154,8 @@ final class Carts {
     }
   }
 
-  /** Each cart takes more pieces, and none has ever lost one that somebody was told of. */
-  void assertAllGoOn(Simulation sim) {
+  /** Asserts that each cart accepts more items, and has never lost an acknowledged one. */
+  void assertNothingLost(Simulation sim) {
     var before = new TreeMap<>(heard);
     fill(sim, Duration.ofSeconds(10));
     sim.runFor(Duration.ofSeconds(30));

@@ -8,7 +8,7 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 
-/** Each event is the number after the last one; without one of them it does not recover. */
+/** An actor whose events are consecutive numbers. Its recovery fails if one is missing. */
 final class Counting extends EventSourcedBehavior<Counting.Command, Long, Long> {
 
   sealed interface Command {}

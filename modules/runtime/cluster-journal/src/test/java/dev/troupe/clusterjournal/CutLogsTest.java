@@ -10,9 +10,9 @@ class CutLogsTest {
 
   private static final int GROUPS = 2;
 
-  /** What is in the journal's own files is needed no longer in the log on the node's disk. */
+  /** Raft logs are truncated once their entries are in table files. */
   @Test
-  void aNodeKeepsTwoSnapshotsOfEachLog() throws IOException {
+  void nodeKeepsTwoSnapshotsOfEachLog() throws IOException {
     var carts = new Carts();
     try (var sim = carts.world(1, 3).start()) {
       sim.runFor(Duration.ofSeconds(30));

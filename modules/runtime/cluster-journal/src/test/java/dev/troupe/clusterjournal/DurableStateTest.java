@@ -31,9 +31,9 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class DurableStateTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  /** Nothing is put into a basket by who wants to see what is in it. */
+  /** An empty item only reads the basket. */
   private record Put(String item, ActorRef<String> replyTo) {}
 
   private static final class Basket extends DurableStateBehavior<Put, String> {
@@ -101,7 +101,7 @@ class DurableStateTest {
   private String put(ActorRef<Put> basket, String item) {
     TestProbe<String> reply = kit.createTestProbe();
     basket.tell(new Put(item, reply.ref()));
-    return reply.receiveMessage(PATIENCE);
+    return reply.receiveMessage(TIMEOUT);
   }
 
   @Test
@@ -149,7 +149,7 @@ class DurableStateTest {
   }
 
   @Test
-  void whatChangesIsToldByTagAndBySlice() {
+  void changesAreReportedByTagAndBySlice() {
     var live =
         store
             .changes("basket", Offset.noOffset())

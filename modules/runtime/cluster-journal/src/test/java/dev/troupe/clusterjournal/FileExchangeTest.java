@@ -38,7 +38,7 @@ class FileExchangeTest {
     }
   }
 
-  /** With gigabytes to copy it would never end otherwise. */
+  /** Otherwise a transfer of gigabytes might never complete. */
   @Test
   void lostPieceDoesNotRestartTheTransfer(@TempDir Path folder) throws IOException {
     byte[] content = table(folder.resolve("source"));

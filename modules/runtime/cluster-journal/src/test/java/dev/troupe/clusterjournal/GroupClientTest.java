@@ -54,7 +54,7 @@ class GroupClientTest {
   }
 
   @Test
-  void aLateAnswerOfAMemberThatLagsIsNotTakenForTheLeaders() {
+  void lateReplyOfALaggingMemberIsIgnored() {
     Read first = asked();
     tell(first, CLAIMED_AT - 1);
     Read second = asked();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class GroupCountTest {
 
-  /** Of the last slices: with more groups it would be looked for in one that never had anything. */
+  /** In the upper slices: with more groups, a wrong route would lead to an empty group. */
   private static final String HIGH = "Cart|high";
 
   private interface InSystem {
@@ -93,12 +93,12 @@ class GroupCountTest {
     return asked.toCompletableFuture().join().share().group();
   }
 
-  /** Of two groups one is new, and the other refuses to say how many there were. */
-  private static CompletionStage<Integer> begunWith(String refusal) {
+  /** Of two groups, one is new and the other rejects the query for the initial count. */
+  private static CompletionStage<Integer> initialGroups(String refusal) {
     var groups =
         new GroupCount.Groups() {
           @Override
-          public CompletionStage<Integer> begunWith(int group) {
+          public CompletionStage<Integer> initialGroups(int group) {
             return group == 0
                 ? CompletableFuture.completedStage(0)
                 : CompletableFuture.failedStage(new IllegalArgumentException(refusal));
@@ -114,19 +114,19 @@ class GroupCountTest {
             return CompletableFuture.completedStage(count);
           }
         };
-    return new GroupCount(2, groups).routes().thenApply(Routes::begunWith);
+    return new GroupCount(2, groups).routes().thenApply(Routes::initialGroups);
   }
 
   /** While nodes are upgraded. */
   @Test
-  void anOlderLeaderThatDoesNotTellTheNumberIsAskedAllTheSame() {
+  void olderLeaderIsAssumedToHaveTheConfiguredCount() {
     var refusal =
         catchThrowable(() -> new CborRecords().message(Journal.CODEC.bytes(new ReadGroups())));
-    assertThat(begunWith(refusal.getMessage())).isCompletedWithValue(2);
+    assertThat(initialGroups(refusal.getMessage())).isCompletedWithValue(2);
   }
 
   @Test
-  void theNumberIsNotGuessedWhenADiskDoesNotTellIt() {
-    assertThat(begunWith("Input/output error")).isCompletedExceptionally();
+  void countIsNotGuessedAfterADiskError() {
+    assertThat(initialGroups("Input/output error")).isCompletedExceptionally();
   }
 }

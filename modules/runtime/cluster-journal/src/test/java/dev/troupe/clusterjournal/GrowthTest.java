@@ -26,7 +26,7 @@ class GrowthTest {
   private final Carts carts = new Carts();
 
   @SimulationTest(seeds = 2)
-  void cartsAndTheirReaderGoOnWhileOneGroupBecomesFour(long seed) {
+  void cartsAndTheirReaderContinueWhileOneGroupSplitsIntoFour(long seed) {
     var world = carts.keepingEvents().world(seed, 3).config("troupe.cluster-journal.groups = 1");
     try (var sim = world.onExit((node, why) -> node.restart()).start()) {
       sim.runFor(Duration.ofSeconds(30));
@@ -45,7 +45,7 @@ class GrowthTest {
               .lasting(Duration.ofSeconds(4))
               .until(Duration.ofSeconds(140)));
       reader.followFor(Duration.ofSeconds(240));
-      carts.assertAllGoOn(sim);
+      carts.assertNothingLost(sim);
       reader.followFor(Duration.ofSeconds(10));
       carts.heard.forEach(
           (cart, pieces) ->
@@ -72,7 +72,7 @@ class GrowthTest {
     return groups;
   }
 
-  /** Follows all events, and goes on from its offset on one node after the other. */
+  /** Follows all events, and resumes from its offset on each node in turn. */
   private static final class Reader {
     private static final Duration TURN = Duration.ofSeconds(5);
 

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(240)
 class JournalBackupTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir private Path folder;
 
@@ -68,7 +68,7 @@ class JournalBackupTest {
   }
 
   private static <T> T now(CompletionStage<T> stage) throws Exception {
-    return stage.toCompletableFuture().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    return stage.toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private static ActorRef<Counting.Command> counting(ActorSystem<?> system, String id) {
@@ -80,7 +80,7 @@ class JournalBackupTest {
       ActorRef<Counting.Command> actor,
       Function<ActorRef<Long>, Counting.Command> question)
       throws Exception {
-    return now(Asks.get(system).<Counting.Command, Long>ask(actor, question::apply, PATIENCE));
+    return now(Asks.get(system).<Counting.Command, Long>ask(actor, question::apply, TIMEOUT));
   }
 
   /** Asks for the next number as soon as it has one. */
@@ -116,7 +116,7 @@ class JournalBackupTest {
   }
 
   @Test
-  void everyActorGoesOnInAnotherClusterFromAStateThatItHad() throws Exception {
+  void everyActorRecoversAConsistentStateInAnotherCluster() throws Exception {
     var actors = new TreeMap<String, ActorRef<Counting.Command>>();
     for (String id : List.of("forgetful-a", "forgetful-b", "c", "d", "e")) {
       actors.put(id, counting(running, id));
@@ -126,7 +126,7 @@ class JournalBackupTest {
     now(states(running).upsertObject("state", 2, "second", "tag"));
     kit.createTestProbe()
         .awaitAssert(
-            PATIENCE,
+            TIMEOUT,
             () -> {
               assertThat(confirmed)
                   .hasSize(5)
@@ -137,7 +137,7 @@ class JournalBackupTest {
     Path backup = folder.resolve("backup.gz");
     var written = now(JournalBackup.write(running, backup, progress -> {}));
     assertThat(written.ids()).isEqualTo(6);
-    refusesWhatIsDamaged(backup);
+    assertDamagedFilesAreRejected(backup);
 
     var restored = now(JournalBackup.restore(empty, backup, progress -> {}));
     assertThat(restored).isEqualTo(written);
@@ -149,7 +149,7 @@ class JournalBackupTest {
           .isBetween(before.get(id), ask(running, actors.get(id), Counting.Tell::new));
       assertThat(ask(empty, there, Counting.Next::new)).as(id).isEqualTo(state + 1);
     }
-    readersGoOnFromTheirOffsets();
+    assertReadersResumeFromTheirOffsets();
     assertThat(now(states(empty).getObject("state")).revision()).isEqualTo(2);
     now(states(empty).upsertObject("state", 3, "third", "tag"));
     assertThat(
@@ -163,9 +163,9 @@ class JournalBackupTest {
         .hasStackTraceContaining("is not empty");
   }
 
-  /** Two of three nodes are away for longer than anybody else would wait. */
+  /** Two of three nodes are down for longer than the request timeout. */
   @Test
-  void anOutageDoesNotEndABackup() throws Exception {
+  void backupSurvivesAnOutage() throws Exception {
     now(states(empty).upsertObject("state", 1, "first", "tag"));
     nodes.stop("two");
     nodes.stop("three");
@@ -177,7 +177,7 @@ class JournalBackupTest {
     assertThat(now(written)).isEqualTo(new JournalBackup.Content(1, 0));
   }
 
-  private void refusesWhatIsDamaged(Path backup) throws Exception {
+  private void assertDamagedFilesAreRejected(Path backup) throws Exception {
     byte[] whole = Files.readAllBytes(backup);
     byte[] changed = whole.clone();
     changed[whole.length / 2] ^= 1;
@@ -196,8 +196,8 @@ class JournalBackupTest {
     assertThat(events(empty, Offset.noOffset())).as("nothing was written").isEmpty();
   }
 
-  /** Of events that were read in the first cluster none is told again, and of the next ones all. */
-  private void readersGoOnFromTheirOffsets() throws Exception {
+  /** No event that was read in the first cluster is repeated, and no later one is skipped. */
+  private void assertReadersResumeFromTheirOffsets() throws Exception {
     var offsets =
         events(running, Offset.noOffset()).stream()
             .collect(

@@ -112,7 +112,7 @@ class JournalMachineTest {
     change(new Claim("cart", 7, 4));
     assertThat(change(append(7, 1, 2))).isEqualTo(new Done());
     assertThat(change(new Claim("cart", 8, 4))).extracting("highest").isEqualTo(2L);
-    // Its successor has read, and not yet written: the next number is free still.
+    // Its successor has recovered but not written, so the next sequence number is still free.
     assertThat(change(append(7, 3))).isEqualTo(new Fenced());
     assertThat(change(new DeleteEvents("cart", 7, 2))).isEqualTo(new Fenced());
     assertThat(change(save(7, 2, "old"))).isEqualTo(new Fenced());
@@ -162,7 +162,7 @@ class JournalMachineTest {
     assertThat(change(new Claim("cart", 8, 4))).extracting("highest").isEqualTo(300L);
   }
 
-  /** With long tags, so that the order takes most of the room. */
+  /** With long tags, so that the order takes most of the space. */
   @Test
   void deletedEventsAreRemovedFromTheOrder() throws IOException {
     change(new Claim("cart", 7, 4));
@@ -235,7 +235,7 @@ class JournalMachineTest {
     return ((Part) ask(new ReadPart("cart", of, part))).bytes();
   }
 
-  /** As an actor does when it starts: its writer may end on the way, and its form have changed. */
+  /** An actor may save a snapshot again after recovery, and crash midway. */
   @Test
   void snapshotIsReplacedOnlyByACompleteOne() {
     change(new Claim("cart", 7, 4));
@@ -275,7 +275,7 @@ class JournalMachineTest {
     assertThat(change(append(7, 4))).isEqualTo(new Done());
   }
 
-  /** To delete gigabytes takes seconds, in which a member would answer nobody. */
+  /** Deleting gigabytes takes seconds, during which the member would not respond. */
   @Test
   void filesAreDeletedByTheHelperAlone() throws IOException {
     var deletions = new ArrayList<Boolean>();

@@ -3,7 +3,7 @@ package dev.troupe.clusterjournal;
 import org.apache.pekko.persistence.CapabilityFlag;
 import org.apache.pekko.persistence.japi.journal.JavaJournalSpec;
 
-/** Pekko's own test of a journal, with every capability claimed. */
+/** Pekko's journal TCK, with all capabilities enabled. */
 public class JournalTckTest extends JavaJournalSpec {
 
   public JournalTckTest() {

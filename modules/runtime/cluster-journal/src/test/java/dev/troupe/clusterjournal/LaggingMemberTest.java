@@ -10,7 +10,7 @@ class LaggingMemberTest {
 
   private final Carts carts = new Carts();
 
-  /** The log that it lacks was cut; a majority without it must not be needed any more. */
+  /** The entries that it lacks were compacted, and afterwards the majority depends on it. */
   @Test
   void nodeThatWasDownForLongCatchesUpAndFormsAMajority() {
     var world = carts.world(1, 3).onExit((node, why) -> node.restart());

@@ -33,10 +33,11 @@ class LeaderSearchTest {
     kit.shutdownTestKit();
   }
 
-  /** Four of them would take all its patience, and its own one never answers. */
+  /** Asking four of them in turn would exceed the timeout, and the local one never replies. */
   @Test
-  void aClientDoesNotWaitForEachSilentMemberInTurn() {
-    assertThat(JournalGroups.in(kit.system()).begunWith()).succeedsWithin(Duration.ofSeconds(30));
+  void clientSearchesAllMembersConcurrently() {
+    assertThat(JournalGroups.in(kit.system()).initialGroups())
+        .succeedsWithin(Duration.ofSeconds(30));
     var silent =
         Stream.of("a", "b", "c", "d")
             .map(name -> LiveNode.of(new NodeId(name), kit.system(), Trace.none()))

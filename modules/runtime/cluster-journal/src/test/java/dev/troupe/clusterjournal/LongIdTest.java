@@ -9,11 +9,11 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.junit.jupiter.api.Test;
 
-/** Ids of entities come from outside. One that no key can hold must not get into a log. */
+/** Ids may be user input. One that is too long for a key must not reach the log. */
 class LongIdTest {
 
   @Test
-  void anIdThatIsTooLongHarmsOnlyItsActor() {
+  void overlongIdFailsOnlyItsActor() {
     var kit = ActorTestKit.create(TckConfig.in("long-id"));
     try {
       var groups = JournalGroups.in(kit.system());

@@ -19,7 +19,7 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** From the journal of a node into that of a cluster, and back. */
+/** Migrates from the embedded journal to the cluster journal, and back. */
 class MovingTest {
 
   private static final String JOURNALS =
@@ -31,7 +31,7 @@ class MovingTest {
 
   private record Add(String text, ActorRef<String> replyTo) {}
 
-  /** Says all that it was ever told. */
+  /** Replies with all its events. */
   private static final class Diary extends EventSourcedBehavior<Add, String, String> {
     private final String journal;
 
@@ -67,7 +67,7 @@ class MovingTest {
   }
 
   @Test
-  void eventsAreTakenAlongBothWays(@TempDir Path folder) throws Exception {
+  void eventsMigrateInBothDirections(@TempDir Path folder) throws Exception {
     var journals = ConfigFactory.parseString(JOURNALS.replace("FOLDER", folder.toString()));
     var kit = ActorTestKit.create(journals.withFallback(TckConfig.in("moving")));
     try {

@@ -35,7 +35,7 @@ final class Nodes implements AutoCloseable {
   }
 
   /**
-   * @param nodes that keep the journal, by its settings
+   * @param nodes the value of the setting {@code nodes}
    */
   ActorSystem<Void> start(String name, String... nodes) throws IOException {
     int port = freePort();

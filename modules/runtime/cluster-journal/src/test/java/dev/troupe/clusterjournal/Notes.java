@@ -10,7 +10,7 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 
-/** Writes texts down; of those before the last ten to twenty it has only a snapshot. */
+/** An actor that persists texts, and deletes all but the last ten to twenty after a snapshot. */
 final class Notes extends EventSourcedBehavior<Notes.Add, String, Integer> {
 
   record Add(List<String> texts, ActorRef<Done> replyTo) {}
@@ -35,7 +35,7 @@ final class Notes extends EventSourcedBehavior<Notes.Add, String, Integer> {
     return (count, text) -> count + 1;
   }
 
-  /** {@code fruit} is what {@code plain} is not. */
+  /** Every text is tagged {@code fruit}, unless it starts with {@code plain}. */
   @Override
   public Set<String> tagsFor(String text) {
     return text.startsWith("plain") ? Set.of() : Set.of("fruit");

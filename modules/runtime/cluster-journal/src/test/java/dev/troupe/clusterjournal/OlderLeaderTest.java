@@ -10,7 +10,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.junit.jupiter.api.Test;
 
-/** While the nodes of a cluster are upgraded, one that is not yet may lead. */
+/** During a rolling upgrade, the leader may run an older build. */
 class OlderLeaderTest {
 
   @Test

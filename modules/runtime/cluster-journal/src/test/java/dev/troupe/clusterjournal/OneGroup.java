@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** A member without its log: it does at once what it is asked. */
+/** A group's state machine without a log. It applies each request at once. */
 final class OneGroup implements GroupFiles.Helper {
   private final Storage storage;
   private JournalMachine machine;
@@ -44,7 +44,7 @@ final class OneGroup implements GroupFiles.Helper {
     }
   }
 
-  /** Its files are merged, if that is due; returns how many bytes they have then. */
+  /** Takes a snapshot, merges files if that is due, restarts, and returns their size. */
   long saveAndRestart() throws IOException {
     machine.beginSnapshot().writeTo(new ByteArrayOutputStream());
     machine.snapshotSaved();

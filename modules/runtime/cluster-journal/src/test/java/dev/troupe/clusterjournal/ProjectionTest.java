@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class ProjectionTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** A connection and its transaction. */
   private record Session(Connection connection) implements JdbcSession {
@@ -136,10 +136,10 @@ class ProjectionTest {
       TestProbe<Done> done = kit.createTestProbe();
       for (String text : added) {
         kit.spawn(new Notes("Fruit|" + text)).tell(new Notes.Add(List.of(text), done.ref()));
-        done.receiveMessage(PATIENCE);
+        done.receiveMessage(TIMEOUT);
       }
       done.awaitAssert(
-          PATIENCE,
+          TIMEOUT,
           () -> {
             assertThat(rows()).isEqualTo(expected);
             return null;
@@ -149,7 +149,7 @@ class ProjectionTest {
     }
   }
 
-  /** Which are of several groups. */
+  /** These ids belong to several groups. */
   @Test
   void eachEventOfATypeIsProjectedOnceOverARestart() {
     inSystem(List.of("apple", "berry"), List.of("apple", "berry"));

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class QueriesTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** Of different groups. */
   private static final String LOW = "Cart|low";
@@ -63,7 +63,7 @@ class QueriesTest {
   private void add(ActorRef<Notes.Add> notes, String... texts) {
     TestProbe<Done> done = kit.createTestProbe();
     notes.tell(new Notes.Add(List.of(texts), done.ref()));
-    done.receiveMessage(PATIENCE);
+    done.receiveMessage(TIMEOUT);
   }
 
   private static <T> T now(CompletionStage<T> stage) {
@@ -91,7 +91,7 @@ class QueriesTest {
   }
 
   @Test
-  void whatOneActorWroteIsReadFromAnyNumberToAnyOther() {
+  void eventsOfOneIdAreReadByRange() {
     add(notes("one"), "a", "b", "c");
     var found = all(journal.currentEventsByPersistenceId("one", 2, Long.MAX_VALUE));
     assertThat(events(found)).containsExactly("b", "c");
@@ -106,7 +106,7 @@ class QueriesTest {
   }
 
   @Test
-  void liveQueriesTellWhatIsNew() {
+  void liveQueriesEmitNewEvents() {
     var ids = follow(journal.persistenceIds());
     var own = follow(journal.eventsByPersistenceId(LOW, 0, 3));
     var fruit = follow(journal.eventsByTag("fruit", Offset.noOffset()));
@@ -123,7 +123,7 @@ class QueriesTest {
     assertThat(now(own.pull())).as("it has all that was wanted").isEmpty();
   }
 
-  /** Its own count is far behind. */
+  /** The idle group's counter is far behind. */
   @Test
   void laterWriteOfAnIdleGroupIsNotSkipped() {
     var high = notes(HIGH);
@@ -137,9 +137,9 @@ class QueriesTest {
     assertThat(events(after)).containsExactly("berry");
   }
 
-  /** Whoever begins anew at any offset finds what is behind it, once; while others write. */
+  /** A reader that resumes from any offset gets each later event once, while actors write. */
   @Test
-  void anOffsetIsExactForAllGroupsTogether() {
+  void resumingFromAnOffsetSkipsAndRepeatsNothing() {
     var done = kit.<Done>createTestProbe();
     for (int i = 0; i < 10; i++) {
       var notes = notes("Cart|" + i * 100);
@@ -153,7 +153,7 @@ class QueriesTest {
       found.addAll(all(journal.eventsByTag("fruit", offset).take(1 + found.size() % 7)));
       offset = found.getLast().offset();
     }
-    done.receiveSeveralMessages(90, PATIENCE);
+    done.receiveSeveralMessages(90, TIMEOUT);
     found.addAll(all(journal.currentEventsByTag("fruit", offset)));
     assertThat(found).doesNotHaveDuplicates();
     for (int i = 0; i < 10; i++) {
@@ -165,9 +165,9 @@ class QueriesTest {
     }
   }
 
-  /** More than are read at a time. */
+  /** The results exceed one page. */
   @Test
-  void nothingIsLeftOutOfALongAnswer() {
+  void resultsOfSeveralPagesAreComplete() {
     var ids = IntStream.range(0, 150).mapToObj(i -> "Cart|" + i).toList();
     ids.forEach(id -> add(notes(id), "plain", "one of many"));
     assertThat(all(journal.currentPersistenceIds())).containsExactlyInAnyOrderElementsOf(ids);
@@ -185,7 +185,7 @@ class QueriesTest {
   }
 
   @Test
-  void slicesTellTheirTypeAlone() {
+  void queryBySlicesFiltersByEntityType() {
     add(notes("Order|1"), "other");
     var live = follow(journal.<String>eventsBySlices("Cart", 0, 1023, Offset.noOffset()));
     add(notes(HIGH), "new");
@@ -196,7 +196,7 @@ class QueriesTest {
   }
 
   @Test
-  void whereEventsAreDeletedQueriesGoOnBehindThem() {
+  void queriesSkipDeletedEvents() {
     var busy = notes("busy");
     for (int i = 0; i < 60; i++) {
       add(busy, "x");
@@ -209,7 +209,7 @@ class QueriesTest {
   }
 
   @Test
-  void anOffsetBehindTheEndIsRefusedAndNothingIsPassedOver() {
+  void foreignOffsetIsRejected() {
     add(notes("one"), "apple");
     var beyond = Offset.sequence(1_000_000);
     assertThatThrownBy(() -> all(journal.eventsByTag("fruit", beyond)))

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(240)
 class ReplacedNodeTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private Nodes nodes;
 
@@ -41,12 +41,12 @@ class ReplacedNodeTest {
   private static void write(ActorSystem<?> system, String text) throws Exception {
     var notes = system.systemActorOf(new Notes("notes"), text, Props.empty());
     Asks.get(system)
-        .<Notes.Add, Done>ask(notes, to -> new Notes.Add(List.of(text), to), PATIENCE)
+        .<Notes.Add, Done>ask(notes, to -> new Notes.Add(List.of(text), to), TIMEOUT)
         .toCompletableFuture()
         .get();
   }
 
-  /** With two of three nodes gone one after the other, it takes the new one to find anything. */
+  /** After a second original node is lost, the majority depends on the new node. */
   @Test
   void newNodeTakesOverTheReplicasOfALostOne() throws Exception {
     var one = nodes.start("one", "one", "two", "three");
@@ -59,7 +59,7 @@ class ReplacedNodeTest {
         .hasMessageContaining("four has not yet joined")
         .hasMessageContaining("four has not answered yet");
     var four = nodes.start("four", "one", "two", "four");
-    JournalNodes.replace(one, "three", "four", PATIENCE).toCompletableFuture().get();
+    JournalNodes.replace(one, "three", "four", TIMEOUT).toCompletableFuture().get();
     nodes.stop("two");
     write(four, "second");
     var journal =

@@ -66,7 +66,7 @@ class RestoringTest {
   }
 
   @Test
-  void anInterruptedOneIsRepeatedAndALateRepetitionChangesNothing() {
+  void interruptedRestoreResumesAndLateRetriesChangeNothing() {
     group.change(new BeginRestore(3));
     assertRefused(group.change(new BeginRestore(4)), "another backup");
     assertThat(group.ask(new ReadRestore(3))).isEqualTo(new Restorable(false));
@@ -83,7 +83,7 @@ class RestoringTest {
   }
 
   @Test
-  void whatAGroupHasIsNotMixedWithABackup() {
+  void restoreIntoANonEmptyGroupIsRejected() {
     group.change(new Claim("cart", 7, 1));
     group.change(new Append("cart", 7, List.of(FIRST)));
     assertRefused(group.ask(new ReadRestore(3)), "is not empty");

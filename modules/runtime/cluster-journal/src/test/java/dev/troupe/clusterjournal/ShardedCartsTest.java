@@ -14,7 +14,7 @@ class ShardedCartsTest {
   private final Carts carts = new Carts();
 
   @Test
-  void cartsAreFilledAndFoundOnWhateverNode() {
+  void cartsAreWrittenAndRecoveredOnAnyNode() {
     try (var sim = carts.world(1, 5).start()) {
       sim.runFor(Duration.ofSeconds(30));
       carts.fill(sim, Duration.ofSeconds(60));
@@ -25,7 +25,7 @@ class ShardedCartsTest {
 
   /** On three nodes, of which each has all groups, and on five, in turn. */
   @SimulationTest(seeds = 3)
-  void noPieceIsLostThatSomebodyWasToldOf(long seed) {
+  void noAcknowledgedItemIsLost(long seed) {
     var world = carts.world(seed, seed % 2 == 0 ? 3 : 5).onExit((node, why) -> node.restart());
     try (var sim = world.start()) {
       sim.runFor(Duration.ofSeconds(30));
@@ -39,7 +39,7 @@ class ShardedCartsTest {
       sim.runFor(Duration.ofSeconds(240));
       new SimulatedJournal(sim).awaitHealth("n1", 2, Duration.ofSeconds(10));
       int underFaults = carts.answers;
-      carts.assertAllGoOn(sim);
+      carts.assertNothingLost(sim);
       assertThat(underFaults).as("answers under faults").isGreaterThan(200);
     }
   }

@@ -3,7 +3,7 @@ package dev.troupe.clusterjournal;
 import org.apache.pekko.persistence.CapabilityFlag;
 import org.apache.pekko.persistence.japi.snapshot.JavaSnapshotStoreSpec;
 
-/** Pekko's own test of a snapshot store, with every capability claimed. */
+/** Pekko's snapshot store TCK, with all capabilities enabled. */
 public class SnapshotStoreTckTest extends JavaSnapshotStoreSpec {
 
   public SnapshotStoreTckTest() {

@@ -39,7 +39,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Groups that split must answer as one does that never splits. */
+/** Groups that split must give the same replies as one that never splits. */
 class SplitTest {
 
   /** Four in each quarter of the slices. */
@@ -52,7 +52,7 @@ class SplitTest {
   private Splitting split;
   private final Map<String, Long> writers = new TreeMap<>();
 
-  /** Of a reader for each id's slice. */
+  /** The offset of one reader for each id's slice. */
   private final Map<String, Long> offsets = new TreeMap<>();
 
   private void begin(int seed) throws IOException {
@@ -171,7 +171,7 @@ class SplitTest {
   }
 
   @Test
-  void whoAsksOneGroupForEverythingIsNotToldAPartOfIt() throws IOException {
+  void queryThatSpansMovedSlicesIsRedirected() throws IOException {
     begin(1);
     grow();
     OneGroup first = split.groups.getFirst();
@@ -180,7 +180,7 @@ class SplitTest {
   }
 
   @Test
-  void aLeaderWithTheFormerSettingsEndsASplitThatHasBegun() throws IOException {
+  void leaderWithOldSettingsCompletesAStartedSplit() throws IOException {
     begin(1);
     var ofTheUpperHalf = new ReadHighest(IDS.getLast());
     new Splitter(split, 0, 2, Splitting.PARCEL_BYTES).begin();

@@ -21,8 +21,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Groups without logs that grow from one to four. What their splitters ask comes late, twice or not
- * at all, and several are at work on the same split.
+ * Groups without logs that split from one into four. Requests are delayed, duplicated and lost, and
+ * several splitters drive the same split.
  */
 final class Splitting implements Splitter.Groups {
 
@@ -56,7 +56,7 @@ final class Splitting implements Splitter.Groups {
     return CompletableFuture.supplyAsync(answer, inProgress::add);
   }
 
-  /** One thing happens. */
+  /** Runs one random step. */
   void step() {
     int draw = random.nextInt(40);
     if (draw == 0 || inProgress.isEmpty()) {
@@ -76,14 +76,14 @@ final class Splitting implements Splitter.Groups {
     step.thenAccept(taking -> taking.ifPresent(it -> goOn(splitter, splitter.step(it))));
   }
 
-  /** The first group's leader does all that is due by its settings, undisturbed. */
+  /** Runs the first group's due splits without faults. */
   void lead(int wanted) {
     var splitter = new Splitter(this, 0, wanted, PARCEL_BYTES);
     goOn(splitter, splitter.begin());
     settle();
   }
 
-  /** All that was asked is answered. */
+  /** Completes all pending requests. */
   void settle() {
     while (!inProgress.isEmpty()) {
       inProgress.removeFirst().run();
@@ -97,7 +97,7 @@ final class Splitting implements Splitter.Groups {
         == WANTED - 1;
   }
 
-  /** As a node asks that has heard of no split. */
+  /** Sends a request as a node does that knows of no split. */
   Answered ask(Slices slices, Function<Slices, ?> what) {
     return new Routes(1)
         .ask(slices, share -> CompletableFuture.completedStage(served(share, what)))

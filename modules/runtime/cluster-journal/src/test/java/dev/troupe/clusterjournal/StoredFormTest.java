@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What version 1 has put into logs and files is still written, and read, with the same meaning. */
+/** The logs and files of version 1 keep their bytes and their meaning. */
 class StoredFormTest {
 
   private static final byte[] BYTES = {1, 2, 3};
@@ -69,7 +69,7 @@ class StoredFormTest {
     }
   }
 
-  /** With {@code -Dtroupe.golden=FOLDER} a file that is missing is made there. */
+  /** With {@code -Dtroupe.golden=FOLDER} the golden files are written there. */
   static void write(String file, String content) throws IOException {
     String folder = System.getProperty("troupe.golden");
     if (folder != null) {
@@ -78,7 +78,7 @@ class StoredFormTest {
   }
 
   @Test
-  void changesInTheLogAreReadByTheirNames() throws IOException {
+  void changesKeepTheirStoredForm() throws IOException {
     var entry = new Changes(CHANGES.stream().map(Journal.CODEC::bytes).toList());
     assertForms(
         Stream.concat(CHANGES.stream(), Stream.of(entry, new Journal.Files(List.of("a", "b")))),
@@ -98,11 +98,10 @@ class StoredFormTest {
     }
   }
 
-  /** The first ones had no filter of keys; the second had each entry of the order in it. */
+  /** Version 1 had no Bloom filter, and version 2 had every entry of the order in it. */
   @ParameterizedTest
   @ValueSource(strings = {"table-1.txt", "table-2.txt", "table-3.txt"})
-  void filesOfATreeAreReadAsTheyWereWritten(String golden, @TempDir Path folder)
-      throws IOException {
+  void tableFilesOfEveryVersionAreRead(String golden, @TempDir Path folder) throws IOException {
     var read = written(CHANGES, "table-3.txt", golden, folder);
     var page =
         (Journal.Page)
@@ -112,9 +111,9 @@ class StoredFormTest {
     assertThat(page.events().getFirst().bytes()).isEqualTo(BYTES);
   }
 
-  /** Before commit dad8fd9e the parts of a snapshot were under its number alone. */
+  /** Older builds stored the parts of a snapshot under its sequence number alone. */
   @Test
-  void aSnapshotInPartsIsReadAsItWasWritten(@TempDir Path folder) throws IOException {
+  void snapshotPartsKeepTheirStoredForm(@TempDir Path folder) throws IOException {
     var snapshot = new Snapshot(2, 99);
     List<Object> changes =
         List.of(
@@ -133,9 +132,9 @@ class StoredFormTest {
   }
 
   /**
-   * Has a machine write these changes, whose file must be the newest golden one.
+   * Applies these changes, and checks that their table file equals the newest golden file.
    *
-   * @return one that has read this golden file
+   * @return a state machine that was restored from the given golden file
    */
   private static JournalMachine written(
       List<Object> changes, String newest, String golden, Path folder) throws IOException {
@@ -158,7 +157,7 @@ class StoredFormTest {
 
   /** The second group is half way through a split of its own. */
   @Test
-  void aSplitIsReadAsItWasWritten(@TempDir Path folder) throws IOException {
+  void splitKeepsItsStoredForm(@TempDir Path folder) throws IOException {
     var second = new Share(1, new Slices(512, 1023));
     var fourth = new Share(3, new Slices(768, 1023));
     var sixth = new Share(5, new Slices(640, 767));

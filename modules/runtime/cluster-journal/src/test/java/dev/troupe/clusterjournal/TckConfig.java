@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The configuration of Pekko's TCK: a cluster of one node, which has few things in memory. */
+/** The configuration of Pekko's TCK: a single node that flushes to files often. */
 final class TckConfig {
 
   private TckConfig() {}
@@ -23,7 +23,7 @@ final class TckConfig {
             Map.entry("pekko.actor.allow-java-serialization", "on"),
             Map.entry("pekko.actor.warn-about-java-serializer-usage", "off"),
             Map.entry("pekko.loglevel", "WARNING"),
-            Map.entry("pekko.test.single-expect-default", "20s"), // a group has to be founded first
+            Map.entry("pekko.test.single-expect-default", "20s"), // a group has to bootstrap first
             Map.entry("troupe.cluster-journal.nodes", List.of("only")),
             Map.entry("troupe.cluster-journal.node", "only"),
             Map.entry("troupe.cluster-journal.replication-factor", 1),

@@ -31,7 +31,7 @@ final class Cart extends EventSourcedBehavior<Cart.Request, Change, Content> {
     ClusterSharding.get(system).init(Entity.of(KEY, entity -> new Cart(entity.getEntityId())));
   }
 
-  /** What the cart has afterwards, also if it does not allow the change. */
+  /** The reply is the cart's content afterwards, even if it rejects the change. */
   static CompletionStage<Content> ask(ActorSystem<?> system, String cart, Change change) {
     return ClusterSharding.get(system)
         .entityRefFor(KEY, cart)

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes.Type;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.troupe.core.Wire;
 
-/** What a customer asks of a cart, and its event if the cart allows it. */
+/** A customer's request to a cart. It becomes an event if the cart accepts it. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
 @JsonSubTypes({
   @Type(Change.Add.class),

@@ -4,7 +4,7 @@ import dev.troupe.core.Wire;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Of a cart: the pieces of each item. */
+/** The quantity of each item in a cart. */
 record Content(Map<String, Integer> items, boolean checkedOut) implements Wire {
 
   static final Content EMPTY = new Content(Map.of(), false);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What customers ask of their carts and are told, and whether the shop's books agree with it. */
+/** Records the customers' requests and replies, and checks the journal against them. */
 final class Customers {
 
   static final List<String> CARTS = List.of("0-cart", "1-cart", "2-cart", "3-cart", "4-cart");
@@ -44,7 +44,9 @@ final class Customers {
     return told.values().stream().allMatch(all -> all.stream().anyMatch(Content::checkedOut));
   }
 
-  /** Each event was asked for and allowed, and the cart went through all that it has told. */
+  /**
+   * Each event was requested and valid, and the cart passed through every state that it reported.
+   */
   void assertAgree(String cart, List<Change> events) {
     var history = new ArrayList<>(List.of(Content.EMPTY));
     for (Change event : events) {

@@ -55,7 +55,7 @@ class ShopTest {
   }
 
   @Test
-  void aTwinThatDoesNotWaitForItsDisksLosesWhatItHasTold() {
+  void twinWithoutFsyncLosesAcknowledgedWrites() {
     // Without fsync, members also lose entries that they acknowledged, and may crash on that.
     var twin = world(1).config("troupe.journal.fsync = never");
     try (var sim = twin.allowFailure(IndexOutOfBoundsException.class).start()) {
@@ -105,7 +105,7 @@ class ShopTest {
     untilWhole(sim);
   }
 
-  /** Each cart in turn, by way of each node in turn, whether answers come or not. */
+  /** Sends requests to each cart through each node in turn, without waiting for replies. */
   private void shop(Simulation sim, Duration time, Function<String, Change> wish) {
     for (long left = time.dividedBy(PACE); left > 0; left--, turn++) {
       String cart = Customers.CARTS.get(turn % Customers.CARTS.size());
@@ -153,7 +153,7 @@ class ShopTest {
         .toList();
   }
 
-  /** By whichever node is first: the probe may still end one. */
+  /** Uses the first node that replies, because the liveness probe may still stop one. */
   private static <T> T read(Simulation sim, Function<ActorSystem<?>, CompletionStage<T>> question) {
     untilWhole(sim);
     var answers = new ArrayList<T>();
