@@ -1,17 +1,17 @@
 package dev.troupe.clusterjournal;
 
-import dev.troupe.clusterjournal.Journal.ChunkId;
-import dev.troupe.clusterjournal.Journal.Part;
-import dev.troupe.clusterjournal.Journal.ReadChunk;
-import dev.troupe.clusterjournal.Journal.SaveChunk;
+import dev.troupe.clusterjournal.client.ChunkReader;
+import dev.troupe.clusterjournal.client.ChunkReader.Owner;
+import dev.troupe.clusterjournal.protocol.ChunkedValue;
+import dev.troupe.clusterjournal.protocol.Journal.ChunkId;
+import dev.troupe.clusterjournal.protocol.Journal.Part;
+import dev.troupe.clusterjournal.protocol.Journal.SaveChunk;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 
 /**
  * Writes and reads the chunks of a {@link ChunkedValue}. Each value has one chunk in flight at a
@@ -24,22 +24,6 @@ final class ChunkClient {
 
   /** A reply with one chunk must fit into a frame. */
   private static final int MAX_CHUNK_BYTES = 100_000;
-
-  /** The event or the state revision that has a value. */
-  record Owner(String id, boolean isState, long number) {
-
-    static Owner event(String id, long sequenceNr) {
-      return new Owner(id, false, sequenceNr);
-    }
-
-    static Owner state(String id, long revision) {
-      return new Owner(id, true, revision);
-    }
-
-    ChunkId chunk(ChunkedValue value, int index) {
-      return new ChunkId(isState, number, value.upload(), index);
-    }
-  }
 
   /** A value that has to be written in chunks before its reference is. */
   record Upload(Owner owner, ChunkedValue reference, byte[] bytes) {}
@@ -68,8 +52,8 @@ final class ChunkClient {
   /**
    * Replicates the chunks.
    *
-   * @param writer the fencing token. For a state, any number but {@link Claims#NOBODY}, which marks
-   *     the chunks of a restore
+   * @param writer the fencing token. For a state, any number but {@code Journal.NO_WRITER}, which
+   *     marks the chunks of a restore
    */
   CompletionStage<Object> write(Upload upload, long writer) {
     CompletionStage<Object> done = CompletableFuture.completedStage(null);
@@ -97,7 +81,7 @@ final class ChunkClient {
     if (ChunkedValue.of(stored).isEmpty()) {
       return CompletableFuture.completedStage(Optional.of(stored));
     }
-    return read(owner, stored, query -> groups.read(owner.id(), query, Part.class))
+    return ChunkReader.read(owner, stored, query -> groups.read(owner.id(), query, Part.class))
         .thenApply(all -> all.map(ChunkClient::join));
   }
 
@@ -105,34 +89,5 @@ final class ChunkClient {
     var value = ByteBuffer.allocate(chunks.stream().mapToInt(it -> it.bytes().length).sum());
     chunks.forEach(it -> value.put(it.bytes()));
     return value.array();
-  }
-
-  /**
-   * Returns the chunks that stored bytes refer to, if any, as the commands that restore them. Empty
-   * as in {@link #resolve}.
-   */
-  static CompletionStage<Optional<List<SaveChunk>>> read(
-      Owner owner, byte[] stored, Function<ReadChunk, CompletionStage<Part>> group) {
-    Optional<ChunkedValue> reference = ChunkedValue.of(stored);
-    CompletionStage<Optional<List<SaveChunk>>> all =
-        CompletableFuture.completedStage(Optional.of(new ArrayList<>()));
-    for (int i = 0; i < reference.map(ChunkedValue::chunks).orElse(0); i++) {
-      var query = new ReadChunk(owner.id(), owner.chunk(reference.get(), i));
-      all =
-          all.thenCompose(
-              found ->
-                  found.isEmpty()
-                      ? CompletableFuture.completedStage(found)
-                      : group.apply(query).thenApply(part -> add(found.get(), query, part)));
-    }
-    return all;
-  }
-
-  private static Optional<List<SaveChunk>> add(List<SaveChunk> all, ReadChunk query, Part part) {
-    if (part.bytes().length == 0) {
-      return Optional.empty();
-    }
-    all.add(new SaveChunk(query.id(), Claims.NOBODY, query.chunk(), part.bytes()));
-    return Optional.of(all);
   }
 }

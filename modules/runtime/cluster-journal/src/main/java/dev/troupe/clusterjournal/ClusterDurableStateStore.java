@@ -1,13 +1,14 @@
 package dev.troupe.clusterjournal;
 
-import dev.troupe.clusterjournal.ChunkClient.Owner;
 import dev.troupe.clusterjournal.ChunkClient.Upload;
-import dev.troupe.clusterjournal.Journal.Ordered;
-import dev.troupe.clusterjournal.Journal.ReadState;
-import dev.troupe.clusterjournal.Journal.SaveState;
-import dev.troupe.clusterjournal.Journal.State;
-import dev.troupe.clusterjournal.Journal.Wanted;
-import dev.troupe.clusterjournal.Order.Kind;
+import dev.troupe.clusterjournal.client.ChunkReader.Owner;
+import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.Kind;
+import dev.troupe.clusterjournal.protocol.Journal.Ordered;
+import dev.troupe.clusterjournal.protocol.Journal.ReadState;
+import dev.troupe.clusterjournal.protocol.Journal.SaveState;
+import dev.troupe.clusterjournal.protocol.Journal.State;
+import dev.troupe.clusterjournal.protocol.Journal.Wanted;
 import dev.troupe.journal.EventCodec;
 import dev.troupe.journal.state.States;
 import dev.troupe.journal.store.ByteSink;

@@ -2,15 +2,19 @@ package dev.troupe.clusterjournal;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.clusterjournal.ChunkClient.Owner;
 import dev.troupe.clusterjournal.ChunkClient.Upload;
-import dev.troupe.clusterjournal.Journal.Append;
-import dev.troupe.clusterjournal.Journal.DeleteEvents;
-import dev.troupe.clusterjournal.Journal.Event;
-import dev.troupe.clusterjournal.Journal.Highest;
-import dev.troupe.clusterjournal.Journal.Page;
-import dev.troupe.clusterjournal.Journal.ReadEvents;
-import dev.troupe.clusterjournal.Journal.ReadHighest;
+import dev.troupe.clusterjournal.client.ChunkReader.Owner;
+import dev.troupe.clusterjournal.client.Claims;
+import dev.troupe.clusterjournal.protocol.ChunkedValue;
+import dev.troupe.clusterjournal.protocol.Failures;
+import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.Append;
+import dev.troupe.clusterjournal.protocol.Journal.DeleteEvents;
+import dev.troupe.clusterjournal.protocol.Journal.Event;
+import dev.troupe.clusterjournal.protocol.Journal.Highest;
+import dev.troupe.clusterjournal.protocol.Journal.Page;
+import dev.troupe.clusterjournal.protocol.Journal.ReadEvents;
+import dev.troupe.clusterjournal.protocol.Journal.ReadHighest;
 import dev.troupe.journal.EventCodec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -145,7 +149,7 @@ public final class ClusterJournal extends AsyncWriteJournal {
         .claims()
         .find(id, requester)
         .map(claim -> claim.write(last, send))
-        .orElseGet(() -> send.apply(Claims.NOBODY));
+        .orElseGet(() -> send.apply(Journal.NO_WRITER));
   }
 
   /** Sends the chunks of large events. Rejects their writes if the group cannot store chunks. */
@@ -167,10 +171,10 @@ public final class ClusterJournal extends AsyncWriteJournal {
 
   private static Object reject(
       Accepted write, Throwable failure, List<Optional<Exception>> results) {
-    if (!JournalGroups.isOlderBuild(failure)) {
-      throw new CompletionException(JournalGroups.cause(failure));
+    if (!Failures.isOlderBuild(failure)) {
+      throw new CompletionException(Failures.cause(failure));
     }
-    return results.set(write.index(), Optional.of((Exception) JournalGroups.cause(failure)));
+    return results.set(write.index(), Optional.of((Exception) Failures.cause(failure)));
   }
 
   /** Packs the writes that were not rejected into as few commands as possible. */
@@ -215,11 +219,12 @@ public final class ClusterJournal extends AsyncWriteJournal {
     return FutureConverters.asScala(deleted.thenApply(done -> null));
   }
 
-  /** Bounds the deletion as {@link ActorClaim#deleteEvents} does. */
+  /** Bounds the deletion as {@code ActorClaim.deleteEvents} does. */
   private CompletionStage<Object> deleteUnclaimed(String id, long upTo) {
     return groups
         .read(id, new ReadHighest(id), Highest.class)
-        .thenApply(highest -> new DeleteEvents(id, Claims.NOBODY, Math.min(upTo, highest.number())))
+        .thenApply(
+            highest -> new DeleteEvents(id, Journal.NO_WRITER, Math.min(upTo, highest.number())))
         .thenCompose(deletion -> groups.write(id, deletion));
   }
 

@@ -1,17 +1,21 @@
 package dev.troupe.clusterjournal;
 
-import dev.troupe.clusterjournal.Admin.Catalog;
-import dev.troupe.clusterjournal.Admin.Erase;
-import dev.troupe.clusterjournal.Admin.ErasureStep;
-import dev.troupe.clusterjournal.Admin.OrderEntry;
-import dev.troupe.clusterjournal.Admin.PlanErasure;
-import dev.troupe.clusterjournal.Admin.ReadCatalog;
-import dev.troupe.clusterjournal.Journal.Claim;
-import dev.troupe.clusterjournal.Journal.ConsumerOffset;
-import dev.troupe.clusterjournal.Journal.SetConsumer;
-import dev.troupe.clusterjournal.Journal.Wanted;
-import dev.troupe.clusterjournal.Split.ReadStanding;
-import dev.troupe.clusterjournal.Split.Standing;
+import dev.troupe.clusterjournal.protocol.Admin.Catalog;
+import dev.troupe.clusterjournal.protocol.Admin.Erase;
+import dev.troupe.clusterjournal.protocol.Admin.ErasureStep;
+import dev.troupe.clusterjournal.protocol.Admin.OrderEntry;
+import dev.troupe.clusterjournal.protocol.Admin.PlanErasure;
+import dev.troupe.clusterjournal.protocol.Admin.ReadCatalog;
+import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
+import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.Claim;
+import dev.troupe.clusterjournal.protocol.Journal.ConsumerOffset;
+import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
+import dev.troupe.clusterjournal.protocol.Journal.Wanted;
+import dev.troupe.clusterjournal.protocol.Slices;
+import dev.troupe.clusterjournal.protocol.Split.ReadStanding;
+import dev.troupe.clusterjournal.protocol.Split.Standing;
+import dev.troupe.clusterjournal.replica.NodeAgent;
 import dev.troupe.core.ask.Asks;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -103,7 +107,7 @@ public final class ClusterJournalMaintenance {
   }
 
   /** Scans the lists of ids for an entry that predates their index. */
-  private CompletionStage<List<OrderEntry>> search(String id, List<Order.Kind> lists) {
+  private CompletionStage<List<OrderEntry>> search(String id, List<Journal.Kind> lists) {
     if (lists.isEmpty()) {
       return CompletableFuture.completedStage(List.of());
     }

@@ -1,16 +1,21 @@
 package dev.troupe.clusterjournal;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.clusterjournal.ChunkClient.Owner;
-import dev.troupe.clusterjournal.Journal.Event;
-import dev.troupe.clusterjournal.Journal.Highest;
-import dev.troupe.clusterjournal.Journal.Ordered;
-import dev.troupe.clusterjournal.Journal.Page;
-import dev.troupe.clusterjournal.Journal.ReadEvents;
-import dev.troupe.clusterjournal.Journal.ReadHighest;
-import dev.troupe.clusterjournal.Journal.SetConsumer;
-import dev.troupe.clusterjournal.Journal.Wanted;
-import dev.troupe.clusterjournal.Order.Kind;
+import dev.troupe.clusterjournal.client.ChunkReader.Owner;
+import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
+import dev.troupe.clusterjournal.protocol.Failures;
+import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.Event;
+import dev.troupe.clusterjournal.protocol.Journal.Highest;
+import dev.troupe.clusterjournal.protocol.Journal.Kind;
+import dev.troupe.clusterjournal.protocol.Journal.Ordered;
+import dev.troupe.clusterjournal.protocol.Journal.Page;
+import dev.troupe.clusterjournal.protocol.Journal.ReadEvents;
+import dev.troupe.clusterjournal.protocol.Journal.ReadHighest;
+import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
+import dev.troupe.clusterjournal.protocol.Journal.Wanted;
+import dev.troupe.clusterjournal.protocol.Slices;
+import dev.troupe.clusterjournal.state.Consumers;
 import dev.troupe.journal.EventCodec;
 import dev.troupe.journal.query.ConsumerOffsets;
 import dev.troupe.journal.query.Queries;
@@ -259,12 +264,11 @@ public final class ClusterReadJournal implements Queries, ConsumerOffsets {
         .changeEach(Slices.ALL, slices -> new SetConsumer(name, position, slices))
         .handle(
             (done, failure) -> {
-              if (failure != null
-                  && Journal.EVICTED.equals(JournalGroups.cause(failure).getMessage())) {
+              if (failure != null && Journal.EVICTED.equals(Failures.cause(failure).getMessage())) {
                 throw new CompletionException(new ConsumerCutOffException(name, "was evicted"));
               }
-              if (failure != null && !JournalGroups.isOlderBuild(failure)) {
-                throw new CompletionException(JournalGroups.cause(failure));
+              if (failure != null && !Failures.isOlderBuild(failure)) {
+                throw new CompletionException(Failures.cause(failure));
               }
               if (failure != null && !hasWarned.getAndSet(true)) {
                 system

@@ -2,14 +2,16 @@ package dev.troupe.clusterjournal;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.clusterjournal.Journal.DeleteSnapshots;
-import dev.troupe.clusterjournal.Journal.FindSnapshot;
-import dev.troupe.clusterjournal.Journal.Found;
-import dev.troupe.clusterjournal.Journal.Part;
-import dev.troupe.clusterjournal.Journal.Range;
-import dev.troupe.clusterjournal.Journal.ReadPart;
-import dev.troupe.clusterjournal.Journal.SavePart;
-import dev.troupe.clusterjournal.Journal.Snapshot;
+import dev.troupe.clusterjournal.client.Claims;
+import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.DeleteSnapshots;
+import dev.troupe.clusterjournal.protocol.Journal.FindSnapshot;
+import dev.troupe.clusterjournal.protocol.Journal.Found;
+import dev.troupe.clusterjournal.protocol.Journal.Part;
+import dev.troupe.clusterjournal.protocol.Journal.Range;
+import dev.troupe.clusterjournal.protocol.Journal.ReadPart;
+import dev.troupe.clusterjournal.protocol.Journal.SavePart;
+import dev.troupe.clusterjournal.protocol.Journal.Snapshot;
 import dev.troupe.journal.EventCodec;
 import dev.troupe.journal.store.ByteSink;
 import java.io.ByteArrayOutputStream;
@@ -154,7 +156,7 @@ public final class ClusterSnapshotStore extends SnapshotStore {
             .claims()
             .find(id, sender())
             .map(claim -> claim.save(snapshot.number(), writer -> save(id, writer, snapshot, all)))
-            .orElseGet(() -> save(id, Claims.NOBODY, snapshot, all));
+            .orElseGet(() -> save(id, Journal.NO_WRITER, snapshot, all));
     return FutureConverters.asScala(saved.thenApply(done -> null));
   }
 
@@ -196,7 +198,7 @@ public final class ClusterSnapshotStore extends SnapshotStore {
             .claims()
             .find(id, sender())
             .map(claim -> claim.deleteSnapshots(range, deletion -> groups.write(id, deletion)))
-            .orElseGet(() -> groups.write(id, new DeleteSnapshots(id, Claims.NOBODY, range)));
+            .orElseGet(() -> groups.write(id, new DeleteSnapshots(id, Journal.NO_WRITER, range)));
     return FutureConverters.asScala(deleted.thenApply(done -> null));
   }
 }

@@ -1,9 +1,12 @@
 package dev.troupe.clusterjournal;
 
-import dev.troupe.clusterjournal.ChunkClient.Owner;
 import dev.troupe.clusterjournal.ChunkClient.Upload;
-import dev.troupe.clusterjournal.Journal.Append;
-import dev.troupe.clusterjournal.Journal.Event;
+import dev.troupe.clusterjournal.client.ChunkReader.Owner;
+import dev.troupe.clusterjournal.protocol.ChunkedValue;
+import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
+import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.Append;
+import dev.troupe.clusterjournal.protocol.Journal.Event;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

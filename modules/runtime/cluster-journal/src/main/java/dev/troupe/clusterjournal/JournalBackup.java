@@ -1,23 +1,28 @@
 package dev.troupe.clusterjournal;
 
-import dev.troupe.clusterjournal.Admin.Catalog;
-import dev.troupe.clusterjournal.Admin.Gap;
-import dev.troupe.clusterjournal.Admin.RestoreGaps;
-import dev.troupe.clusterjournal.Journal.BackupBegun;
-import dev.troupe.clusterjournal.Journal.BackupEnded;
-import dev.troupe.clusterjournal.Journal.BeginRestore;
-import dev.troupe.clusterjournal.Journal.Change;
-import dev.troupe.clusterjournal.Journal.ConsumerOffset;
-import dev.troupe.clusterjournal.Journal.EndRestore;
-import dev.troupe.clusterjournal.Journal.Entity;
-import dev.troupe.clusterjournal.Journal.Placed;
-import dev.troupe.clusterjournal.Journal.ReadRestore;
-import dev.troupe.clusterjournal.Journal.Refused;
-import dev.troupe.clusterjournal.Journal.Restorable;
-import dev.troupe.clusterjournal.Journal.Restore;
-import dev.troupe.clusterjournal.Journal.SaveChunk;
-import dev.troupe.clusterjournal.Journal.SavePart;
-import dev.troupe.clusterjournal.Journal.SetConsumer;
+import dev.troupe.clusterjournal.backup.BackupFile;
+import dev.troupe.clusterjournal.backup.BackupSource;
+import dev.troupe.clusterjournal.protocol.Admin.Catalog;
+import dev.troupe.clusterjournal.protocol.Admin.Gap;
+import dev.troupe.clusterjournal.protocol.Admin.RestoreGaps;
+import dev.troupe.clusterjournal.protocol.Failures;
+import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.BackupBegun;
+import dev.troupe.clusterjournal.protocol.Journal.BackupEnded;
+import dev.troupe.clusterjournal.protocol.Journal.BeginRestore;
+import dev.troupe.clusterjournal.protocol.Journal.Change;
+import dev.troupe.clusterjournal.protocol.Journal.ConsumerOffset;
+import dev.troupe.clusterjournal.protocol.Journal.EndRestore;
+import dev.troupe.clusterjournal.protocol.Journal.Entity;
+import dev.troupe.clusterjournal.protocol.Journal.Placed;
+import dev.troupe.clusterjournal.protocol.Journal.ReadRestore;
+import dev.troupe.clusterjournal.protocol.Journal.Refused;
+import dev.troupe.clusterjournal.protocol.Journal.Restorable;
+import dev.troupe.clusterjournal.protocol.Journal.Restore;
+import dev.troupe.clusterjournal.protocol.Journal.SaveChunk;
+import dev.troupe.clusterjournal.protocol.Journal.SavePart;
+import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
+import dev.troupe.clusterjournal.protocol.Slices;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -196,7 +201,7 @@ public final class JournalBackup {
                   gaps.add(Gap.afterRestore(position, id));
                   return each(group -> groups.change(group, new RestoreGaps(backup, gaps)));
                 });
-    return JournalGroups.orIfOlder(restored, new Journal.Done());
+    return Failures.orIfOlder(restored, new Journal.Done());
   }
 
   /** Retries an idempotent request, so that an outage does not undo hours of work. */
@@ -204,7 +209,7 @@ public final class JournalBackup {
     return Patterns.retry(
         ask,
         (answer, failure) ->
-            failure != null && !(JournalGroups.cause(failure) instanceof IllegalArgumentException),
+            failure != null && !(Failures.cause(failure) instanceof IllegalArgumentException),
         ATTEMPTS,
         PACE,
         system);

@@ -1,22 +1,38 @@
 package dev.troupe.clusterjournal;
 
-import dev.troupe.clusterjournal.Admin.Catalog;
-import dev.troupe.clusterjournal.Admin.Gap;
-import dev.troupe.clusterjournal.Admin.ReadCatalog;
-import dev.troupe.clusterjournal.Admin.Register;
-import dev.troupe.clusterjournal.Admin.StartAfter;
-import dev.troupe.clusterjournal.Journal.Change;
-import dev.troupe.clusterjournal.Journal.Claim;
-import dev.troupe.clusterjournal.Journal.Claimed;
-import dev.troupe.clusterjournal.Journal.Found;
-import dev.troupe.clusterjournal.Journal.GroupsBegun;
-import dev.troupe.clusterjournal.Journal.Question;
-import dev.troupe.clusterjournal.Journal.ReadGroups;
-import dev.troupe.clusterjournal.Routes.Answered;
-import dev.troupe.clusterjournal.Split.Giving;
-import dev.troupe.clusterjournal.Split.ReadStanding;
-import dev.troupe.clusterjournal.Split.Share;
-import dev.troupe.clusterjournal.Split.Standing;
+import dev.troupe.clusterjournal.client.ActorClaim;
+import dev.troupe.clusterjournal.client.Claims;
+import dev.troupe.clusterjournal.client.GroupClients;
+import dev.troupe.clusterjournal.client.GroupCount;
+import dev.troupe.clusterjournal.client.Routes;
+import dev.troupe.clusterjournal.client.Routes.Answered;
+import dev.troupe.clusterjournal.protocol.Admin.Catalog;
+import dev.troupe.clusterjournal.protocol.Admin.Gap;
+import dev.troupe.clusterjournal.protocol.Admin.ReadCatalog;
+import dev.troupe.clusterjournal.protocol.Admin.Register;
+import dev.troupe.clusterjournal.protocol.Admin.StartAfter;
+import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
+import dev.troupe.clusterjournal.protocol.Failures;
+import dev.troupe.clusterjournal.protocol.GroupRequests;
+import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.Change;
+import dev.troupe.clusterjournal.protocol.Journal.Claim;
+import dev.troupe.clusterjournal.protocol.Journal.Claimed;
+import dev.troupe.clusterjournal.protocol.Journal.Found;
+import dev.troupe.clusterjournal.protocol.Journal.GroupsBegun;
+import dev.troupe.clusterjournal.protocol.Journal.Question;
+import dev.troupe.clusterjournal.protocol.Journal.ReadGroups;
+import dev.troupe.clusterjournal.protocol.Slices;
+import dev.troupe.clusterjournal.protocol.Split.Giving;
+import dev.troupe.clusterjournal.protocol.Split.ReadStanding;
+import dev.troupe.clusterjournal.protocol.Split.Share;
+import dev.troupe.clusterjournal.protocol.Split.Standing;
+import dev.troupe.clusterjournal.replica.LocalCompaction;
+import dev.troupe.clusterjournal.replica.NodeAgent;
+import dev.troupe.clusterjournal.replica.Placement;
+import dev.troupe.clusterjournal.replica.Registrar;
+import dev.troupe.clusterjournal.replica.Splitter;
+import dev.troupe.clusterjournal.state.EntityKeys;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.core.live.LiveNode;
 import dev.troupe.core.node.NodeContext;
@@ -25,7 +41,6 @@ import dev.troupe.core.node.Peers;
 import dev.troupe.core.trace.Trace;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -174,7 +189,8 @@ public final class JournalGroups implements Extension {
 
   /** Returns group 0's catalog. It is empty while that group's leader runs an older build. */
   CompletionStage<Catalog> catalog() {
-    return orIfOlder(read(0, new ReadCatalog()).thenApply(Catalog.class::cast), Catalog.NONE);
+    return Failures.orIfOlder(
+        read(0, new ReadCatalog()).thenApply(Catalog.class::cast), Catalog.NONE);
   }
 
   /** Returns the journal's identity, and records one if it has none. Needs feature level 2. */
@@ -190,15 +206,6 @@ public final class JournalGroups implements Extension {
       done = done.thenCompose(any -> request.apply(group));
     }
     return done;
-  }
-
-  /** Replaces a refusal that is due to an older build with a default. */
-  static <R> CompletionStage<R> orIfOlder(CompletionStage<R> reply, R otherwise) {
-    return reply.exceptionallyCompose(
-        it ->
-            isOlderBuild(it)
-                ? CompletableFuture.completedStage(otherwise)
-                : CompletableFuture.failedStage(it));
   }
 
   /** Returns the nodes in this node's settings. */
@@ -223,7 +230,7 @@ public final class JournalGroups implements Extension {
 
   /** Returns the groups that were split off this one, or are being split off. */
   CompletionStage<List<Integer>> splitOff(int group) {
-    return orIfOlder(read(group, new ReadStanding()), Standing.NONE)
+    return Failures.orIfOlder(read(group, new ReadStanding()), Standing.NONE)
         .thenApply(Standing.class::cast)
         .thenApply(
             it -> Stream.concat(it.given().stream(), it.giving().map(Giving::share).stream()))
@@ -301,7 +308,7 @@ public final class JournalGroups implements Extension {
   }
 
   CompletionStage<Object> read(int group, Question question) {
-    return clients.read(group, GroupClient.Ask.EVERYTHING, question);
+    return clients.read(group, GroupRequests.LINEARIZABLE, question);
   }
 
   /** Runs a query for a recovering actor. Any member that has applied its claim can answer. */
@@ -310,7 +317,7 @@ public final class JournalGroups implements Extension {
             id,
             group ->
                 clients.read(
-                    group, claims.index(id, group).orElse(GroupClient.Ask.EVERYTHING), question))
+                    group, claims.index(id, group).orElse(GroupRequests.LINEARIZABLE), question))
         .thenApply(it -> answer.cast(it.answer()));
   }
 
@@ -343,18 +350,6 @@ public final class JournalGroups implements Extension {
     return share;
   }
 
-  /** Unwraps a failure. An {@link IllegalArgumentException} means that retrying cannot help. */
-  static Throwable cause(Throwable failure) {
-    return failure instanceof CompletionException wrapped ? cause(wrapped.getCause()) : failure;
-  }
-
-  /** Returns whether a request was refused only because some member runs an older build. */
-  static boolean isOlderBuild(Throwable failure) {
-    return cause(failure) instanceof IllegalArgumentException no
-        && (no.getMessage().contains("is not known to this build")
-            || no.getMessage().contains(Journal.NEEDS_UPGRADE));
-  }
-
   /** The requests that precede all routing. */
   private final class Counted implements GroupCount.Groups {
     @Override
@@ -365,7 +360,7 @@ public final class JournalGroups implements Extension {
     /** Either all groups start after the gap, or none, if one is below feature level 2. */
     @Override
     public CompletionStage<?> identify(int count) {
-      return orIfOlder(
+      return Failures.orIfOlder(
           identity()
               .thenCompose(
                   id ->

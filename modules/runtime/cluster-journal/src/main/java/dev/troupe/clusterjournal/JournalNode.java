@@ -1,7 +1,19 @@
 package dev.troupe.clusterjournal;
 
-import dev.troupe.clusterjournal.Admin.Layout;
-import dev.troupe.clusterjournal.Journal.Pass;
+import dev.troupe.clusterjournal.protocol.Admin.Layout;
+import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
+import dev.troupe.clusterjournal.protocol.Journal.Pass;
+import dev.troupe.clusterjournal.replica.LayoutFile;
+import dev.troupe.clusterjournal.replica.LocalCompaction;
+import dev.troupe.clusterjournal.replica.Maintenance;
+import dev.troupe.clusterjournal.replica.NodeAgent;
+import dev.troupe.clusterjournal.replica.Placement;
+import dev.troupe.clusterjournal.replica.Registrar;
+import dev.troupe.clusterjournal.replica.Repair;
+import dev.troupe.clusterjournal.replica.SplitDriver;
+import dev.troupe.clusterjournal.replica.Splitter;
+import dev.troupe.clusterjournal.state.GroupFiles;
+import dev.troupe.clusterjournal.state.JournalMachine;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;

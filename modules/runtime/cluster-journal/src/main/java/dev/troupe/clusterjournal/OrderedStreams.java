@@ -1,12 +1,14 @@
 package dev.troupe.clusterjournal;
 
-import dev.troupe.clusterjournal.ChunkClient.Owner;
-import dev.troupe.clusterjournal.Journal.Ordered;
-import dev.troupe.clusterjournal.Journal.OrderedPage;
-import dev.troupe.clusterjournal.Journal.Pass;
-import dev.troupe.clusterjournal.Journal.ReadOrder;
-import dev.troupe.clusterjournal.Journal.Wanted;
-import dev.troupe.clusterjournal.Split.Share;
+import dev.troupe.clusterjournal.client.ChunkReader.Owner;
+import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.Ordered;
+import dev.troupe.clusterjournal.protocol.Journal.OrderedPage;
+import dev.troupe.clusterjournal.protocol.Journal.Pass;
+import dev.troupe.clusterjournal.protocol.Journal.ReadOrder;
+import dev.troupe.clusterjournal.protocol.Journal.Wanted;
+import dev.troupe.clusterjournal.protocol.Slices;
+import dev.troupe.clusterjournal.protocol.Split.Share;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,7 +27,7 @@ import org.apache.pekko.persistence.query.Sequence;
 import org.apache.pekko.stream.javadsl.Source;
 
 /**
- * Merges the {@link Order} of several groups into one stream by position, so that a single number
+ * Merges the {@code Order} of several groups into one stream by position, so that a single number
  * is a consumer's offset. An item is emitted once no group can produce a lower position. An idle
  * group is first told to {@link Pass} that position.
  */
@@ -67,7 +69,7 @@ final class OrderedStreams {
   }
 
   /** Returns the items that exist when the stream starts. */
-  Source<Ordered, NotUsed> current(Order.Kind kind, Wanted wanted, Offset after) {
+  Source<Ordered, NotUsed> current(Journal.Kind kind, Wanted wanted, Offset after) {
     List<Part> start = start(wanted, after);
     return Source.lazyCompletionStageSource(
             () ->
@@ -81,7 +83,7 @@ final class OrderedStreams {
   }
 
   /** Returns the current items, and then all later ones. */
-  Source<Ordered, NotUsed> live(Order.Kind kind, Wanted wanted, Offset after) {
+  Source<Ordered, NotUsed> live(Journal.Kind kind, Wanted wanted, Offset after) {
     return steps(new At(start(wanted, after), Optional.empty()), kind, wanted);
   }
 
@@ -94,7 +96,8 @@ final class OrderedStreams {
   private CompletionStage<Long> newest(Slices slices, List<Part> known) {
     return groups
         .read(
-            slices, some -> new ReadOrder(Order.Kind.IDS, Long.MAX_VALUE - 1, Wanted.ALL.in(some)))
+            slices,
+            some -> new ReadOrder(Journal.Kind.IDS, Long.MAX_VALUE - 1, Wanted.ALL.in(some)))
         .thenCompose(
             it -> {
               known.add(part(it.share(), 0, (OrderedPage) it.answer()));
@@ -131,7 +134,7 @@ final class OrderedStreams {
         "%s is not an offset of this journal: use a Sequence or noOffset".formatted(offset));
   }
 
-  private Source<Ordered, NotUsed> steps(At start, Order.Kind kind, Wanted wanted) {
+  private Source<Ordered, NotUsed> steps(At start, Journal.Kind kind, Wanted wanted) {
     return Source.unfoldAsync(
             Optional.of(start),
             (Optional<At> at) ->
@@ -147,9 +150,9 @@ final class OrderedStreams {
   }
 
   /** Loads a large value. If it is gone by now, it is skipped as a later query would skip it. */
-  private CompletionStage<List<Ordered>> resolve(Ordered item, Order.Kind kind) {
+  private CompletionStage<List<Ordered>> resolve(Ordered item, Journal.Kind kind) {
     return chunks
-        .resolve(new Owner(item.id(), kind == Order.Kind.STATES, item.number()), item.bytes())
+        .resolve(new Owner(item.id(), kind == Journal.Kind.STATES, item.number()), item.bytes())
         .thenApply(
             value ->
                 value
@@ -158,7 +161,7 @@ final class OrderedStreams {
   }
 
   /** Reads the next page of each group that has no held items. */
-  private CompletionStage<List<Part>> read(List<Part> parts, Order.Kind kind, Wanted wanted) {
+  private CompletionStage<List<Part>> read(List<Part> parts, Journal.Kind kind, Wanted wanted) {
     return all(
             parts,
             part ->
@@ -170,7 +173,7 @@ final class OrderedStreams {
 
   /** Reads one part from each group that now has some of these slices. */
   private CompletionStage<List<Part>> read(
-      Slices slices, long after, Order.Kind kind, Wanted wanted) {
+      Slices slices, long after, Journal.Kind kind, Wanted wanted) {
     return groups
         .read(slices, some -> new ReadOrder(kind, after, wanted.in(some)))
         .thenApply(it -> part(it.share(), after, (OrderedPage) it.answer()))

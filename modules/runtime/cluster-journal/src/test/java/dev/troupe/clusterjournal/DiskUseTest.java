@@ -2,13 +2,16 @@ package dev.troupe.clusterjournal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.clusterjournal.Admin.Erase;
-import dev.troupe.clusterjournal.Journal.Append;
-import dev.troupe.clusterjournal.Journal.Change;
-import dev.troupe.clusterjournal.Journal.Changes;
-import dev.troupe.clusterjournal.Journal.Claim;
-import dev.troupe.clusterjournal.Journal.Event;
-import dev.troupe.clusterjournal.Journal.Pass;
+import dev.troupe.clusterjournal.protocol.Admin.Erase;
+import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.Append;
+import dev.troupe.clusterjournal.protocol.Journal.Change;
+import dev.troupe.clusterjournal.protocol.Journal.Changes;
+import dev.troupe.clusterjournal.protocol.Journal.Claim;
+import dev.troupe.clusterjournal.protocol.Journal.Event;
+import dev.troupe.clusterjournal.protocol.Journal.Pass;
+import dev.troupe.clusterjournal.state.GroupFiles;
+import dev.troupe.clusterjournal.state.JournalMachine;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.log.lsm.LsmTree;
 import dev.troupe.log.storage.FileStorage;

@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.clusterjournal.Journal.ReadGroups;
-import dev.troupe.clusterjournal.Journal.ReadHighest;
+import dev.troupe.clusterjournal.client.GroupCount;
+import dev.troupe.clusterjournal.client.Routes;
+import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.ReadGroups;
+import dev.troupe.clusterjournal.protocol.Journal.ReadHighest;
+import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.consensus.state.CborRecords;
 import java.time.Duration;
 import java.util.List;

@@ -3,21 +3,25 @@ package dev.troupe.clusterjournal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.troupe.clusterjournal.Journal.Append;
-import dev.troupe.clusterjournal.Journal.Change;
-import dev.troupe.clusterjournal.Journal.Changes;
-import dev.troupe.clusterjournal.Journal.DeleteEvents;
-import dev.troupe.clusterjournal.Journal.Event;
-import dev.troupe.clusterjournal.Journal.Ordered;
-import dev.troupe.clusterjournal.Journal.OrderedPage;
-import dev.troupe.clusterjournal.Journal.Page;
-import dev.troupe.clusterjournal.Journal.Pass;
-import dev.troupe.clusterjournal.Journal.Question;
-import dev.troupe.clusterjournal.Journal.ReadEvents;
-import dev.troupe.clusterjournal.Journal.ReadOrder;
-import dev.troupe.clusterjournal.Journal.SaveState;
-import dev.troupe.clusterjournal.Journal.SetConsumer;
-import dev.troupe.clusterjournal.Journal.Wanted;
+import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.Append;
+import dev.troupe.clusterjournal.protocol.Journal.Change;
+import dev.troupe.clusterjournal.protocol.Journal.Changes;
+import dev.troupe.clusterjournal.protocol.Journal.DeleteEvents;
+import dev.troupe.clusterjournal.protocol.Journal.Event;
+import dev.troupe.clusterjournal.protocol.Journal.Ordered;
+import dev.troupe.clusterjournal.protocol.Journal.OrderedPage;
+import dev.troupe.clusterjournal.protocol.Journal.Page;
+import dev.troupe.clusterjournal.protocol.Journal.Pass;
+import dev.troupe.clusterjournal.protocol.Journal.Question;
+import dev.troupe.clusterjournal.protocol.Journal.ReadEvents;
+import dev.troupe.clusterjournal.protocol.Journal.ReadOrder;
+import dev.troupe.clusterjournal.protocol.Journal.SaveState;
+import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
+import dev.troupe.clusterjournal.protocol.Journal.Wanted;
+import dev.troupe.clusterjournal.protocol.Slices;
+import dev.troupe.clusterjournal.state.GroupFiles;
+import dev.troupe.clusterjournal.state.JournalMachine;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.log.lsm.LsmTree;
 import dev.troupe.log.storage.CorruptFileException;
@@ -82,7 +86,7 @@ class GroupFilesTest {
     }
 
     List<Long> consumable() {
-      var page = (OrderedPage) ask(new ReadOrder(Order.Kind.EVENTS, 0, Wanted.ALL));
+      var page = (OrderedPage) ask(new ReadOrder(Journal.Kind.EVENTS, 0, Wanted.ALL));
       return page.found().stream().map(Ordered::number).toList();
     }
 
@@ -93,7 +97,7 @@ class GroupFilesTest {
       return image.toByteArray();
     }
 
-    /** Does what {@link Maintenance} does in an idle group, and returns the last index. */
+    /** Does what {@code Maintenance} does in an idle group, and returns the last index. */
     long maintain(long index) throws IOException {
       for (int tick = 0; tick < 6; tick++) {
         if (machine.files().needsCheckpoint()) {
@@ -147,7 +151,7 @@ class GroupFilesTest {
   @Test
   void deletedEventsAreKeptUntilEveryConsumerHasPassedThem() throws IOException {
     Member member = withFiveEvents();
-    var page = (OrderedPage) member.ask(new ReadOrder(Order.Kind.EVENTS, 0, Wanted.ALL));
+    var page = (OrderedPage) member.ask(new ReadOrder(Journal.Kind.EVENTS, 0, Wanted.ALL));
     member.apply(6, new SetConsumer("fast", Optional.of(page.newest()), Slices.ALL));
     member.apply(
         7, new SetConsumer("slow", Optional.of(page.found().get(3).position()), Slices.ALL));
@@ -172,7 +176,8 @@ class GroupFilesTest {
       member.apply(2 * level + 1, new SaveState(id, 1, 1, List.of("tag"), new byte[20], 1));
       member.apply(2 * level + 2, new SaveState(id, 2, 2, List.of(), new byte[9], 1));
     }
-    var page = (OrderedPage) member.ask(new ReadOrder(Order.Kind.STATES, 0, Wanted.tagged("tag")));
+    var page =
+        (OrderedPage) member.ask(new ReadOrder(Journal.Kind.STATES, 0, Wanted.tagged("tag")));
     assertThat(page.found()).extracting(Ordered::id).containsExactly("level-1");
   }
 

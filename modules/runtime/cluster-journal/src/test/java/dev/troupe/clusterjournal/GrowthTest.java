@@ -2,7 +2,8 @@ package dev.troupe.clusterjournal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.clusterjournal.Journal.ReadHighest;
+import dev.troupe.clusterjournal.protocol.Journal.ReadHighest;
+import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.simulation.Fault;
 import dev.troupe.simulation.Nemesis;
 import dev.troupe.simulation.SimulatedNode;

@@ -3,27 +3,30 @@ package dev.troupe.clusterjournal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.troupe.clusterjournal.Journal.Answers;
-import dev.troupe.clusterjournal.Journal.Append;
-import dev.troupe.clusterjournal.Journal.Changes;
-import dev.troupe.clusterjournal.Journal.Claim;
-import dev.troupe.clusterjournal.Journal.DeleteEvents;
-import dev.troupe.clusterjournal.Journal.DeleteSnapshots;
-import dev.troupe.clusterjournal.Journal.Done;
-import dev.troupe.clusterjournal.Journal.Event;
-import dev.troupe.clusterjournal.Journal.Fenced;
-import dev.troupe.clusterjournal.Journal.FindSnapshot;
-import dev.troupe.clusterjournal.Journal.Found;
-import dev.troupe.clusterjournal.Journal.OrderedPage;
-import dev.troupe.clusterjournal.Journal.Page;
-import dev.troupe.clusterjournal.Journal.Part;
-import dev.troupe.clusterjournal.Journal.Range;
-import dev.troupe.clusterjournal.Journal.ReadEvents;
-import dev.troupe.clusterjournal.Journal.ReadOrder;
-import dev.troupe.clusterjournal.Journal.ReadPart;
-import dev.troupe.clusterjournal.Journal.Refused;
-import dev.troupe.clusterjournal.Journal.SavePart;
-import dev.troupe.clusterjournal.Journal.Snapshot;
+import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.Answers;
+import dev.troupe.clusterjournal.protocol.Journal.Append;
+import dev.troupe.clusterjournal.protocol.Journal.Changes;
+import dev.troupe.clusterjournal.protocol.Journal.Claim;
+import dev.troupe.clusterjournal.protocol.Journal.DeleteEvents;
+import dev.troupe.clusterjournal.protocol.Journal.DeleteSnapshots;
+import dev.troupe.clusterjournal.protocol.Journal.Done;
+import dev.troupe.clusterjournal.protocol.Journal.Event;
+import dev.troupe.clusterjournal.protocol.Journal.Fenced;
+import dev.troupe.clusterjournal.protocol.Journal.FindSnapshot;
+import dev.troupe.clusterjournal.protocol.Journal.Found;
+import dev.troupe.clusterjournal.protocol.Journal.OrderedPage;
+import dev.troupe.clusterjournal.protocol.Journal.Page;
+import dev.troupe.clusterjournal.protocol.Journal.Part;
+import dev.troupe.clusterjournal.protocol.Journal.Range;
+import dev.troupe.clusterjournal.protocol.Journal.ReadEvents;
+import dev.troupe.clusterjournal.protocol.Journal.ReadOrder;
+import dev.troupe.clusterjournal.protocol.Journal.ReadPart;
+import dev.troupe.clusterjournal.protocol.Journal.Refused;
+import dev.troupe.clusterjournal.protocol.Journal.SavePart;
+import dev.troupe.clusterjournal.protocol.Journal.Snapshot;
+import dev.troupe.clusterjournal.state.GroupFiles;
+import dev.troupe.clusterjournal.state.JournalMachine;
 import dev.troupe.log.lsm.LsmTree;
 import dev.troupe.log.storage.FileStorage;
 import dev.troupe.log.storage.ForwardingStorage;
@@ -182,7 +185,7 @@ class JournalMachineTest {
   }
 
   private List<String> order() {
-    var question = new ReadOrder(Order.Kind.EVENTS, 0, Journal.Wanted.ALL);
+    var question = new ReadOrder(Journal.Kind.EVENTS, 0, Journal.Wanted.ALL);
     return ((OrderedPage) ask(question))
         .found().stream().map(it -> it.id() + " " + it.number()).toList();
   }

@@ -3,9 +3,14 @@ package dev.troupe.clusterjournal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.clusterjournal.Journal.Changes;
-import dev.troupe.clusterjournal.Journal.GroupsBegun;
-import dev.troupe.clusterjournal.Journal.ReadGroups;
+import dev.troupe.clusterjournal.client.GroupClient;
+import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
+import dev.troupe.clusterjournal.protocol.GroupRequests;
+import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.Changes;
+import dev.troupe.clusterjournal.protocol.Journal.GroupsBegun;
+import dev.troupe.clusterjournal.protocol.Journal.ReadGroups;
+import dev.troupe.clusterjournal.replica.Placement;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
 import dev.troupe.core.Bytes;
@@ -54,7 +59,7 @@ class LeaderSearchTest {
     var client =
         kit.spawn(GroupClient.create(silent.getFirst(), settings, new Placement(settings), 0));
     var written = ask(client, GroupClient.Ask.CHANGE, new Changes(List.of()));
-    var read = ask(client, GroupClient.Ask.EVERYTHING, new ReadGroups());
+    var read = ask(client, GroupRequests.LINEARIZABLE, new ReadGroups());
     assertThat(written).succeedsWithin(Duration.ofSeconds(30));
     assertThat(read).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(new GroupsBegun(2));
   }

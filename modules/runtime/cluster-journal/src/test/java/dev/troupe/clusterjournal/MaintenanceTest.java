@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.journal.store.ConsumerCutOffException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

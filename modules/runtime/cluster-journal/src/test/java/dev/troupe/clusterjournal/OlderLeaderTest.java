@@ -2,9 +2,11 @@ package dev.troupe.clusterjournal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.clusterjournal.Journal.Claimed;
-import dev.troupe.clusterjournal.Journal.Found;
-import dev.troupe.clusterjournal.Journal.Snapshot;
+import dev.troupe.clusterjournal.client.ActorClaim;
+import dev.troupe.clusterjournal.client.Claims;
+import dev.troupe.clusterjournal.protocol.Journal.Claimed;
+import dev.troupe.clusterjournal.protocol.Journal.Found;
+import dev.troupe.clusterjournal.protocol.Journal.Snapshot;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.javadsl.Adapter;

@@ -1,9 +1,12 @@
 package dev.troupe.clusterjournal;
 
-import dev.troupe.clusterjournal.Journal.Answers;
-import dev.troupe.clusterjournal.Journal.Change;
-import dev.troupe.clusterjournal.Journal.Changes;
-import dev.troupe.clusterjournal.Journal.Question;
+import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.Answers;
+import dev.troupe.clusterjournal.protocol.Journal.Change;
+import dev.troupe.clusterjournal.protocol.Journal.Changes;
+import dev.troupe.clusterjournal.protocol.Journal.Question;
+import dev.troupe.clusterjournal.state.GroupFiles;
+import dev.troupe.clusterjournal.state.JournalMachine;
 import dev.troupe.log.lsm.LsmTree;
 import dev.troupe.log.storage.FileStorage;
 import dev.troupe.log.storage.Storage;

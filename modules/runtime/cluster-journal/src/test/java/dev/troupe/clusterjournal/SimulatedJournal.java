@@ -1,5 +1,6 @@
 package dev.troupe.clusterjournal;
 
+import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Role;

@@ -1,14 +1,18 @@
 package dev.troupe.clusterjournal;
 
-import dev.troupe.clusterjournal.Journal.Change;
-import dev.troupe.clusterjournal.Journal.OfId;
-import dev.troupe.clusterjournal.Journal.Question;
-import dev.troupe.clusterjournal.Routes.Answered;
-import dev.troupe.clusterjournal.Split.NotYet;
-import dev.troupe.clusterjournal.Split.ReadStanding;
-import dev.troupe.clusterjournal.Split.Share;
-import dev.troupe.clusterjournal.Split.Standing;
-import dev.troupe.clusterjournal.Split.Taking;
+import dev.troupe.clusterjournal.client.Routes;
+import dev.troupe.clusterjournal.client.Routes.Answered;
+import dev.troupe.clusterjournal.protocol.GroupRequests;
+import dev.troupe.clusterjournal.protocol.Journal.Change;
+import dev.troupe.clusterjournal.protocol.Journal.OfId;
+import dev.troupe.clusterjournal.protocol.Journal.Question;
+import dev.troupe.clusterjournal.protocol.Slices;
+import dev.troupe.clusterjournal.protocol.Split.NotYet;
+import dev.troupe.clusterjournal.protocol.Split.ReadStanding;
+import dev.troupe.clusterjournal.protocol.Split.Share;
+import dev.troupe.clusterjournal.protocol.Split.Standing;
+import dev.troupe.clusterjournal.protocol.Split.Taking;
+import dev.troupe.clusterjournal.replica.Splitter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +28,7 @@ import java.util.function.Supplier;
  * Groups without logs that split from one into four. Requests are delayed, duplicated and lost, and
  * several splitters drive the same split.
  */
-final class Splitting implements Splitter.Groups {
+final class Splitting implements GroupRequests {
 
   private static final int WANTED = 4;
   static final int PARCEL_BYTES = 1500;

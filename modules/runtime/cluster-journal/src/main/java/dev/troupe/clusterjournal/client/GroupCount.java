@@ -1,0 +1,95 @@
+package dev.troupe.clusterjournal.client;
+
+import dev.troupe.clusterjournal.protocol.Failures;
+import dev.troupe.clusterjournal.protocol.Journal;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import org.apiguardian.api.API;
+
+/**
+ * Finds out how many groups the journal was bootstrapped with. No request is routed before that is
+ * known, because it would look for an id in the wrong group. Thread-safe.
+ */
+@API(status = API.Status.INTERNAL)
+public final class GroupCount {
+
+  /** Sends requests to the groups. */
+  public interface Groups {
+
+    /** Returns the initial number of groups that this group has recorded, or 0 if none yet. */
+    CompletionStage<Integer> initialGroups(int group);
+
+    /** Gives a new journal its identity, and its groups their first position. Idempotent. */
+    CompletionStage<?> identify(int count);
+
+    /** Records the initial number of groups. Fails if the group has recorded another. */
+    CompletionStage<Object> begin(int group, int count);
+  }
+
+  private final int count;
+  private final Groups groups;
+
+  /** Null until the first request. */
+  private CompletableFuture<Routes> known;
+
+  /**
+   * @param count the number of groups in this node's settings
+   */
+  public GroupCount(int count, Groups groups) {
+    this.count = count;
+    this.groups = groups;
+  }
+
+  public synchronized CompletionStage<Routes> routes() {
+    if (known == null || known.isCompletedExceptionally()) {
+      known = initialGroups().thenApply(this::routes);
+    }
+    return known;
+  }
+
+  private Routes routes(int initialGroups) {
+    if (initialGroups > count) {
+      throw new IllegalStateException(Journal.otherGroupCount(initialGroups, count));
+    }
+    return new Routes(initialGroups);
+  }
+
+  /** One group that has recorded the number suffices. The journal is new only if none has. */
+  private CompletableFuture<Integer> initialGroups() {
+    var first = new CompletableFuture<Integer>();
+    var all = new CompletableFuture<?>[count];
+    for (int group = 0; group < count; group++) {
+      all[group] =
+          initialGroups(group).thenApply(it -> it != 0 && first.complete(it)).toCompletableFuture();
+    }
+    CompletableFuture.allOf(all)
+        .thenCompose(any -> first.isDone() ? first : begin())
+        .handle(
+            (it, failure) ->
+                failure == null ? first.complete(it) : first.completeExceptionally(failure));
+    return first;
+  }
+
+  private CompletionStage<Integer> initialGroups(int group) {
+    return groups
+        .initialGroups(group)
+        .exceptionally(
+            failure -> {
+              if (Failures.isOlderBuild(failure)) {
+                return count; // the leader runs an older build, which cannot report it
+              }
+              throw new CompletionException(Failures.cause(failure));
+            });
+  }
+
+  /** If the settings of nodes differ, the first to write to group 0 wins. */
+  private CompletionStage<Integer> begin() {
+    CompletionStage<?> begun = groups.identify(count);
+    for (int i = 0; i < count; i++) {
+      int group = i;
+      begun = begun.thenCompose(any -> groups.begin(group, count));
+    }
+    return begun.thenApply(any -> count);
+  }
+}

@@ -1,0 +1,131 @@
+package dev.troupe.clusterjournal.protocol;
+
+import dev.troupe.clusterjournal.protocol.Journal.Change;
+import dev.troupe.clusterjournal.protocol.Journal.ConsumerOffset;
+import dev.troupe.clusterjournal.protocol.Journal.OfId;
+import dev.troupe.clusterjournal.protocol.Journal.Question;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * The commands and queries that administer a journal: its identity and layout, the gaps in its
+ * positions, and erasure. All need feature level 2. They are stored in logs and backups, so the
+ * names of records and fields must not change.
+ */
+@API(status = API.Status.INTERNAL)
+public final class Admin {
+
+  private Admin() {}
+
+  public sealed interface Operation extends Change {}
+
+  sealed interface Inquiry extends Question {}
+
+  /**
+   * Records the journal's identity unless the group has one, and replies with the {@link Identity}
+   * that it has. If the two are equal, it also records these memberships.
+   */
+  public record Register(long journal, List<Membership> groups) implements Operation {}
+
+  public record Identity(long journal) {}
+
+  /**
+   * @param index the group's log index at which it had these voters; 0 if unknown
+   * @param voters node names; empty if it is only known that the group exists
+   */
+  public record Membership(int group, long index, List<String> voters) {}
+
+  /**
+   * The groups that are known to exist.
+   *
+   * @param journal the journal's random identity; 0 if it is not recorded yet
+   */
+  public record Layout(long journal, List<Membership> groups) {
+    public static final Layout NONE = new Layout(0, List.of());
+
+    /** Merges two layouts. For each group, the newer membership wins. */
+    public Layout with(Layout other) {
+      var newer =
+          Comparator.comparingLong(Membership::index).thenComparing(it -> !it.voters().isEmpty());
+      var all = new TreeMap<Integer, Membership>();
+      Stream.concat(other.groups.stream(), groups.stream())
+          .forEach(it -> all.merge(it.group(), it, BinaryOperator.maxBy(newer)));
+      return new Layout(journal != 0 ? journal : other.journal, List.copyOf(all.values()));
+    }
+
+    public Layout with(int group, List<String> voters) {
+      return with(new Layout(0, List.of(new Membership(group, 0, voters))));
+    }
+
+    /** Returns the voters of a group, or empty if the group is not known to exist. */
+    public Optional<List<String>> voters(int group) {
+      return groups.stream().filter(it -> it.group() == group).map(Membership::voters).findFirst();
+    }
+  }
+
+  /** The positions strictly between these two were never issued by this journal. */
+  public record Gap(long after, long before) {
+
+    /** At least 2^35 writes, and below 2^40, so that thousands of restores stay below 2^63. */
+    private static long width(long journal) {
+      return ((1L << 35) + Math.floorMod(journal, 1L << 39)) * Slices.COUNT;
+    }
+
+    /** Returns the gap that a new journal starts with. */
+    public static Gap atStart(long journal) {
+      return new Gap(0, width(journal));
+    }
+
+    /** Returns the gap after a restored backup. It also ends after the gap at the start. */
+    public static Gap afterRestore(long position, long journal) {
+      return new Gap(position, position - position % Slices.COUNT + 2 * width(journal));
+    }
+
+    public boolean contains(long position) {
+      return after < position && position < before;
+    }
+  }
+
+  /** As {@code Order} stores them. */
+  public record Gaps(List<Gap> all) {}
+
+  /** Makes a group that was never used start its positions after this gap. */
+  public record StartAfter(Gap gap) implements Operation {}
+
+  /** Replaces the gaps of a group while this backup is being restored into it. */
+  public record RestoreGaps(long backup, List<Gap> gaps) implements Operation {}
+
+  public record ReadCatalog() implements Inquiry {}
+
+  /** What a group knows about the whole journal. It is also the second record of a backup. */
+  public record Catalog(Layout layout, List<Gap> gaps, List<ConsumerOffset> consumers) {
+    public static final Catalog NONE = new Catalog(Layout.NONE, List.of(), List.of());
+  }
+
+  /** Asks for the next {@link ErasureStep}, which starts after this sequence number. */
+  public record PlanErasure(String id, long after) implements Inquiry, OfId {}
+
+  /**
+   * @param upTo {@link Long#MAX_VALUE} for the last step
+   * @param unindexed the lists of ids whose entry for this id predates feature level 2, so that the
+   *     caller has to search for it
+   */
+  public record ErasureStep(long upTo, List<Journal.Kind> unindexed) {}
+
+  /** An entry of the {@code Order}. */
+  public record OrderEntry(Journal.Kind kind, long position) {}
+
+  /**
+   * Removes the events in this range. The last step removes everything else of the id too.
+   *
+   * @param writer the token of the eraser's claim, so that a retry cannot erase a new entity
+   * @param listed the entries that the caller has searched for
+   */
+  public record Erase(String id, long writer, long after, long upTo, List<OrderEntry> listed)
+      implements Operation, OfId {}
+}

@@ -1,0 +1,34 @@
+package dev.troupe.clusterjournal.protocol;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import org.apiguardian.api.API;
+
+/** Classifies the failures of requests to a group. */
+@API(status = API.Status.INTERNAL)
+public final class Failures {
+
+  private Failures() {}
+
+  /** Unwraps a failure. An {@link IllegalArgumentException} means that retrying cannot help. */
+  public static Throwable cause(Throwable failure) {
+    return failure instanceof CompletionException wrapped ? cause(wrapped.getCause()) : failure;
+  }
+
+  /** Returns whether a request was refused only because some member runs an older build. */
+  public static boolean isOlderBuild(Throwable failure) {
+    return cause(failure) instanceof IllegalArgumentException no
+        && (no.getMessage().contains("is not known to this build")
+            || no.getMessage().contains(Journal.NEEDS_UPGRADE));
+  }
+
+  /** Replaces a refusal that is due to an older build with a default. */
+  public static <R> CompletionStage<R> orIfOlder(CompletionStage<R> reply, R otherwise) {
+    return reply.exceptionallyCompose(
+        it ->
+            isOlderBuild(it)
+                ? CompletableFuture.completedStage(otherwise)
+                : CompletableFuture.failedStage(it));
+  }
+}

@@ -1,0 +1,473 @@
+package dev.troupe.clusterjournal.protocol;
+
+import dev.troupe.consensus.state.CborRecords;
+import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apiguardian.api.API;
+
+/**
+ * The commands, queries and replies of a group. They are stored in logs and backups, so the names
+ * of records and fields must not change.
+ */
+@API(status = API.Status.INTERNAL)
+public final class Journal {
+
+  public static final CborRecords CODEC = new CborRecords(Journal.class, Split.class, Admin.class);
+
+  /** Begins the reason of a refusal that another member would not repeat. */
+  public static final String DAMAGED = "this replica is damaged";
+
+  /** The reason of a refusal because the group's feature level is too low. */
+  public static final String NEEDS_UPGRADE = "not all members of the group support this change yet";
+
+  /** The reason of a refusal because the consumer was evicted. */
+  public static final String EVICTED = "the consumer was evicted";
+
+  /** The fencing token of an id that was never claimed. */
+  public static final long NO_WRITER = 0;
+
+  private Journal() {}
+
+  /** Returns the error for a wrong setting of {@code groups}. */
+  public static String otherGroupCount(int has, int count) {
+    return "this journal has used troupe.cluster-journal.groups = %d, not %d, so events would not be found. Set the highest number that it has used. To have fewer groups, restore a backup into a new cluster (JournalBackup)"
+        .formatted(has, count);
+  }
+
+  /**
+   * One log entry: a batch of independent changes.
+   *
+   * @param all each an encoded {@link Change}
+   */
+  public record Changes(List<byte[]> all) {}
+
+  /**
+   * @param all in the order of the changes
+   */
+  public record Answers(List<byte[]> all) {}
+
+  /** A request that only the group with these slices can serve. */
+  public interface OfSlices {
+    Slices slices();
+  }
+
+  public interface OfId extends OfSlices {
+    String id();
+
+    @Override
+    default Slices slices() {
+      return Slices.of(id());
+    }
+  }
+
+  /** A command, applied once it is committed. */
+  public sealed interface Change
+      permits Claim,
+          Append,
+          DeleteEvents,
+          SavePart,
+          SaveChunk,
+          DeleteSnapshots,
+          SaveState,
+          Pass,
+          SetConsumer,
+          Restoration,
+          Split.Step,
+          Admin.Operation {}
+
+  /**
+   * Makes this writer the only one for the id.
+   *
+   * @param writer the fencing token: any number but 0, new for each recovery
+   * @param groups the initial number of groups, by which the sender routed this
+   */
+  public record Claim(String id, long writer, int groups) implements Change, OfId {}
+
+  /**
+   * @param number the sequence number
+   * @param tags indexed on write, and left empty in replies
+   */
+  public record Event(long number, List<String> tags, byte[] bytes) {
+
+    /** Returns an upper bound of its encoded size. */
+    public int maxEncodedBytes() {
+      return 40 + bytes.length + maxBytes(tags);
+    }
+  }
+
+  /** Returns an upper bound of the encoded size of these strings. */
+  public static int maxBytes(List<String> texts) {
+    int bytes = 0;
+    for (String text : texts) {
+      bytes += 5 + 3 * text.length();
+    }
+    return bytes;
+  }
+
+  /**
+   * Appends events atomically.
+   *
+   * @param writer the token of the latest claim, or 0 if the id was never claimed
+   */
+  public record Append(String id, long writer, List<Event> events) implements Change, OfId {}
+
+  /** Deletes the events up to and including this sequence number. */
+  public record DeleteEvents(String id, long writer, long upTo) implements Change, OfId {}
+
+  /**
+   * Saves one part of a snapshot. The snapshot becomes visible with its last part.
+   *
+   * @param part counted from 0
+   * @param parts the total number of parts
+   */
+  public record SavePart(
+      String id, long writer, Snapshot snapshot, int part, int parts, byte[] bytes)
+      implements Change, OfId {}
+
+  /**
+   * Identifies a chunk of a {@link ChunkedValue} within its persistence id.
+   *
+   * @param number the sequence number of the event, or the revision of the state
+   * @param index counted from 0
+   */
+  public record ChunkId(boolean ofState, long number, long upload, int index) {}
+
+  /** Saves a chunk of a large event or state. Requires feature level 2. */
+  public record SaveChunk(String id, long writer, ChunkId chunk, byte[] bytes)
+      implements Change, OfId {}
+
+  public record DeleteSnapshots(String id, long writer, Range range) implements Change, OfId {}
+
+  /**
+   * @param at the timestamp, in epoch milliseconds
+   */
+  public record Snapshot(long number, long at) {}
+
+  /** Selects snapshots by sequence number and timestamp. All bounds are inclusive. */
+  public record Range(long from, long to, long earliest, long latest) {
+
+    public static final Range ANY = new Range(0, Long.MAX_VALUE, Long.MIN_VALUE, Long.MAX_VALUE);
+
+    public Range upTo(long number) {
+      return new Range(from, Math.min(to, number), earliest, latest);
+    }
+
+    public boolean has(Snapshot snapshot) {
+      return snapshot.number() >= from
+          && snapshot.number() <= to
+          && snapshot.at() >= earliest
+          && snapshot.at() <= latest;
+    }
+  }
+
+  /**
+   * Replaces or deletes a durable state.
+   *
+   * @param revision the stored revision plus 1
+   * @param write unique to this write, so that a retry is recognised
+   * @param groups as in {@link Claim}
+   */
+  public record SaveState(
+      String id, long revision, long write, List<String> tags, byte[] bytes, int groups)
+      implements Change, OfId {
+
+    /** A deletion is a timestamp and a zero byte; see {@code ClusterDurableStateStore}. */
+    public boolean deletes() {
+      return bytes.length == Long.BYTES + 1 && bytes[Long.BYTES] == 0;
+    }
+  }
+
+  /**
+   * Makes all later writes get a higher position, because a consumer has read this far in another
+   * group.
+   */
+  public record Pass(long position) implements Change {
+
+    /** Changes nothing: every position is higher. */
+    public static final Pass NO_OP = new Pass(1);
+
+    /**
+     * Changes nothing either, but makes every member take a snapshot. The reply is its log index,
+     * as {@link Highest}.
+     */
+    public static final Pass CHECKPOINT = new Pass(0);
+  }
+
+  /**
+   * Sets a consumer's offset in the group that has these slices. Requires feature level 1.
+   *
+   * @param position empty removes the consumer
+   */
+  public record SetConsumer(String name, Optional<Long> position, Slices slices)
+      implements Change, OfSlices {}
+
+  public record ConsumerOffset(String name, long position) {
+
+    /** The position of an evicted consumer: it has passed every event. */
+    public static final long EVICTED = Long.MAX_VALUE;
+  }
+
+  /** As {@code Consumers} stores it. */
+  public record ConsumerList(List<ConsumerOffset> all) {}
+
+  /** A step of restoring a backup. */
+  public sealed interface Restoration extends Change {}
+
+  /** Starts a restore into an empty group, which rejects other writes until it ends. */
+  public record BeginRestore(long backup) implements Restoration {}
+
+  /** Restores an entity or a part of one. It has no effect after the restore has ended. */
+  public record Restore(long backup, Entity entity) implements Restoration {}
+
+  /**
+   * Ends a restore.
+   *
+   * @param position all later writes get a higher one
+   */
+  public record EndRestore(long backup, long position) implements Restoration {}
+
+  /** A query. */
+  public sealed interface Question
+      permits ReadEvents,
+          FindSnapshot,
+          ReadPart,
+          ReadChunk,
+          ReadState,
+          ReadHighest,
+          ReadGroups,
+          ReadEntities,
+          ReadRestore,
+          ReadOrder,
+          ReadFiles,
+          Split.Look,
+          Admin.Inquiry {}
+
+  /** Reads a page of events: at least one, if there is any. */
+  public record ReadEvents(String id, long from, long to) implements Question, OfId {}
+
+  /** Finds the newest snapshot in the range. */
+  public record FindSnapshot(String id, Range range) implements Question, OfId {}
+
+  public record ReadPart(String id, Snapshot snapshot, int part) implements Question, OfId {}
+
+  public record ReadChunk(String id, ChunkId chunk) implements Question, OfId {}
+
+  public record ReadState(String id) implements Question, OfId {}
+
+  /** Reads the highest sequence number that the id ever had. */
+  public record ReadHighest(String id) implements Question, OfId {}
+
+  /** Asks one member for the {@link Files} of its newest snapshot. */
+  public record ReadFiles() implements Question {}
+
+  /** Reads the initial number of groups. */
+  public record ReadGroups() implements Question {}
+
+  /**
+   * Reads a page of entities in key order, starting with this id.
+   *
+   * @param after the first id's events are read after this sequence number
+   * @param only the slices to read; empty for all
+   */
+  public record ReadEntities(String id, long after, Optional<Slices> only)
+      implements Question, OfSlices {
+
+    /** Nothing of the first id was read yet, not even its state. */
+    public static final long NOTHING = -1;
+
+    public static final ReadEntities FIRST = new ReadEntities("", NOTHING);
+
+    public ReadEntities(String id, long after) {
+      this(id, after, Optional.empty());
+    }
+
+    public ReadEntities in(Slices slices) {
+      return new ReadEntities(id, after, Optional.of(slices));
+    }
+
+    @Override
+    public Slices slices() {
+      return only.orElse(Slices.ALL);
+    }
+  }
+
+  /** Asks whether this backup may be restored into the group. */
+  public record ReadRestore(long backup) implements Question {}
+
+  /** The indexes by position. */
+  public enum Kind {
+    /** New persistence ids. */
+    IDS('i'),
+    EVENTS('e'),
+    /** New ids of durable states. */
+    STATE_IDS('j'),
+    /** The latest revision of each durable state. Earlier ones are removed. */
+    STATES('s');
+
+    private final byte letter;
+
+    Kind(char letter) {
+      this.letter = (byte) letter;
+    }
+
+    /** Returns the letter in the keys of this index. */
+    public byte letter() {
+      return letter;
+    }
+  }
+
+  /** Reads a page of the {@code Order} after a position. */
+  public record ReadOrder(Kind kind, long after, Wanted wanted) implements Question, OfSlices {
+    @Override
+    public Slices slices() {
+      return new Slices(wanted.from(), wanted.to());
+    }
+  }
+
+  /**
+   * A filter for the {@code Order}.
+   *
+   * @param tag empty matches everything, tagged or not
+   * @param type the entity type; empty matches all
+   * @param from the first slice
+   * @param to the last slice
+   */
+  public record Wanted(Optional<String> tag, Optional<String> type, int from, int to) {
+
+    public static final Wanted ALL =
+        new Wanted(Optional.empty(), Optional.empty(), 0, Slices.COUNT - 1);
+
+    public static Wanted tagged(String tag) {
+      return new Wanted(Optional.of(tag), Optional.empty(), ALL.from(), ALL.to());
+    }
+
+    public static Wanted slices(String type, int from, int to) {
+      if (from < 0 || from > to || to > ALL.to()) {
+        throw new IllegalArgumentException(
+            "invalid slice range %d to %d: slices go from 0 to %d, and sliceRanges(n) divides them into n ranges"
+                .formatted(from, to, ALL.to()));
+      }
+      return new Wanted(Optional.empty(), Optional.of(type), from, to);
+    }
+
+    public Wanted in(Slices slices) {
+      return new Wanted(tag, type, slices.from(), slices.to());
+    }
+
+    public boolean has(String id, List<String> tags) {
+      int slice = Slices.slice(id);
+      return slice >= from
+          && slice <= to
+          && (tag.isEmpty() || tags.contains(tag.get()))
+          && (type.isEmpty() || type.get().equals(type(id)));
+    }
+
+    /** Returns the part of the id before the first separator, or "" if it has none. */
+    public static String type(String id) {
+      return id.substring(0, Math.max(0, id.indexOf(PersistenceId.DefaultSeparator())));
+    }
+  }
+
+  // Replies
+
+  /**
+   * @param highest the highest sequence number that the id ever had
+   * @param newest its newest snapshot; null from an older leader
+   * @param index the log index of the claim, after which no earlier writer changes the id; 0 from
+   *     an older leader
+   */
+  public record Claimed(long highest, Found newest, long index) {}
+
+  public record Done() {}
+
+  /** Not applied, because another writer has claimed the id since. */
+  public record Fenced() {}
+
+  /** Not applied, and a retry would not be either. */
+  public record Refused(String why) {}
+
+  /**
+   * @param isLast whether no requested events follow these
+   */
+  public record Page(List<Event> events, boolean isLast) {}
+
+  public record Highest(long number) {}
+
+  /**
+   * @param count 0 if the group has not recorded it yet
+   */
+  public record GroupsBegun(int count) {}
+
+  /**
+   * @param next the query for the next page, if there is one
+   */
+  public record Entities(List<Entity> all, Optional<ReadEntities> next) {}
+
+  /**
+   * The data of a persistence id, or a part of it.
+   *
+   * @param highest the highest sequence number that it ever had
+   * @param deletedTo events up to and including this one are deleted
+   * @param newest its newest snapshot; set only in the last part
+   */
+  public record Entity(
+      String id,
+      long highest,
+      long deletedTo,
+      List<Placed> events,
+      Optional<PlacedState> state,
+      Found newest) {}
+
+  /**
+   * @param position in the order of the journal
+   */
+  public record Placed(long position, Event event) {}
+
+  public record PlacedState(long position, long revision, List<String> tags, byte[] bytes) {}
+
+  /** The backup may be restored, or has been. */
+  public record Restorable(boolean hasEnded) {}
+
+  public record State(long revision, byte[] bytes) {
+
+    /** The state of an id that never had one. */
+    public static final State NONE = new State(0, new byte[0]);
+  }
+
+  /**
+   * @param bytes the event or state; empty for an id
+   */
+  public record Ordered(long position, String id, long number, byte[] bytes) {}
+
+  /**
+   * @param seenTo every match up to this position has been returned
+   * @param newest all later writes get a higher position
+   */
+  public record OrderedPage(List<Ordered> found, long seenTo, long newest) {}
+
+  /**
+   * @param parts 0 if there is no snapshot
+   */
+  public record Found(Snapshot snapshot, int parts) {
+
+    public static final Found NONE = new Found(new Snapshot(0, 0), 0);
+  }
+
+  public record Part(byte[] bytes) {}
+
+  /** The content of a Raft snapshot: the names of the table files, newest first. */
+  public record Files(List<String> names) {}
+
+  // Records of a backup file
+
+  /**
+   * @param backup the backup's unique number
+   */
+  public record BackupBegun(long backup) {}
+
+  /**
+   * @param position no event or state in the backup has a higher one
+   */
+  public record BackupEnded(long position) {}
+}

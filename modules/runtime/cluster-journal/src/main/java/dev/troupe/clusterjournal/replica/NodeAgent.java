@@ -1,0 +1,169 @@
+package dev.troupe.clusterjournal.replica;
+
+import dev.troupe.clusterjournal.protocol.Admin.Layout;
+import dev.troupe.core.Wire;
+import dev.troupe.core.node.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.receptionist.Receptionist;
+import org.apache.pekko.actor.typed.receptionist.ServiceKey;
+import org.apiguardian.api.API;
+
+/**
+ * Represents this node to the others, whether or not their settings list it. It reports the groups
+ * that its disk knows, collects their reports into the {@link Placement}, and runs the compactions
+ * that they request.
+ */
+@API(status = API.Status.INTERNAL)
+public final class NodeAgent {
+
+  private static final ServiceKey<Message> KEY =
+      ServiceKey.create(Message.class, "cluster-journal-agents");
+
+  private static final Duration TICK = Duration.ofSeconds(1);
+
+  /** A discovered agent may have crashed, so an unlisted one delays a bootstrap only this long. */
+  private static final int TICKS_TO_REPORT = 3;
+
+  private static final int TICKS_PER_WARNING = 30;
+
+  public sealed interface Message {}
+
+  /** What one local replica knows. A node reports nothing until all of them have sent this. */
+  public record Local(int group, Layout layout) implements Message {}
+
+  public record Report(String node, ActorRef<Message> agent, Layout layout, boolean wantsReply)
+      implements Message, Wire {}
+
+  /** Starts a {@link LocalCompaction}, or asks for the progress of the one with this number. */
+  public record Compact(long request, List<Integer> groups, ActorRef<Progress> replyTo)
+      implements Message, Wire {}
+
+  /**
+   * @param failure if present, the next {@link Compact} starts again
+   */
+  public record Progress(boolean isDone, Optional<String> failure) implements Wire {}
+
+  private record Discovered(Set<ActorRef<Message>> agents) implements Message {}
+
+  private record Tick() implements Message {}
+
+  private final ActorContext<Message> context;
+  private final NodeId self;
+  private final Placement placement;
+  private final LocalCompaction compaction;
+  private final List<Integer> hosted;
+  private final Set<Integer> starting;
+  private final SortedMap<String, ActorRef<Message>> reported = new TreeMap<>();
+
+  /** The discovered agents, each with the tick at which it was discovered. */
+  private final SortedMap<ActorRef<Message>, Long> discovered = new TreeMap<>();
+
+  private Layout own = Layout.NONE;
+  private Layout all = Layout.NONE;
+  private long ticks;
+
+  /**
+   * @param hosted the groups of which this node runs a member
+   */
+  public static Behavior<Message> create(
+      NodeId self, List<Integer> hosted, Placement placement, LocalCompaction compaction) {
+    return Behaviors.setup(
+        context ->
+            Behaviors.withTimers(
+                timers -> {
+                  timers.startTimerWithFixedDelay(new Tick(), TICK);
+                  var listings =
+                      context.messageAdapter(
+                          Receptionist.Listing.class,
+                          it -> new Discovered(it.getAllServiceInstances(KEY)));
+                  context.getSystem().receptionist().tell(Receptionist.subscribe(KEY, listings));
+                  var agent = new NodeAgent(context, self, hosted, placement, compaction);
+                  return Behaviors.receiveMessage(agent::receive);
+                }));
+  }
+
+  private NodeAgent(
+      ActorContext<Message> context,
+      NodeId self,
+      List<Integer> hosted,
+      Placement placement,
+      LocalCompaction compaction) {
+    this.context = context;
+    this.self = self;
+    this.hosted = hosted;
+    this.starting = new TreeSet<>(hosted);
+    this.placement = placement;
+    this.compaction = compaction;
+  }
+
+  private Behavior<Message> receive(Message message) {
+    switch (message) {
+      case Local(int group, var layout) -> {
+        own = own.with(layout);
+        all = all.with(own);
+        if (starting.remove(group)) {
+          discovered.keySet().forEach(agent -> report(agent, true));
+        }
+      }
+      case Report it -> {
+        all = all.with(it.layout());
+        reported.put(it.node(), it.agent());
+        if (it.wantsReply()) {
+          report(it.agent(), false);
+        }
+      }
+      case Discovered(var agents) -> discovered(new TreeSet<>(agents));
+      case Compact it -> it.replyTo().tell(compaction.poll(it.request(), it.groups()));
+      case Tick tick -> tick();
+    }
+    boolean isComplete =
+        discovered.entrySet().stream()
+            .allMatch(
+                it ->
+                    reported.containsValue(it.getKey()) || ticks - it.getValue() > TICKS_TO_REPORT);
+    placement.update(new Placement.View(all, new TreeMap<>(reported), isComplete));
+    return Behaviors.same();
+  }
+
+  private void report(ActorRef<Message> to, boolean wantsReply) {
+    if (starting.isEmpty()) {
+      to.tell(new Report(self.name(), context.getSelf(), own, wantsReply));
+    }
+  }
+
+  private void discovered(SortedSet<ActorRef<Message>> agents) {
+    if (!agents.contains(context.getSelf())) { // at first, or dropped before this node had joined
+      context.getSystem().receptionist().tell(Receptionist.register(KEY, context.getSelf()));
+    }
+    discovered.keySet().retainAll(agents);
+    agents.removeAll(discovered.keySet());
+    for (ActorRef<Message> agent : agents) {
+      discovered.put(agent, ticks);
+      report(agent, true);
+    }
+  }
+
+  /** Reports can be lost, and one that a group is new must be recent. */
+  private void tick() {
+    boolean isRefreshDue = ++ticks % TICKS_PER_WARNING == 0;
+    var unknown = hosted.stream().filter(group -> all.voters(group).isEmpty()).toList();
+    discovered.keySet().stream()
+        .filter(agent -> isRefreshDue || !unknown.isEmpty() || !reported.containsValue(agent))
+        .forEach(agent -> report(agent, true));
+    if (isRefreshDue) {
+      unknown.forEach(
+          group -> placement.bootstrapObstacle(group).ifPresent(context.getLog()::warn));
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package dev.troupe.clusterjournal.replica;
+
+import dev.troupe.clusterjournal.protocol.Admin.Layout;
+import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
+import dev.troupe.core.node.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apiguardian.api.API;
+
+/**
+ * What this node knows about where the groups are. The settings only say where a new group starts.
+ * A group is new if no node knows it: bootstrapping it a second time would make its actors recover
+ * empty. {@link NodeAgent} keeps this up to date. Thread-safe.
+ */
+@API(status = API.Status.INTERNAL)
+public final class Placement {
+
+  /**
+   * @param layout everything that any node has reported since this node started
+   * @param agents the nodes that have reported
+   * @param isComplete whether all nodes that were discovered have had time to report
+   */
+  public record View(
+      Layout layout, SortedMap<String, ActorRef<NodeAgent.Message>> agents, boolean isComplete) {}
+
+  private final ClusterJournalSettings settings;
+  private volatile View view = new View(Layout.NONE, new TreeMap<>(), false);
+
+  public Placement(ClusterJournalSettings settings) {
+    this.settings = settings;
+  }
+
+  void update(View next) {
+    view = next;
+  }
+
+  public List<NodeId> voters(int group) {
+    return view.layout().voters(group).orElse(List.of()).stream().map(NodeId::new).toList();
+  }
+
+  public Optional<ActorRef<NodeAgent.Message>> agent(String node) {
+    return Optional.ofNullable(view.agents().get(node));
+  }
+
+  /** Returns why this group must not be bootstrapped now, and what to do. */
+  public Optional<String> bootstrapObstacle(int group) {
+    View now = view;
+    String name = ClusterJournalSettings.group(group);
+    Optional<List<String>> voters = now.layout().voters(group);
+    if (voters.isPresent()) {
+      return Optional.of(
+          "%s has its replicas on %s, and is never started again empty. Run a majority of them with their original troupe.cluster-journal.node and folders, and list them in troupe.cluster-journal.nodes"
+              .formatted(
+                  name, voters.get().isEmpty() ? "the nodes that held it before" : voters.get()));
+    }
+    var silent =
+        settings.nodes().stream().filter(it -> !now.agents().containsKey(it.name())).toList();
+    if (!silent.isEmpty() || !now.isComplete()) {
+      return Optional.of(
+          "%s cannot start until %s have confirmed that it is new. Start them, with this version of Troupe"
+              .formatted(name, silent.isEmpty() ? "all nodes" : silent));
+    }
+    if (settings.journalId() != 0 && settings.journalId() != now.layout().journal()) {
+      return Optional.of(
+          "%s is not started, because no node has the journal with troupe.cluster-journal.journal-id = %d. Check the folders and node names, or set journal-id = 0 to start a new, empty journal"
+              .formatted(name, settings.journalId()));
+    }
+    return Optional.empty();
+  }
+}

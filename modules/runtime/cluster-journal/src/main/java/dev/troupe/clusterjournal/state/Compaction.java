@@ -1,0 +1,89 @@
+package dev.troupe.clusterjournal.state;
+
+import dev.troupe.clusterjournal.protocol.Journal.ConsumerOffset;
+import dev.troupe.clusterjournal.protocol.Journal.Kind;
+import dev.troupe.clusterjournal.protocol.Slices;
+import dev.troupe.clusterjournal.state.EntityKeys.Head;
+import dev.troupe.clusterjournal.state.EntityKeys.StoredEvent;
+import dev.troupe.log.lsm.LsmTree.Survivors;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.function.Consumer;
+
+/**
+ * Decides which entries survive a full compaction. Deleting events writes no tombstones; this class
+ * drops them, with their entries in the {@link Order}, and the slices that were moved to other
+ * groups. It relies on the order of keys: group metadata, then each id's head and events, then the
+ * order.
+ */
+final class Compaction implements Survivors {
+
+  /** The set of surviving events takes at most 16 MiB. Positions wrap around in it. */
+  private static final int MAX_BITS = 1 << 27;
+
+  /** A warning names the slowest consumer once this many bytes are kept only for consumers. */
+  static final long WARN_AT_HELD_BYTES = 64 << 20;
+
+  private final Consumer<String> warnings;
+  private final BitSet events = new BitSet();
+  private int bits = MAX_BITS;
+  private byte[] head = {};
+  private long deletedTo;
+  private ConsumerOffset slowest = new ConsumerOffset("", Long.MAX_VALUE);
+  private long heldBytes;
+  private boolean wasRestored;
+  private final BitSet given = new BitSet();
+  private final ChunkCollector chunks = new ChunkCollector();
+
+  Compaction(Consumer<String> warnings) {
+    this.warnings = warnings;
+  }
+
+  @Override
+  public boolean keeps(byte[] key, byte[] value) {
+    if (!given.isEmpty() && given.get(Parcels.slice(key))) {
+      return false;
+    }
+    if (Order.isOf(Kind.EVENTS, key)) {
+      return events.get(bit(Order.position(key)));
+    }
+    if (Arrays.equals(key, Shares.KEY)) {
+      Shares.standing(value)
+          .given()
+          .forEach(it -> given.set(it.slices().from(), it.slices().to() + 1));
+    } else if (Arrays.equals(key, Consumers.KEY)) {
+      slowest = Consumers.slowest(value).orElse(slowest);
+    } else if (Arrays.equals(key, Restoring.KEY)) {
+      wasRestored = true;
+    } else if (Order.isCount(key) && events.isEmpty()) {
+      // Vary the modulus, so that an entry kept by a collision is dropped the next time.
+      bits -= (int) (ByteBuffer.wrap(value).getLong() % (1 << 16));
+    } else if (EntityKeys.isHead(key)) {
+      head = key;
+      deletedTo = Head.of(value).deletedTo();
+    } else if (EntityKeys.isEvent(key)) {
+      if (EntityKeys.isDeletedEvent(key, head, deletedTo)) {
+        if (StoredEvent.position(value) <= slowest.position()) {
+          return false;
+        }
+        held(value.length);
+      }
+      events.set(bit(StoredEvent.position(value)));
+    }
+    return chunks.keeps(key, value);
+  }
+
+  private void held(int bytes) {
+    if (heldBytes < WARN_AT_HELD_BYTES && (heldBytes += bytes) >= WARN_AT_HELD_BYTES) {
+      warnings.accept(
+          "more than %d MiB of deleted events are kept for consumer '%s', which is at offset %d. If it is gone, remove it with ClusterJournalMaintenance.evict"
+              .formatted(WARN_AT_HELD_BYTES >> 20, slowest.name(), slowest.position()));
+    }
+  }
+
+  /** A restored group may have events of several groups, which differ only in their slices. */
+  private int bit(long position) {
+    return (int) ((wasRestored ? position : position / Slices.COUNT) % bits);
+  }
+}

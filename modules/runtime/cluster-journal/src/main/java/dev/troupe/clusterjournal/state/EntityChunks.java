@@ -1,0 +1,66 @@
+package dev.troupe.clusterjournal.state;
+
+import dev.troupe.clusterjournal.protocol.ChunkedValue;
+import dev.troupe.clusterjournal.protocol.Journal.ChunkId;
+import dev.troupe.clusterjournal.protocol.Journal.Done;
+import dev.troupe.clusterjournal.protocol.Journal.Fenced;
+import dev.troupe.clusterjournal.protocol.Journal.Part;
+import dev.troupe.clusterjournal.protocol.Journal.ReadChunk;
+import dev.troupe.clusterjournal.protocol.Journal.SaveChunk;
+import dev.troupe.clusterjournal.state.EntityKeys.StoredEvent;
+import dev.troupe.log.lsm.LsmTree;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * Stores the chunks of each {@link ChunkedValue} in its group's tree. {@link ChunkCollector}
+ * removes them.
+ */
+final class EntityChunks {
+
+  private final LsmTree tree;
+  private final EntityEvents events;
+  private final EntityStates states;
+
+  EntityChunks(LsmTree tree, EntityEvents events, EntityStates states) {
+    this.tree = tree;
+    this.events = events;
+    this.states = states;
+  }
+
+  /** Stores a chunk, unless the write that it belongs to would be rejected. Idempotent. */
+  Object save(SaveChunk change, boolean isRestoring) throws IOException {
+    var keys = new EntityKeys(change.id());
+    ChunkId chunk = change.chunk();
+    if (!isRestoring && chunk.ofState()) {
+      long revision = states.read(change.id()).revision();
+      if (chunk.number() != revision + 1) {
+        return EntityStates.conflict(change.id(), chunk.number(), revision);
+      }
+    } else if (!isRestoring && events.head(keys).writer() != change.writer()) {
+      return new Fenced();
+    }
+    tree.put(keys.chunk(chunk), change.bytes());
+    return new Done();
+  }
+
+  /** Returns a chunk, or no bytes if it was collected after its value was deleted or replaced. */
+  Part read(ReadChunk query) throws IOException {
+    var keys = new EntityKeys(query.id());
+    Optional<byte[]> found = tree.get(keys.chunk(query.chunk()));
+    if (found.isEmpty() && isInUse(query, keys)) {
+      throw new IllegalStateException(
+          "%s of %s is missing: restore a backup".formatted(query.chunk(), query.id()));
+    }
+    return new Part(found.orElse(new byte[0]));
+  }
+
+  private boolean isInUse(ReadChunk query, EntityKeys keys) throws IOException {
+    ChunkId chunk = query.chunk();
+    Optional<byte[]> value =
+        chunk.ofState()
+            ? Optional.of(states.read(query.id()).bytes())
+            : tree.get(keys.event(chunk.number())).map(it -> StoredEvent.of(it).bytes());
+    return value.flatMap(ChunkedValue::of).filter(it -> it.upload() == chunk.upload()).isPresent();
+  }
+}

@@ -1,0 +1,409 @@
+package dev.troupe.clusterjournal.state;
+
+import dev.troupe.clusterjournal.protocol.Admin;
+import dev.troupe.clusterjournal.protocol.Admin.Catalog;
+import dev.troupe.clusterjournal.protocol.Admin.Erase;
+import dev.troupe.clusterjournal.protocol.Admin.Layout;
+import dev.troupe.clusterjournal.protocol.Admin.PlanErasure;
+import dev.troupe.clusterjournal.protocol.Admin.ReadCatalog;
+import dev.troupe.clusterjournal.protocol.Admin.Register;
+import dev.troupe.clusterjournal.protocol.Admin.RestoreGaps;
+import dev.troupe.clusterjournal.protocol.Admin.StartAfter;
+import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.Answers;
+import dev.troupe.clusterjournal.protocol.Journal.Append;
+import dev.troupe.clusterjournal.protocol.Journal.Change;
+import dev.troupe.clusterjournal.protocol.Journal.Changes;
+import dev.troupe.clusterjournal.protocol.Journal.Claim;
+import dev.troupe.clusterjournal.protocol.Journal.Claimed;
+import dev.troupe.clusterjournal.protocol.Journal.DeleteEvents;
+import dev.troupe.clusterjournal.protocol.Journal.DeleteSnapshots;
+import dev.troupe.clusterjournal.protocol.Journal.Done;
+import dev.troupe.clusterjournal.protocol.Journal.Event;
+import dev.troupe.clusterjournal.protocol.Journal.Fenced;
+import dev.troupe.clusterjournal.protocol.Journal.Files;
+import dev.troupe.clusterjournal.protocol.Journal.FindSnapshot;
+import dev.troupe.clusterjournal.protocol.Journal.GroupsBegun;
+import dev.troupe.clusterjournal.protocol.Journal.Highest;
+import dev.troupe.clusterjournal.protocol.Journal.Kind;
+import dev.troupe.clusterjournal.protocol.Journal.OfSlices;
+import dev.troupe.clusterjournal.protocol.Journal.Pass;
+import dev.troupe.clusterjournal.protocol.Journal.Question;
+import dev.troupe.clusterjournal.protocol.Journal.Range;
+import dev.troupe.clusterjournal.protocol.Journal.ReadChunk;
+import dev.troupe.clusterjournal.protocol.Journal.ReadEntities;
+import dev.troupe.clusterjournal.protocol.Journal.ReadEvents;
+import dev.troupe.clusterjournal.protocol.Journal.ReadFiles;
+import dev.troupe.clusterjournal.protocol.Journal.ReadGroups;
+import dev.troupe.clusterjournal.protocol.Journal.ReadHighest;
+import dev.troupe.clusterjournal.protocol.Journal.ReadOrder;
+import dev.troupe.clusterjournal.protocol.Journal.ReadPart;
+import dev.troupe.clusterjournal.protocol.Journal.ReadRestore;
+import dev.troupe.clusterjournal.protocol.Journal.ReadState;
+import dev.troupe.clusterjournal.protocol.Journal.Refused;
+import dev.troupe.clusterjournal.protocol.Journal.Restoration;
+import dev.troupe.clusterjournal.protocol.Journal.SaveChunk;
+import dev.troupe.clusterjournal.protocol.Journal.SavePart;
+import dev.troupe.clusterjournal.protocol.Journal.SaveState;
+import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
+import dev.troupe.clusterjournal.protocol.Split;
+import dev.troupe.clusterjournal.state.EntityKeys.Head;
+import dev.troupe.clusterjournal.state.EntityKeys.StoredEvent;
+import dev.troupe.consensus.replicatedlog.FeatureLevel;
+import dev.troupe.consensus.replicatedlog.StateMachine;
+import dev.troupe.consensus.replicatedlog.StateMachine.SnapshotWriter;
+import dev.troupe.log.lsm.LsmTree;
+import dev.troupe.log.storage.Storage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/**
+ * The state machine of a group: the claims, events, snapshots and states of its persistence ids, in
+ * an LSM tree on this member's disk. {@link GroupFiles} handles its Raft snapshots.
+ */
+@API(status = API.Status.INTERNAL)
+public final class JournalMachine implements StateMachine {
+
+  /** A table file ends with the entry that reaches this size. */
+  public static final long MAX_FILE_BYTES = 64 << 20;
+
+  private final LsmTree tree;
+  private final Order order;
+  private final EntityEvents events;
+  private final EntitySnapshots snapshots;
+  private final EntityStates states;
+  private final EntityChunks chunks;
+  private final EntityCopies copies;
+  private final Consumers consumers;
+  private final Shares shares;
+  private final Restoring restoring;
+  private final StoredLayout layout;
+  private final Erasure erasure;
+  private final GroupFiles.Helper helper;
+  private final GroupFiles files;
+  private final Duration spareLag;
+  private long applied;
+  private int featureLevel = FeatureLevel.INITIAL;
+
+  public JournalMachine(Storage storage, GroupFiles.Helper helper, Duration spareLag) {
+
+    this.tree = new LsmTree(storage, () -> new Compaction(helper::warn), EntityKeys::family);
+    this.order = new Order(tree);
+    this.events = new EntityEvents(tree);
+    this.snapshots = new EntitySnapshots(tree);
+    this.states = new EntityStates(tree, order);
+    this.chunks = new EntityChunks(tree, events, states);
+    this.copies = new EntityCopies(tree, order, events, snapshots, states);
+    this.consumers = new Consumers(tree);
+    this.layout = new StoredLayout(tree);
+    this.erasure = new Erasure(tree, order, events, states);
+    this.helper = helper;
+    this.shares = new Shares(tree, order, () -> applied);
+    this.restoring = new Restoring(tree, order, copies, shares);
+    this.files = new GroupFiles(storage, tree, helper);
+    this.spareLag = spareLag;
+  }
+
+  public GroupFiles files() {
+    return files;
+  }
+
+  /** Returns the journal's layout as far as this member has applied its log. Any thread. */
+  public Layout layout() {
+    return layout.layout();
+  }
+
+  /** Closes the files. No other thread may still use them. */
+  public void close() throws IOException {
+    tree.close();
+  }
+
+  @Override
+  public Duration spareLag() {
+    return spareLag;
+  }
+
+  @Override
+  public void featureLevelIs(int level) {
+    featureLevel = level;
+    order.indexIds(level >= FeatureLevel.LEVEL_2);
+    tree.limitFileSize(level >= FeatureLevel.LEVEL_2 ? MAX_FILE_BYTES : Long.MAX_VALUE);
+  }
+
+  @Override
+  public boolean allowsBootstrap() {
+    return helper.allowsBootstrap();
+  }
+
+  @Override
+  public Optional<String> fault(byte[] command, int level) {
+    try {
+      for (byte[] encoded : ((Changes) Journal.CODEC.message(command)).all()) {
+        Object change = Journal.CODEC.message(encoded);
+        if (!(change instanceof Change)) {
+          return Optional.of(change.getClass().getSimpleName() + " is not a change");
+        }
+        if (change instanceof SetConsumer && level < FeatureLevel.LEVEL_1
+            || (change instanceof Admin.Operation || change instanceof SaveChunk)
+                && level < FeatureLevel.LEVEL_2) {
+          return Optional.of(Journal.NEEDS_UPGRADE);
+        }
+      }
+
+      return Optional.empty();
+    } catch (RuntimeException e) {
+      return Optional.of(e.getMessage());
+    }
+  }
+
+  @Override
+  public byte[] apply(long index, byte[] command) {
+    applied = index;
+    if (files.contains(index)) {
+      // Nobody awaits the reply: this member's own proposals come after all committed entries.
+      return new byte[0];
+    }
+    try {
+      var answers = new ArrayList<byte[]>();
+      for (byte[] change : ((Changes) Journal.CODEC.message(command)).all()) {
+        answers.add(Journal.CODEC.bytes(apply((Change) Journal.CODEC.message(change))));
+      }
+      return Journal.CODEC.bytes(new Answers(answers));
+    } catch (IOException e) {
+      throw files.failure(e);
+    }
+  }
+
+  private Object apply(Change change) throws IOException {
+    if (change.equals(Pass.CHECKPOINT)) {
+      order.pass(0); // rewrites a key, so that the snapshot has a file that reaches this entry
+      files.requestSnapshot();
+      return new Highest(applied);
+    }
+    if (change instanceof DeleteEvents
+        || change instanceof DeleteSnapshots
+        || change instanceof SaveState
+        || change instanceof SetConsumer
+        || change instanceof Erase
+        || change instanceof Split.End) {
+      files.garbageAt(applied);
+    }
+    Optional<Object> obstacle = elsewhere(change);
+    if (obstacle.isEmpty()) {
+      obstacle = restoring.obstacle(change).map(Object.class::cast);
+    }
+    if (obstacle.isPresent()) {
+      return obstacle.get();
+    }
+    return switch (change) {
+      case Claim claim -> claim(claim);
+      case Append append -> append(append);
+      case DeleteEvents(var id, long writer, long upTo) -> {
+        var keys = new EntityKeys(id);
+        Head head = events.head(keys);
+        if (head.writer() != writer) {
+          yield new Fenced();
+        }
+        long deletedTo = Math.max(head.deletedTo(), Math.min(upTo, head.highest()));
+        tree.put(keys.head(), new Head(head.highest(), deletedTo, writer).bytes());
+        yield new Done();
+      }
+      case SaveState state -> {
+        Optional<Refused> other = layout.begin(state.groups());
+        yield other.isPresent() ? other.get() : states.save(state, featureLevel);
+      }
+      case Pass(long position) -> {
+        order.pass(position);
+        yield new Done();
+      }
+      case SaveChunk chunk -> chunks.save(chunk, restoring.isInProgress());
+      case SavePart part -> {
+        var keys = new EntityKeys(part.id());
+        if (events.head(keys).writer() != part.writer() && !restoring.isInProgress()) {
+          yield new Fenced();
+        }
+        snapshots.save(keys, part);
+        yield new Done();
+      }
+      case DeleteSnapshots(var id, long writer, var range) -> {
+        var keys = new EntityKeys(id);
+        if (events.head(keys).writer() != writer) {
+          yield new Fenced();
+        }
+        snapshots.delete(keys, range);
+        yield new Done();
+      }
+      case SetConsumer it -> consumers.apply(it);
+      case Restoration part -> restoring.apply(part);
+      case Split.Expect first -> {
+        Optional<Refused> other = layout.begin(first.groups());
+        yield other.isPresent() ? other.get() : shares.apply(first);
+      }
+      case Split.Step step -> shares.apply(step);
+      case Admin.Operation operation -> administer(operation);
+    };
+  }
+
+  private Object administer(Admin.Operation operation) throws IOException {
+    return switch (operation) {
+      case Register it -> layout.apply(it);
+      case StartAfter(var gap) -> {
+        if (layout.initialGroups() == 0 && order.isEmpty()) {
+          order.gaps(List.of(gap));
+        }
+        yield new Done();
+      }
+      case RestoreGaps it -> restoring.apply(it);
+      // The new group may already have deleted events that a compaction has dropped here.
+      case Erase it when shares.isGiving(it.slices()) ->
+          new Refused(it.id() + " is moving to a new group: erase it when the split has completed");
+      case Erase it -> erasure.apply(it);
+    };
+  }
+
+  /** Returns the redirection, if this group does not serve the request's slices. */
+  private Optional<Object> elsewhere(Object asked) {
+    return asked instanceof OfSlices it ? shares.obstacle(it.slices()) : Optional.empty();
+  }
+
+  private Object claim(Claim claim) throws IOException {
+    Optional<Refused> other = layout.begin(claim.groups());
+    if (other.isPresent()) {
+      return other.get();
+    }
+    var keys = new EntityKeys(claim.id());
+    Head head = events.head(keys);
+    tree.put(keys.head(), new Head(head.highest(), head.deletedTo(), claim.writer()).bytes());
+    return new Claimed(head.highest(), snapshots.newest(keys, Range.ANY), applied);
+  }
+
+  private Object append(Append append) throws IOException {
+    var keys = new EntityKeys(append.id());
+    Head head = events.head(keys);
+    if (head.writer() != append.writer()) {
+      return new Fenced();
+    }
+    Event first = append.events().getFirst();
+    if (first.number() <= head.highest()) {
+      Optional<byte[]> there = tree.get(keys.event(first.number()));
+      return there.isPresent() // a retry after a lost reply
+              && Arrays.equals(StoredEvent.of(there.get()).bytes(), first.bytes())
+          ? new Done()
+          : new Refused(
+              "%s already has a different event %d".formatted(append.id(), first.number()));
+    }
+    if (head.highest() == 0) {
+      order.list(Kind.IDS, append.id());
+    }
+    for (Event event : append.events()) {
+      long position = order.next(append.id());
+      tree.put(keys.event(event.number()), new StoredEvent(position, event.bytes()).stored());
+      order.put(Kind.EVENTS, position, append.id(), event.number(), event.tags());
+    }
+    long highest = append.events().getLast().number();
+    tree.put(keys.head(), new Head(highest, head.deletedTo(), head.writer()).bytes());
+    return new Done();
+  }
+
+  @Override
+  public byte[] query(byte[] query) {
+    try {
+      return Journal.CODEC.bytes(answer((Question) Journal.CODEC.message(query)));
+    } catch (IOException e) {
+      throw files.failure(e);
+    }
+  }
+
+  private Object answer(Question question) throws IOException {
+    if (restoring.isInProgress()
+        && !(question instanceof ReadGroups
+            || question instanceof ReadRestore
+            || question instanceof ReadFiles
+            || question instanceof ReadCatalog
+            || question instanceof Split.Look)) {
+      throw new IllegalStateException(Restoring.IN_PROGRESS);
+    }
+    Optional<Object> obstacle = elsewhere(question);
+    if (obstacle.isPresent()) {
+      return obstacle.get();
+    }
+    return switch (question) {
+      case Split.Look it -> shares.answer(it);
+      case ReadFiles any -> new Files(files.offer());
+      case ReadGroups any -> new GroupsBegun(layout.initialGroups());
+      case ReadCatalog any -> new Catalog(layout(), order.gaps(), consumers.all());
+      case PlanErasure it -> erasure.plan(it);
+      case ReadEntities it -> copies.read(it, consumers.releasedTo());
+      case ReadRestore(long backup) -> restoring.look(backup);
+      case ReadState(var id) -> states.read(id);
+      case ReadHighest(var id) -> new Highest(events.head(new EntityKeys(id)).highest());
+      case ReadOrder it -> order.read(it, content(it.kind()));
+      case ReadChunk it -> chunks.read(it);
+      case ReadEvents it -> events.read(it);
+      case FindSnapshot(var id, var range) -> snapshots.newest(new EntityKeys(id), range);
+      case ReadPart(var id, var snapshot, int part) ->
+          snapshots.part(new EntityKeys(id), snapshot, part);
+    };
+  }
+
+  private Order.Content content(Kind kind) throws IOException {
+    return switch (kind) {
+      case IDS, STATE_IDS -> (id, number, position) -> Optional.of(new byte[0]);
+      case STATES -> (id, number, position) -> Optional.of(states.read(id).bytes());
+      case EVENTS -> {
+        long releasedTo = consumers.releasedTo();
+        yield (id, number, position) -> events.find(id, number, position, releasedTo);
+      }
+    };
+  }
+
+  // Raft snapshots
+
+  @Override
+  public byte[] snapshot() {
+    throw new UnsupportedOperationException("it is written by beginSnapshot");
+  }
+
+  @Override
+  public boolean wantsSnapshot() {
+    return files.wantsSnapshot(applied);
+  }
+
+  @Override
+  public SnapshotWriter beginSnapshot() {
+    return files.beginSnapshot(applied);
+  }
+
+  @Override
+  public void snapshotSaved() {
+    try {
+      files.snapshotSaved();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public boolean isReadyFor(InputStream snapshot) throws IOException {
+    return files.isReadyFor(snapshot.readAllBytes());
+  }
+
+  @Override
+  public void restore(byte[] snapshot) {
+    restoring.forget();
+    try {
+      applied = files.restore(snapshot);
+      shares.reload();
+      layout.reload();
+    } catch (IOException e) {
+      throw files.failure(e);
+    }
+  }
+}
