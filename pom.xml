@@ -40,7 +40,6 @@
     <module>modules/demos/scenarios</module>
     <module>modules/testing/mutants</module>
     <module>modules/cli</module>
-    <module>modules/testing/benchmarks</module>
   </modules>
 
   <properties>
@@ -72,6 +71,7 @@
     <jmh.version>1.37</jmh.version>
     <!-- scripts/test sets these for its tiers. -->
     <tests.excluded>known-failure</tests.excluded>
+    <tests.forks>2</tests.forks>
     <tests.unit.skip>${skipTests}</tests.unit.skip>
     <tests.cluster.skip>${skipTests}</tests.cluster.skip>
     <skipTests>false</skipTests>
@@ -80,7 +80,7 @@
       Several test JVMs share a small machine and live for a minute or two. In that time the optimizing compiler
       costs more than it saves.
     -->
-    <test.jvm>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dtroupe.simulation.checks=all -Dtroupe.simulation.reuse-mappers=true -Djava.util.concurrent.ForkJoinPool.common.parallelism=2</test.jvm>
+    <test.jvm>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dtroupe.simulation.checks=all -Dtroupe.simulation.reuse=true -Djava.util.concurrent.ForkJoinPool.common.parallelism=2</test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -425,7 +425,7 @@
               <configuration>
                 <skipTests>${tests.unit.skip}</skipTests>
                 <excludedGroups>cluster | ${tests.excluded}</excludedGroups>
-                <forkCount>2</forkCount>
+                <forkCount>${tests.forks}</forkCount>
               </configuration>
             </execution>
             <execution>
@@ -596,6 +596,13 @@
       <properties>
         <tests.excluded>cluster</tests.excluded>
       </properties>
+    </profile>
+    <profile>
+      <!-- For scripts/benchmark, and for the benchmarks' own tests. -->
+      <id>benchmarks</id>
+      <modules>
+        <module>modules/testing/benchmarks</module>
+      </modules>
     </profile>
     <profile>
       <!-- Other people's logs, to be measured beside ours (scripts/benchmark log); nobody else needs to fetch them. -->

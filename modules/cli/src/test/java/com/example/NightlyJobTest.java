@@ -3,6 +3,7 @@ package com.example;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ class NightlyJobTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void whenANodeIsGoneTheJobGoesOnElsewhereWithAHigherToken() throws Exception {
     try (var nodes = new ThreeNodes(data, OnOneNode::create)) {

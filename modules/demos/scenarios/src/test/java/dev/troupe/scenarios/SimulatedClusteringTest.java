@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pekko's own cluster, on simulated nodes that do what scripts say. */
@@ -21,6 +22,7 @@ class SimulatedClusteringTest {
   private final Stage stage = SimulatedStage.fast();
 
   /** Hence the resolver's fixed quorum: this is why Pekko's default is not used here. */
+  @Tag("slow")
   @Test
   void withKeepMajorityBothSidesGoOnWhenANodeIsBackRightBeforeTheCut() {
     var script = Scripts.named("split-resolver", ScriptsTest.FOLDER);

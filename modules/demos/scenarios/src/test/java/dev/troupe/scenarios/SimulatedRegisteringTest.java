@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.reports.html.RunVerdict;
 import dev.troupe.scenarios.stage.SimulatedStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The replicated log in the simulation, with serialized messages as in production. */
 class SimulatedRegisteringTest {
 
+  @Tag("slow")
   @Test
   void snapshotsAreInstalledAndLeadersReplacedAndNothingIsLost() {
     var script = Scripts.named("torn-cluster", ScriptsTest.FOLDER);

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +53,7 @@ class SimulatedZombieLeaderTest {
         .isNotEqualTo(json.get("twin").get("trace").asText());
   }
 
+  @Tag("slow")
   @Test
   void seedGivesTheSameTraceAgainAndAnotherSeedAnother() {
     var first = ScenarioRunner.judge(JobRegistry.swarmed(script, 7), stage, 7);
@@ -61,6 +63,7 @@ class SimulatedZombieLeaderTest {
     assertThat(other.pattern().trace()).isNotEqualTo(first.pattern().trace());
   }
 
+  @Tag("slow")
   @Test
   void watchingARunDoesNotChangeIt() {
     var watched = ScenarioRunner.play(script, stage, 3, folder, "again", line -> {});

@@ -31,6 +31,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.coordination.lease.javadsl.LeaseProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The client actors recover from failures of the application and of the network. */
@@ -210,6 +211,7 @@ class RecoveryTest {
     return lease;
   }
 
+  @Tag("slow")
   @Test
   void pekkoLeaseUsesTheHeartbeatTimeoutIfItIsSet() {
     Map<String, Long> ttls =

@@ -48,6 +48,7 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -107,6 +108,7 @@ class BackupSourceTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void backupHasAConsistentStateOfEachActor() throws Exception {
     for (int seed = 1; seed <= 40; seed++) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CutLogsTest {
@@ -11,6 +12,7 @@ class CutLogsTest {
   private static final int GROUPS = 2;
 
   /** Raft logs are truncated once their entries are in table files. */
+  @Tag("slow")
   @Test
   void nodeKeepsTwoSnapshotsOfEachLog() throws IOException {
     var carts = new Carts();

@@ -20,12 +20,14 @@ import java.util.stream.LongStream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.junit.jupiter.api.Tag;
 
 /** The number of groups is raised node by node, under faults, while sharded carts are filled. */
 class GrowthTest {
 
   private final Carts carts = new Carts();
 
+  @Tag("slow")
   @SimulationTest(seeds = 2)
   void cartsAndTheirReaderContinueWhileOneGroupSplitsIntoFour(long seed) {
     var world = carts.keepingEvents().world(seed, 3).config("troupe.cluster-journal.groups = 1");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LaggingMemberTest {
@@ -11,6 +12,7 @@ class LaggingMemberTest {
   private final Carts carts = new Carts();
 
   /** The entries that it lacks were compacted, and afterwards the majority depends on it. */
+  @Tag("slow")
   @Test
   void nodeThatWasDownForLongCatchesUpAndFormsAMajority() {
     var world = carts.world(1, 3).onExit((node, why) -> node.restart());

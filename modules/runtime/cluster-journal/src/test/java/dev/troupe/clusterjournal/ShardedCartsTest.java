@@ -6,6 +6,7 @@ import dev.troupe.simulation.Fault;
 import dev.troupe.simulation.Nemesis;
 import dev.troupe.simulation.junit.SimulationTest;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Cluster Sharding without a database. */
@@ -24,6 +25,7 @@ class ShardedCartsTest {
   }
 
   /** On three nodes, of which each has all groups, and on five, in turn. */
+  @Tag("slow")
   @SimulationTest(seeds = 3)
   void noAcknowledgedItemIsLost(long seed) {
     var world = carts.world(seed, seed % 2 == 0 ? 3 : 5).onExit((node, why) -> node.restart());

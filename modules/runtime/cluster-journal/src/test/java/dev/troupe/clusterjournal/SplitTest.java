@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -148,6 +149,7 @@ class SplitTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void writersAndReadersNoticeNothing() throws IOException {
     for (int seed = 1; seed <= Integer.getInteger("troupe.seeds", 40); seed++) {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ class MutantRunnerTest {
     assertThat(Files.readString(results.folder().resolve("log"))).contains("AssertionFailedError");
   }
 
+  @Tag("slow")
   @Test
   void sweepNamesTheCheckAndTheSeedAndHoldsWithoutTheMutant() {
     Mutant mutant =

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -18,6 +19,7 @@ class OtherJvmTest {
 
   private static final List<Long> SEEDS = List.of(3L, 4L);
 
+  @Tag("slow")
   @Test
   void anotherCollectorCompilerAndIdentityHashGiveTheSameTrace() throws Exception {
     Process other = fork();

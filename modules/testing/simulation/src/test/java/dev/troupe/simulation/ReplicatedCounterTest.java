@@ -6,6 +6,7 @@ import dev.troupe.simulation.junit.SimulationTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
@@ -44,6 +45,7 @@ class ReplicatedCounterTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void theSameSeedHasTheSameHashTwiceInOneJvm() {
     List<String> once = new ArrayList<>();
@@ -63,6 +65,7 @@ class ReplicatedCounterTest {
     run(seed, Counter.Answers.WHEN_PERSISTED, null);
   }
 
+  @Tag("slow")
   @Test
   void counterThatRepliesFirstIsCaught() {
     List<SimulationFailure> caught =

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ShrinkerTest {
@@ -33,6 +34,7 @@ class ShrinkerTest {
     return JobRegistry.swarmed(script.withFaults(List.of()), seed);
   }
 
+  @Tag("slow")
   @Test
   void dozenFaultsBecomeTheOneThatMatters() {
     Trial trial = PlantedBug.trial(stage);
@@ -67,6 +69,7 @@ class ShrinkerTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void passingRunIsNotShrunk() {
     assertThat(Shrinker.shrink(script, 1, Trial.ofPattern(stage), 10, line -> {})).isEmpty();

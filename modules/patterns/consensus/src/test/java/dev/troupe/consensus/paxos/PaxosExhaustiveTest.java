@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -83,11 +84,13 @@ class PaxosExhaustiveTest {
   /** The rounds that each node may begin. */
   private int[] mostRounds;
 
+  @Tag("slow")
   @Test
   void noOrderOfEventsChoosesTwoValuesWhenTheLowerProposerTriesAgain() {
     choosesOne(2, 1);
   }
 
+  @Tag("slow")
   @Test
   void noOrderOfEventsChoosesTwoValuesWhenTheHigherProposerTriesAgain() {
     choosesOne(1, 2);

@@ -7,6 +7,7 @@ import dev.troupe.core.node.NodeId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Agreement and validity after each event, whatever happens; an answer when it stops happening. */
@@ -27,6 +28,7 @@ class PaxosSafetyTest {
     return IntStream.rangeClosed(1, n).mapToObj(i -> new NodeId("n" + i)).toList();
   }
 
+  @Tag("slow")
   @Test
   void atMostOneValueIsChosenUnderAllFaults() {
     int chosen = 0;

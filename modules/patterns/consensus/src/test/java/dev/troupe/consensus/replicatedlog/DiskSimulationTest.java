@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,7 @@ class DiskSimulationTest {
   }
 
   /** At every write: of an event, of a snapshot, between the two, while the log is deleted. */
+  @Tag("slow")
   @Test
   void aCrashAtAnyWriteLosesNothingThatWasAcknowledged() {
     int snapshots = 0;
@@ -142,6 +144,7 @@ class DiskSimulationTest {
   }
 
   /** Also between the deletion of events and that of snapshots. */
+  @Tag("slow")
   @Test
   void aCrashAtAnyWriteLeavesASnapshotToFallBackFrom() throws IOException {
     int rotten = 0;

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -198,6 +199,7 @@ class DriftSimulationTest {
   }
 
   /** However slow the clock of the leader that a follower asks. */
+  @Tag("slow")
   @Test
   void linearizableReadDependsOnNoClock() {
     var seen = sweep(Reader.FOLLOWER_BESIDE_THE_LEADER, 0.3);
@@ -205,6 +207,7 @@ class DriftSimulationTest {
     assertThat(seen.stale).isZero();
   }
 
+  @Tag("slow")
   @Test
   void followerWithinTheDriftBoundKeepsTheStalenessBound() {
     var seen = sweep(Reader.FOLLOWER, ALLOWED);
@@ -212,6 +215,7 @@ class DriftSimulationTest {
     assertThat(seen.stale).isZero();
   }
 
+  @Tag("slow")
   @Test
   void followerBeyondTheDriftBoundExceedsTheStalenessBound() {
     assertThat(sweep(Reader.FOLLOWER, 0.3).stale).isPositive();

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 
 /**
@@ -135,6 +136,7 @@ class GroupSimulationTest {
     assertThat(verdict.verdict()).as("%s %s", verdict, verdict.evidence()).isEqualTo(Verdict.HOLDS);
   }
 
+  @Tag("slow")
   @SimulationTest(
       seeds = 5,
       mustReach = {"crash", "pause", "kill", "leader-elected", "log-compacted"})
@@ -142,6 +144,7 @@ class GroupSimulationTest {
     run(seed, Nemesis.chaos().every(Duration.ofSeconds(3)).until(CHAOS));
   }
 
+  @Tag("slow")
   @SimulationTest(
       seeds = 4,
       mustReach = {"crash", "snapshot-installed"})

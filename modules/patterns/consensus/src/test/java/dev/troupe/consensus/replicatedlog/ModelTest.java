@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The minds alone, over thousands of seeds: figure 3 after every step, sessions, reads. */
@@ -75,6 +76,7 @@ class ModelTest {
   }
 
   /** From a majority to few that commit, and back, while voters change and everything fails. */
+  @Tag("slow")
   @Test
   void invariantsHoldWhileRulesChange() {
     var reached =
@@ -93,6 +95,7 @@ class ModelTest {
   }
 
   /** n1 and either n2 or n3 are enough; without n1 it takes all the others but one. */
+  @Tag("slow")
   @Test
   void invariantsHoldWhileWeightedVotersChange() {
     var weighted =
@@ -105,6 +108,7 @@ class ModelTest {
   }
 
   /** Two commit: of five voters four elect, of three two. */
+  @Tag("slow")
   @Test
   void invariantsHoldWhileVotersOfAFlexibleQuorumChange() {
     var flexible =

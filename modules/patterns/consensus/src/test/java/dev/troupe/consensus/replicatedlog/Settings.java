@@ -1,16 +1,19 @@
 package dev.troupe.consensus.replicatedlog;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 
 /** The default settings with overrides. */
 final class Settings {
+
+  private static final Config DEFAULTS = ConfigFactory.load();
 
   private Settings() {}
 
   static ReplicatedLogSettings of(String overrides) {
     return ReplicatedLogSettings.from(
         ConfigFactory.parseString("troupe.replicated-log { " + overrides + " }")
-            .withFallback(ConfigFactory.load()),
+            .withFallback(DEFAULTS),
         "test");
   }
 

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -73,6 +74,7 @@ class EmergentTest {
     }
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 10, mustReach = "emergent-leader")
   void aLeaderThatStartsAgainDoesNotTakeTheLeadBack(long seed) {
     var cluster = new Cluster("contacts = [n1, n2, n3], join-timeout = 3s");

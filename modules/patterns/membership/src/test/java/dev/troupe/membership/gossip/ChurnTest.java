@@ -6,6 +6,7 @@ import dev.troupe.core.node.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Fifty member states that join, leave, crash, restart and are partitioned, over lossy links. */
@@ -96,6 +97,7 @@ class ChurnTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void viewsConvergeAfterRandomFaults() {
     int restarts = 0;

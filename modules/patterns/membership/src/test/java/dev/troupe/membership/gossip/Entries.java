@@ -1,5 +1,6 @@
 package dev.troupe.membership.gossip;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.node.NodeId;
 import java.util.ArrayList;
@@ -8,6 +9,8 @@ import java.util.random.RandomGenerator;
 
 /** Entries, views and settings for the tests of this package. */
 final class Entries {
+
+  private static final Config DEFAULTS = ConfigFactory.load();
 
   private Entries() {}
 
@@ -51,7 +54,6 @@ final class Entries {
    */
   static GossipSettings settings(String overrides) {
     return GossipSettings.from(
-        ConfigFactory.parseString("troupe.gossip { " + overrides + " }")
-            .withFallback(ConfigFactory.load()));
+        ConfigFactory.parseString("troupe.gossip { " + overrides + " }").withFallback(DEFAULTS));
   }
 }

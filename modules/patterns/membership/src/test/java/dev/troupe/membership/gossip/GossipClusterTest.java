@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -29,6 +30,7 @@ class GossipClusterTest {
 
   private final Cluster cluster = new Cluster(CONTACTS);
 
+  @Tag("slow")
   @SimulationTest(
       seeds = 8,
       mustReach = {"crash", "kill", "pause", "partition", "left", "member-failed", "refuted"})

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -83,6 +84,7 @@ class PoisonTest {
     return node -> Rings.perNode(node, HONEST + 1);
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 1, mustReach = "gossip-refused")
   void maliciousMembersForgeriesAreRejected(long seed) {
     try (var simulation = start(seed, each(), each().apply(LIAR), HONEST_FOR)) {
@@ -140,11 +142,13 @@ class PoisonTest {
     unheard(seed, node -> Rings.shared("a", "a"), KeyRing.NONE);
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 1, mustReach = "gossip-refused")
   void aStrangerGetsNothingIntoAClusterOfMembersThatSign(long seed) {
     unheard(seed, node -> Rings.perNode(node, HONEST), each().apply(LIAR));
   }
 
+  @Tag("slow")
   @Test
   void signaturesAreTheSameInEachRun() {
     List<String> hashes = new ArrayList<>();

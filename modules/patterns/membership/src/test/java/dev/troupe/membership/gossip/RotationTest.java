@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -31,6 +32,7 @@ class RotationTest {
     return node -> Rings.shared(use, accepted);
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 2)
   void perNodeKeysRotateWithoutFailuresOrLostUpdates(long seed) {
     change(

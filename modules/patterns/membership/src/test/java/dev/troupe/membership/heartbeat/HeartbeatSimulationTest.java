@@ -14,6 +14,7 @@ import dev.troupe.simulation.network.LinkSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the actors in the simulation, with pauses, crashes, slow links and partitions. */
@@ -254,6 +255,7 @@ class HeartbeatSimulationTest {
     assertThat(peak(TWENTY.jitter())).isLessThan(10);
   }
 
+  @Tag("slow")
   @Test
   void fiveNodesPassAnHourAtTheDefaultProfileWithoutAFalseVerdict() {
     try (var watchers = Watchers.of(1, FIVE)) {

@@ -1,5 +1,6 @@
 package dev.troupe.replication.hints;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeContext;
@@ -36,6 +37,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Nodes n1 to n5 with stores, hints and heartbeats. */
 public final class Cluster implements AutoCloseable {
+
+  private static final Config DEFAULTS = ConfigFactory.load();
 
   public final StoreSettings settings = Settings.store("partitions = 4, timeout = 1s");
   public final Simulation sim;
@@ -93,7 +96,7 @@ public final class Cluster implements AutoCloseable {
         HeartbeatSettings.from(
             ConfigFactory.parseString(
                     "troupe.heartbeat { nodes = [n1, n2, n3, n4, n5], profile = fast }")
-                .withFallback(ConfigFactory.load())
+                .withFallback(DEFAULTS)
                 .resolve());
     return Behaviors.<Object>setup(
         context -> {

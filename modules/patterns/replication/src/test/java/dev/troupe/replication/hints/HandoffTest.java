@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Hinted handoff on simulated nodes: a replica is unavailable, and others store the writes that it
@@ -146,6 +147,7 @@ class HandoffTest {
   }
 
   /** All hints are on disk, and the coordinator then crashes repeatedly during a slow replay. */
+  @Tag("slow")
   @SimulationTest(seeds = 4, mustReach = "hints-replayed")
   void replayResumesWithItsPageAfterACrash(long seed) {
     try (var cluster = Cluster.of(seed, FAST + ", bytes-per-second = 4000")) {

@@ -10,12 +10,14 @@ import dev.troupe.simulation.Nemesis;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.junit.SimulationTest;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 
 /** The store's guarantees hold with late, duplicate and old hints among random writes. */
 class HintsSimulationTest {
 
   private static final Duration CHAOS = Duration.ofSeconds(20);
 
+  @Tag("slow")
   @SimulationTest(
       seeds = 8,
       mustReach = {"hints-replayed", "crash", "pause"})

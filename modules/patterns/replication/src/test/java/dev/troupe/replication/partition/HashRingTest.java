@@ -7,6 +7,7 @@ import dev.troupe.core.node.NodeId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HashRingTest {
@@ -50,6 +51,7 @@ class HashRingTest {
     assertThat(keys.get(small)).isBetween(KEYS * 20 / 100, KEYS * 30 / 100);
   }
 
+  @Tag("slow")
   @Test
   void replicasAreOnDistinctNodes() {
     for (int i = 0; i < 1000; i++) {

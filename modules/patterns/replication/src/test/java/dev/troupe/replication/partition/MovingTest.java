@@ -37,6 +37,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 
 /** Nodes join and leave while clients read and write. */
 class MovingTest {
@@ -136,6 +137,7 @@ class MovingTest {
   }
 
   /** Faults hit nodes that copy, that are copied from, or that have just adopted an epoch. */
+  @Tag("slow")
   @SimulationTest(
       seeds = 5,
       also = 44,
@@ -192,6 +194,7 @@ class MovingTest {
   }
 
   /** No client reads or writes these keys, so only copying can bring them. */
+  @Tag("slow")
   @SimulationTest(seeds = 2)
   void rejoiningNodeCopiesBeforeServingReads(long seed) {
     try (var sim = start(seed)) {
@@ -217,6 +220,7 @@ class MovingTest {
     }
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 5)
   void joinsAndLeaveLoseNoWrite(long seed) {
     try (var sim = start(seed)) {

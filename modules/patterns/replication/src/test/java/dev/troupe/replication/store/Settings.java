@@ -1,9 +1,12 @@
 package dev.troupe.replication.store;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 
 /** Settings for tests. */
 public final class Settings {
+
+  private static final Config DEFAULTS = ConfigFactory.load();
 
   private Settings() {}
 
@@ -12,6 +15,6 @@ public final class Settings {
     return StoreSettings.from(
         ConfigFactory.parseString(
                 "troupe.store { nodes = [n1, n2, n3, n4, n5]\n " + overrides + " }")
-            .withFallback(ConfigFactory.load()));
+            .withFallback(DEFAULTS));
   }
 }

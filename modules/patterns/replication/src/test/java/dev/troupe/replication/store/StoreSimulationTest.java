@@ -15,6 +15,7 @@ import dev.troupe.time.version.VersionVector;
 import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The store on simulated nodes, journals and disks, under crashes, pauses and partitions. */
@@ -49,6 +50,7 @@ class StoreSimulationTest {
    * Crashes one node at each step between a put and its reply: the coordinator, the replica that
    * assigns the dot, or another replica.
    */
+  @Tag("slow")
   @Test
   void aCrashAtAnyStepOfAPutLeavesItWholeOrNotAtAll() {
     String key = "cart";

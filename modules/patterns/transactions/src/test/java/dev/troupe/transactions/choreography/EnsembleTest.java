@@ -7,6 +7,7 @@ import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.Service;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ class EnsembleTest {
     };
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"", "reserve", "charge", "book", "ship"})
   void refusalOfAnyActionCompensatesTheOthers(String refused) {
@@ -83,6 +85,7 @@ class EnsembleTest {
     }
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"sagas", "payments"})
   void participantReactsOnceAfterACrashAtAnyPoint(String node) {

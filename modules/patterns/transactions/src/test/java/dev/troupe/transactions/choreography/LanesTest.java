@@ -16,6 +16,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.apache.pekko.persistence.journal.Tagged;
 import org.apache.pekko.persistence.journal.WriteEventAdapter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Lanes of events: one is undeliverable, or the events were persisted before there were lanes. */
@@ -27,6 +28,7 @@ class LanesTest {
     return new DomainEvent(ChoreographedShop.id(order), "", null, "", 0, 0, 0).lane();
   }
 
+  @Tag("slow")
   @Test
   void undeliverableSagaBlocksOnlyItsLane() {
     UnaryOperator<Sink> deaf =
@@ -80,6 +82,7 @@ class LanesTest {
   }
 
   /** While the owner was down, the participants have finished these sagas and evicted them. */
+  @Tag("slow")
   @Test
   void eventsFromBeforeLanesAreDeliveredAndAppliedOnce() {
     String adapter =

@@ -3,6 +3,7 @@ package dev.troupe.transactions.cqrs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sales and a rebuild, with a crash before each commit. */
@@ -18,6 +19,7 @@ class ViewCrashTest {
     tills.sell("bob", 7);
   }
 
+  @Tag("slow")
   @Test
   void eventIsAppliedOnceAfterACrashAtAnyCommit() throws Exception {
     int crash = 0;

@@ -8,6 +8,7 @@ import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.transactions.saga.Saga;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A node returns under its name with an empty disk, or with an older copy of it. */
 class LostDiskTest {
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"orchestrator, orchestrator", "owner, owner", "owner, stock"})
   void newSagasNeitherReuseKeysNorAreTakenForDuplicates(String sagas, String victim) {

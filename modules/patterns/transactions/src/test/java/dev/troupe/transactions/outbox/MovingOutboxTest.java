@@ -21,6 +21,7 @@ import org.apache.pekko.persistence.typed.internal.JournalFailureException;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.junit.jupiter.api.Tag;
 
 /** An outbox fails over from a lost node when all nodes share a journal. */
 class MovingOutboxTest {
@@ -108,6 +109,7 @@ class MovingOutboxTest {
         });
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 2)
   void outboxFailsOverWithoutLosingMessages(long seed) {
     var sim =

@@ -6,6 +6,7 @@ import dev.troupe.core.trace.TraceEvent;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +62,7 @@ class OutboxCrashTest {
     }
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"shop", "world"})
   void eventIsAppliedOnceAfterACrashAtAnySend(String node) {
@@ -76,6 +78,7 @@ class OutboxCrashTest {
     assertThat(n).isGreaterThan(3 * 4);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"shop, 8", "world, 4"})
   void eventIsAppliedOnceAfterACrashAtAnyWrite(String node, int least) {

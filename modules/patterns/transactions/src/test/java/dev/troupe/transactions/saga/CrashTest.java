@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -136,18 +137,21 @@ class CrashTest {
     return Script.all();
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("scripts")
   void aCrashAfterAnyEventOfTheOrchestrator(Script script) {
     assertThat(at(script, "sagas", At.EVENT)).hasSizeGreaterThanOrEqualTo(5);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("scripts")
   void aCrashAtAnyWriteOfTheOrchestrator(Script script) {
     assertThat(at(script, "sagas", At.WRITE)).hasSizeGreaterThanOrEqualTo(8);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("scripts")
   void aCrashOfAnyServiceAfterAnyEventAndAtAnyWrite(Script script) {
@@ -158,11 +162,13 @@ class CrashTest {
     assertThat(crashPoints).isGreaterThanOrEqualTo(4);
   }
 
+  @Tag("slow")
   @Test
   void twoCrashesAfterAnyTwoEventsWhenAllGoesWell() {
     assertThat(pairs(Script.HAPPY)).isGreaterThan(100);
   }
 
+  @Tag("slow")
   @Test
   void twoCrashesAfterAnyTwoEventsDuringCompensation() {
     assertThat(pairs(Script.NO_PARCEL)).isGreaterThan(100);

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.internal.JournalFailureException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sagas fail over from a lost node when all nodes share a journal. */
@@ -88,6 +89,7 @@ class MovingSagasTest {
     sim.node(places.get("sagas")).crash();
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 3)
   void sagasFailOverWithoutRepeatingSteps(long seed) {
     try (var sim = world(seed, "troupe.cluster-journal")) {
@@ -104,6 +106,7 @@ class MovingSagasTest {
   }
 
   /** Shows why failover needs the cluster journal. */
+  @Tag("slow")
   @Test
   void failoverLosesSagasWithoutASharedJournal() {
     try (var sim = world(1, "troupe.journal")) {

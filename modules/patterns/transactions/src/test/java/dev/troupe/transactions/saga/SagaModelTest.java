@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,6 +24,7 @@ class SagaModelTest {
 
   private static final int SEEDS = 2_000;
 
+  @Tag("slow")
   @Test
   void invariantsHoldForAnyReplies() {
     var ends = new TreeSet<SagaStatus>();

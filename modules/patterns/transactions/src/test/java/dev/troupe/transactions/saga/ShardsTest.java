@@ -24,6 +24,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -148,6 +149,7 @@ class ShardsTest {
         .toList();
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 5)
   void sagaRunsOnceWhenTheNumberOfShardsChanges(long seed) {
     try (var sim = world(seed)) {
@@ -158,6 +160,7 @@ class ShardsTest {
     }
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 5)
   void sagaRunsOnceWhileOwnersAdoptANewListInAnyOrder(long seed) {
     try (var sim = world(seed)) {
@@ -172,6 +175,7 @@ class ShardsTest {
     }
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 5)
   void startIsAnsweredWhileSomeOwnersLackTheNewList(long seed) {
     try (var sim = world(seed, "ab")) {

@@ -8,12 +8,14 @@ import dev.troupe.simulation.junit.SimulationTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 
 /** Under all kinds of fault, each transfer is applied once on both sides, or not at all. */
 class BankChaosTest {
 
   private static final List<String> OWNERS = List.of("ada", "bob", "eve");
 
+  @Tag("slow")
   @SimulationTest(
       seeds = 12,
       mustReach = {"crash", "unknown", "transaction-in-doubt", "done", "not done"})

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.core.trace.TraceEvent;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,7 @@ class BankCrashTest {
     }
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"n1, 3", "n2, 3", "n3, 3", "n4, 3"})
   void moneyIsConservedAfterACrashAtAnyTraceEvent(String node, int least) {
@@ -78,6 +80,7 @@ class BankCrashTest {
     assertThat(n).isGreaterThan(least);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"n1, 3", "n2, 3", "n3, 3"})
   void moneyIsConservedAfterACrashAtAnyWrite(String node, int least) {

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,6 +74,7 @@ class ManyTransfersTest {
   /**
    * However many commit between two ticks; otherwise the group's state would grow without bound.
    */
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void allCommitsAreAcknowledgedAndExpire(int featureLevel) {

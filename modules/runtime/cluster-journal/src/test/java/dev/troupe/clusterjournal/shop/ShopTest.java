@@ -23,6 +23,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.typed.internal.JournalFailureException;
 import org.apache.pekko.stream.javadsl.Sink;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A shop with the parts of Pekko's shopping cart sample, on three nodes and no database. */
@@ -37,6 +38,7 @@ class ShopTest {
   private final Customers customers = new Customers();
   private int turn;
 
+  @Tag("slow")
   @SimulationTest(
       seeds = 2,
       mustReach = {"kill", "pause", "ended"})

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,12 +32,14 @@ class CrashingJournalTest {
   /** The journal's content after the batch that ends at this offset. */
   private record State(StoreModel model, long end) {}
 
+  @Tag("slow")
   @Test
   void aCrashAtAnyOperationLosesNothingAcknowledgedAndBringsNothingDeletedBack()
       throws IOException {
     crashAtEveryOperation(ALWAYS, 300);
   }
 
+  @Tag("slow")
   @Test
   void withoutFsyncACrashAtAnyOperationLeavesTheStateAfterSomeBatch() throws IOException {
     crashAtEveryOperation(NEVER, 200);
@@ -67,6 +70,7 @@ class CrashingJournalTest {
     }
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void manyCrashesInARowLoseNothing(boolean always) throws IOException {

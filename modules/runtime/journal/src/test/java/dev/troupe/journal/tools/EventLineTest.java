@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class EventLineTest {
@@ -51,6 +52,7 @@ class EventLineTest {
         : new EventLine.Event(id, number, event(random), random.nextBoolean());
   }
 
+  @Tag("slow")
   @Test
   void everyEventSurvivesTheRoundTrip() throws IOException {
     for (int seed = 0; seed < 5_000; seed++) {
@@ -68,6 +70,7 @@ class EventLineTest {
   }
 
   /** Recombines fragments of valid lines; each is accepted, or rejected with a clear message. */
+  @Tag("slow")
   @Test
   void noInputBreaksTheParser() {
     int accepted = 0;

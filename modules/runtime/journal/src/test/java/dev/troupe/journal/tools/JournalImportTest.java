@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -195,6 +196,7 @@ class JournalImportTest {
     assertRefused(begun + line("b", 1, ""), "line 2: event 1 of a is atomic with the next one");
   }
 
+  @Tag("slow")
   @Test
   void importIntoAnExistingJournalIsAtomic() throws IOException {
     Path target = folder.resolve("new");
@@ -242,6 +244,7 @@ class JournalImportTest {
   }
 
   /** As a crash could leave it while the files of a new journal are moved up. */
+  @Tag("slow")
   @Test
   void partlyImportedJournalDoesNotOpen() throws IOException {
     Path target = folder.resolve("new");

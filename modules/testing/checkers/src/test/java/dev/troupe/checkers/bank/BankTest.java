@@ -17,6 +17,7 @@ import dev.troupe.checkers.history.Operation.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BankTest {
@@ -90,6 +91,7 @@ class BankTest {
         .hasMessageContaining("the balance of 'read' must be a whole number but is 0.5");
   }
 
+  @Tag("slow")
   @Test
   void agreesWithItsDefinition() {
     Variations.agree(new Bank(false), SEEDS, BankTest::history, h -> definition(h, false));

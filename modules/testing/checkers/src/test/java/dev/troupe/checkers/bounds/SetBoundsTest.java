@@ -17,6 +17,7 @@ import dev.troupe.checkers.history.Operation.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SetBoundsTest {
@@ -84,11 +85,13 @@ class SetBoundsTest {
         .isEqualTo(Verdict.BROKEN);
   }
 
+  @Tag("slow")
   @Test
   void setsAgreeWithTheirDefinition() {
     Variations.agree(new SetBounds(), SEEDS, SetBoundsTest::sets, SetBoundsTest::setDefinition);
   }
 
+  @Tag("slow")
   @Test
   void setVerdictIsInvariantUnderEquivalentHistories() {
     Adds.stay(new SetBounds(), SetBoundsTest::sets, "99");

@@ -15,6 +15,7 @@ import dev.troupe.checkers.history.Operation.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ConvergenceTest {
@@ -110,6 +111,7 @@ class ConvergenceTest {
         new Convergence(), SEEDS, ConvergenceTest::history, ConvergenceTest::definition);
   }
 
+  @Tag("slow")
   @Test
   void verdictIsInvariantUnderEquivalentHistories() {
     Variations.stay(

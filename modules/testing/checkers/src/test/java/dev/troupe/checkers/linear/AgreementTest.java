@@ -12,6 +12,7 @@ import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
@@ -22,6 +23,7 @@ class AgreementTest {
 
   static final List<Spec> SPECS = Specs.ALL;
 
+  @Tag("slow")
   @ParameterizedTest
   @FieldSource("SPECS")
   void agreesWithBruteForce(Spec spec) {

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,6 +24,7 @@ class LargeHistoriesTest {
   private static final Limits LIMITS = new Limits(30_000_000, 128L << 20, Duration.ofHours(1));
   private static final int NEVER = Integer.MAX_VALUE;
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({
     "register, 10000, 10, 0, false",

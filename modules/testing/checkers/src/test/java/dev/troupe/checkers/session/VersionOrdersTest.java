@@ -13,6 +13,7 @@ import dev.troupe.checkers.history.Operation.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,6 +23,7 @@ class VersionOrdersTest {
   private static final int SEEDS = 12_000;
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource(Guarantee.class)
   void isBrokenWhenNoOrderOfVersionsFits(Guarantee guarantee) {
@@ -32,6 +34,7 @@ class VersionOrdersTest {
         history -> allOrders(history, List.of(guarantee)));
   }
 
+  @Tag("slow")
   @Test
   void allFourAreBrokenWhenNoOrderFitsThemTogether() {
     Variations.agree(
@@ -41,6 +44,7 @@ class VersionOrdersTest {
         history -> allOrders(history, List.of(Guarantee.values())));
   }
 
+  @Tag("slow")
   @Test
   void verdictIsInvariantUnderEquivalentHistories() {
     Checker checker = SessionGuarantee.all();

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -29,6 +30,7 @@ class CyclesBruteForceTest {
 
   private record Edge(int from, int to, String kind) {}
 
+  @Tag("slow")
   @Test
   void cycleKindsMatchABruteForceEnumeration() {
     Map<String, Integer> seen = new LinkedHashMap<>();

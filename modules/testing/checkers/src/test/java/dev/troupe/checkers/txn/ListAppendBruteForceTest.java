@@ -17,17 +17,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The inference of cycles against trying every execution. */
 class ListAppendBruteForceTest {
   private static final int SEEDS = 30_000;
 
+  @Tag("slow")
   @Test
   void serializableMatchesABruteForceSearch() {
     agree(Level.SERIALIZABLE, h -> Explanations.serial(h, false), any -> false);
   }
 
+  @Tag("slow")
   @Test
   void strictSerializableMatchesABruteForceSearch() {
     agree(Level.STRICT_SERIALIZABLE, h -> Explanations.serial(h, true), any -> false);
@@ -38,6 +41,7 @@ class ListAppendBruteForceTest {
    * appended, a history may pass that no snapshots explain (the card says so); one that they do
    * explain is never broken.
    */
+  @Tag("slow")
   @Test
   void snapshotIsolationMatchesABruteForceSearch() {
     agree(

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -219,6 +220,7 @@ class ListAppendTest {
 
   // ---- stores that keep a promise and no more ----
 
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource(Isolation.class)
   void storeNeverBreaksItsOwnLevelAndOftenTheNext(Isolation isolation) {
@@ -264,6 +266,7 @@ class ListAppendTest {
 
   // ---- what must not change a verdict ----
 
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource(Level.class)
   void verdictIsInvariantUnderEquivalentHistories(Level level) {
@@ -285,6 +288,7 @@ class ListAppendTest {
 
   // ---- size ----
 
+  @Tag("slow")
   @Test
   void twentyThousandTransactionsAreChecked() {
     for (Isolation isolation : List.of(Isolation.SERIAL, Isolation.READ_COMMITTED)) {

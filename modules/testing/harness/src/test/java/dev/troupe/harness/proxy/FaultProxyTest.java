@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -275,6 +276,7 @@ class FaultProxyTest {
     assertThat(ab.received(12)).isEqualTo("first second");
   }
 
+  @Tag("slow")
   @Test
   void rulesMayChangeWhileBytesFlow() throws Exception {
     Wire ab = wires.wire("a", "b");

@@ -23,7 +23,6 @@ import scala.jdk.javaapi.CollectionConverters;
  */
 final class SharedMappers extends JacksonObjectMapperFactory {
 
-  private static final boolean REUSE = Boolean.getBoolean("troupe.simulation.reuse-mappers");
   private static final ThreadLocal<SharedMappers> LATEST = new ThreadLocal<>();
 
   private final Config settings;
@@ -37,7 +36,7 @@ final class SharedMappers extends JacksonObjectMapperFactory {
   /** Returns the mappers for a run with this configuration. */
   static SharedMappers of(Config config) {
     Config settings = config.getConfig("pekko.serialization.jackson");
-    if (!REUSE) {
+    if (!SystemConfig.REUSE) {
       return new SharedMappers(settings);
     }
     SharedMappers latest = LATEST.get();

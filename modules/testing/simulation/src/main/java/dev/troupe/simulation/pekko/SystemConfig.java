@@ -59,6 +59,12 @@ public final class SystemConfig {
   /** Without a reserve, a full disk stops the node. A test can override that. */
   private static final Config FAILING = ConfigFactory.parseString("troupe.journal.reserve = 0");
 
+  /**
+   * Whether runs may share what is slow to build: Jackson mappers and the class path's settings.
+   */
+  static final boolean REUSE = Boolean.getBoolean("troupe.simulation.reuse");
+
+  private static Config classPath;
   private static Config newestUsers;
   private static Config newest;
 
@@ -112,7 +118,10 @@ public final class SystemConfig {
   }
 
   private static Config make(Config users) {
-    Config all = users.withFallback(FAILING).withFallback(ConfigFactory.load());
+    if (classPath == null || !REUSE) {
+      classPath = ConfigFactory.load(); // parses again, because each node's start clears its cache
+    }
+    Config all = users.withFallback(FAILING).withFallback(classPath);
     Map<String, Object> overrides = new TreeMap<>();
     dispatchers("", all.root(), overrides);
     boolean isInCluster = isCluster(all);

@@ -15,6 +15,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The effects of a nemesis on nodes that form a Pekko Cluster. */
@@ -39,6 +40,7 @@ class ClusterNemesisTest {
     return sim;
   }
 
+  @Tag("slow")
   @Test
   void rollingRestartRestartsOneNodeAtATime() {
     var rolling = Nemesis.cluster().with(Fault.ROLLING_RESTART).every(Duration.ofMinutes(1));
@@ -52,6 +54,7 @@ class ClusterNemesisTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void coordinatorsNodeIsKilledPausedOrIsolated() {
     var lost = Nemesis.cluster().with(Fault.SINGLETON_LOST);
@@ -74,6 +77,7 @@ class ClusterNemesisTest {
   }
 
   /** The first seed node reaches no other, and forms a second cluster. */
+  @Tag("slow")
   @Test
   void seedNodesThatRestartTogetherFormAClusterOfTheirOwn() {
     var restart = Nemesis.cluster().with(Fault.SEEDS_RESTART).lasting(Duration.ofSeconds(3));

@@ -22,6 +22,7 @@ import org.apache.pekko.actor.typed.pubsub.Topic;
 import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
 import org.apache.pekko.remote.artery.QuarantinedEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pekko's own cluster, unmodified, on simulated nodes. */
@@ -29,6 +30,7 @@ class ClusterTest {
 
   private final Shop shop = new Shop();
 
+  @Tag("slow")
   @SimulationTest(
       seeds = 4,
       also = {19, 51, 82},

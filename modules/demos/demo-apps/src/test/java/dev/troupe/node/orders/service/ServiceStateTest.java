@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -194,6 +195,7 @@ class ServiceStateTest {
   }
 
   /** Whatever is asked in whatever order, and however often. */
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("businesses")
   void everyStepTakesEffectOnceAndEveryKeyHasOneReply(Supplier<Business> business) {

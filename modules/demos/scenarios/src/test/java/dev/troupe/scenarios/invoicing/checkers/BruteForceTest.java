@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 class BruteForceTest {
   private static final int HISTORIES = 20_000;
 
+  @Tag("slow")
   @Test
   void everyInvoiceOnce() {
     agree(new EveryInvoiceOnce(), BruteForceTest::everyInvoiceOnce);

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -92,6 +93,7 @@ class OrderLawsTest {
     }
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("breaches")
   void detectsTheInjectedViolation(Breach breach) {
