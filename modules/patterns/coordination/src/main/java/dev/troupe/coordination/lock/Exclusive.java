@@ -135,7 +135,7 @@ public final class Exclusive extends AbstractBehavior<Exclusive.Message> {
 
   private Behavior<Message> childStopped() {
     if (!stopping) {
-      return Behaviors.stopped(); // which revokes the lease
+      return Behaviors.stopped(); // LeaseHolder revokes the lease of a subscriber that stops.
     }
     stopping = false;
     child = Optional.empty();
@@ -146,6 +146,7 @@ public final class Exclusive extends AbstractBehavior<Exclusive.Message> {
   /**
    * Gives up the lease instead of releasing the lock. A retried {@code Acquire} may have counted
    * twice and a {@code Release} may be lost, but a lease that is not renewed always ends.
+   * Subscribing again revokes the current lease and requests a new one.
    */
   private Behavior<Message> childFailed() {
     stopping = false;
@@ -178,6 +179,7 @@ public final class Exclusive extends AbstractBehavior<Exclusive.Message> {
           startChild(new Held(token, of));
       case Answered<Lock.Reply>(Queued(long ticket, int ahead)) ->
           ask(of, new AwaitTurn(lock, ticket), TURN_TIMEOUT);
+      // After a timeout, for example. A lease that is still in the queue keeps its position.
       default -> retryLater(of);
     }
   }

@@ -61,15 +61,21 @@ public final class Lock {
   /** The ticket neither waits nor holds the lock, because its lease ended or released it. */
   public record Gone() implements Reply {}
 
-  /** Waits until the ticket is served. The reply is {@link Acquired} or {@link Gone}. */
+  /**
+   * Waits until the ticket is served. The reply is {@link Acquired} or {@link Gone}. A timeout
+   * leaves the ticket in the queue.
+   *
+   * @param ticket from {@link Queued}
+   */
   public record AwaitTurn(String name, long ticket) implements Awaited<Reply> {
     @Override
     public String topic() {
-      return Lock.turn(name, ticket);
+      return Lock.turnTopic(name, ticket);
     }
   }
 
-  static String turn(String name, long ticket) {
+  /** The topic that wakes an {@link AwaitTurn} when its ticket leaves the queue. */
+  static String turnTopic(String name, long ticket) {
     return "turn/" + ticket + "/" + name;
   }
 
@@ -90,11 +96,12 @@ public final class Lock {
   public record Observe(String name, View seen) implements Awaited<View> {
     @Override
     public String topic() {
-      return Lock.seen(name);
+      return Lock.holdersTopic(name);
     }
   }
 
-  static String seen(String name) {
+  /** The topic that wakes an {@link Observe} when the holders may have changed. */
+  static String holdersTopic(String name) {
     return "lock/" + name;
   }
 

@@ -14,7 +14,7 @@ import org.pcollections.TreePMap;
  * @param places the number of permits
  * @param holders by lease
  * @param queue by ticket, so in order of arrival
- * @param emptyUntil for each permit in its lock delay, when that ends
+ * @param emptyUntil for each permit in its lock delay, the log time at which that ends
  */
 @API(status = API.Status.INTERNAL)
 public record LockEntry(

@@ -41,6 +41,7 @@ import org.pcollections.TreePMap;
  * @param delayed the ends of lock delays, by the lock's name
  * @param last the highest token or ticket so far. It also grows when a lease leaves a lock, so it
  *     versions views
+ * @param bytes the estimated heap use, which counts towards {@code max-bytes}
  */
 @API(status = API.Status.INTERNAL)
 public record Locks(
@@ -90,7 +91,10 @@ public record Locks(
     };
   }
 
-  /** Acquires a lock without counting a second acquisition by the lease that holds it. */
+  /**
+   * Acquires a lock without counting a second acquisition by the lease that holds it. Applies
+   * {@code Requests.Hold}, which the HTTP API sends for a request that is not reentrant.
+   */
   public Step<Locks> hold(Acquire wanted) {
     return acquire(wanted, false);
   }
@@ -120,6 +124,7 @@ public record Locks(
       var again = entry.withHolder(wanted.lease(), held.times(held.times() + 1));
       return Step.of(with(name, again), new Acquired(held.token()));
     } else if (leases.number(wanted.lease(), name) > 0) {
+      // The lease is already in the queue, so a retry keeps its ticket and its position.
       long ticket = leases.number(wanted.lease(), name);
       return Step.of(this, new Queued(ticket, entry.queue().headMap(ticket).size()));
     } else if (entry.hasFreePermit()) {
@@ -129,7 +134,7 @@ public record Locks(
                   .plusBytes(bytes(name, wanted.note()))
                   .with(name, entry.withHolder(wanted.lease(), place)),
               new Acquired(last + 1))
-          .touching(Lock.seen(name));
+          .touching(Lock.holdersTopic(name));
     } else if (wanted.queue()) {
       var waiter = new Waiter(wanted.lease(), wanted.note(), wanted.delay());
       return Step.of(
@@ -152,7 +157,10 @@ public record Locks(
     return Step.of(step.state(), new Released(0)).touching(step.touched());
   }
 
-  /** Removes the lease's ticket from the queue, or reports that it has been served. */
+  /**
+   * Removes the lease's ticket from the queue, or reports that it has been served. Applies {@code
+   * Requests.Withdraw}, which the HTTP API sends when it stops waiting.
+   */
   public Step<Locks> withdraw(String name, long lease, long ticket) {
     LockEntry entry = entries.getOrDefault(name, LockEntry.free(1));
     Place held = entry.holders().get(lease);
@@ -183,18 +191,20 @@ public record Locks(
       now = now.withDelays(delayed.plus(until, name)).plusBytes(bytes(name, ""));
     }
     var step = now.serveWaiters(name, left);
-    return held != null ? step : step.touching(Lock.seen(name), Lock.turn(name, ticket));
+    return held != null
+        ? step
+        : step.touching(Lock.holdersTopic(name), Lock.turnTopic(name, ticket));
   }
 
   /** Gives the free permits to the first waiters. */
   private Step<Locks> serveWaiters(String name, LockEntry entry) {
     var touched = new ArrayList<String>();
-    touched.add(Lock.seen(name));
+    touched.add(Lock.holdersTopic(name));
     Locks now = this;
     LockEntry left = entry;
     while (left.hasFreePermit() && !left.queue().isEmpty()) {
       long ticket = left.queue().firstKey();
-      touched.add(Lock.turn(name, ticket));
+      touched.add(Lock.turnTopic(name, ticket));
       now = now.withNextNumber(left.queue().get(ticket).lease(), name);
       left = left.withFirstWaiterServed(now.last);
     }
@@ -232,6 +242,7 @@ public record Locks(
       case Observe(String name, View seen) -> {
         View now = view(name);
         boolean other = !now.holders().equals(seen.holders());
+        // A lagging member must not reply with an older view than the caller has.
         yield other && now.asOf() >= seen.asOf() ? Optional.of(now) : Optional.empty();
       }
       case AwaitTurn(String name, long ticket) -> turn(name, ticket);
@@ -249,7 +260,10 @@ public record Locks(
     return new View(holders, entry.queue().size(), last);
   }
 
-  /** Returns the holders and a page of the waiters. */
+  /**
+   * Returns the holders and a page of the waiters. It is not part of {@link #answer}, because it
+   * needs the leases for the time that each waiter has left.
+   */
   public Page page(Browse browse, Leases living) {
     var budget = new ReplyBudget();
     View view = view(browse.name(), budget);

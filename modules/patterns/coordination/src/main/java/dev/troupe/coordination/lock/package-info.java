@@ -15,6 +15,13 @@
  * Acquired}, {@code Queued} or {@code Busy}; a queued caller sends {@code AwaitTurn}; {@code
  * Release} affects only the caller's own lease; {@code Browse} lists holders and waiters.
  *
+ * <p><b>Persisted.</b> Nothing by the holder. Locks are part of the coordination group's replicated
+ * state, so holders, queues and tokens survive leader changes and restarts of its members. A holder
+ * that crashes keeps its permit until its lease expires.
+ *
+ * <p><b>In the source.</b> {@code Locks} is the state machine, with one {@code LockEntry} per lock
+ * in use. Its times are log times in milliseconds, which are the same on all members.
+ *
  * <p><b>Scenario.</b> {@code lock-handover}. Its naive twin releases the lock without checking the
  * owner.
  */

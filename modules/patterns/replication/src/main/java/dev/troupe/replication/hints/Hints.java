@@ -22,7 +22,8 @@ public final class Hints {
   public sealed interface Command {}
 
   /**
-   * Stores a hint on this node. Sent by the local coordinator.
+   * Stores a hint on this node. Sent by the local coordinator. It is ignored, and {@code kept}
+   * never runs, if the target is this node or an unknown one.
    *
    * @param kept runs when the hint is persisted or, if there was no space for it, when its key is
    *     durably marked for anti-entropy
@@ -61,8 +62,9 @@ public final class Hints {
 
   /**
    * Hands all hints to their targets or to other nodes, because this node is leaving. The reply
-   * comes when no hints remain or no node can take them. The caller may stop waiting at any time:
-   * remaining hints stay on disk and are replayed after a restart.
+   * comes when each target has no hints left or no healthy node to take them. Nodes that do not
+   * respond are tried in turn indefinitely, so the caller needs a timeout. It may stop waiting at
+   * any time: remaining hints stay on disk and are replayed after a restart.
    */
   public record HandOver(ActorRef<HandedOver> replyTo) implements Command, Wire {}
 
@@ -82,7 +84,8 @@ public final class Hints {
    * @param stored hints ever persisted
    * @param replayed hints that the target or another node has persisted, or that were deleted
    *     because the target left the ring
-   * @param expired hints dropped because of their age or for lack of space
+   * @param expired hints dropped because of their age or for lack of space. For lack of space,
+   *     hints for one key that are marked together count once
    * @param marked keys and partitions that wait for anti-entropy because of those
    */
   public record TargetFigures(

@@ -43,7 +43,10 @@ public final class HintsKeeper {
   private final Directory directory;
   private final Consumer<MarkedRepair> antiEntropy;
   private final HandoverCandidates candidates;
+
+  /** The table at the last check. The directory replaces the instance at every change. */
   private SortedMap<Integer, Homes> seen;
+
   private SortedSet<NodeId> departed = new TreeSet<>();
   private final Peers<Command> others;
   private final ActorRef<Kept> standIns;
@@ -124,7 +127,7 @@ public final class HintsKeeper {
     seen = directory.table();
     var before = departed;
     departed = directory.departed();
-    var all = directory.nodes();
+    var all = directory.nodes(); // a copy
     all.addAll(departed);
     for (NodeId target : all) {
       if (!target.equals(node.id()) && !targets.containsKey(target)) {
@@ -155,6 +158,7 @@ public final class HintsKeeper {
         var hint = new Hint(key, state, node.wall().now());
         others.tell(standIn, new Hints.Take(requests, target, hint, standIns));
       }
+      // A node can depart without a change of the table.
       case Hints.CheckRing check -> checkRing();
       case Hints.StandsIn(var request) -> {
         Runnable kept = awaited.remove(request);
@@ -162,6 +166,7 @@ public final class HintsKeeper {
           kept.run();
         }
       }
+      // No reply if there is no space: a mark is not a copy that the sender could rely on.
       case Hints.Take(var request, var target, var hint, var replyTo) ->
           tell(target, new Target.Keep(hint, () -> replyTo.tell(new Kept(request)), () -> {}));
       case Hints.Away(var peer) -> {

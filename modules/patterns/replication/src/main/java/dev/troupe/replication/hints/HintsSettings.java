@@ -16,7 +16,8 @@ import java.time.Duration;
  * @param bytesPerSecond the rate limit of replay, per target
  * @param patience the timeout for an acknowledgement
  * @param retry the delay after a timeout
- * @param handOver how long a leaving node waits for other nodes to take its hints
+ * @param handOver how long a leaving node waits for other nodes to take its hints. The sender of
+ *     {@link Hints.HandOver} applies it, not this package
  * @param maxMarks the maximum number of individually marked keys, per target
  */
 public record HintsSettings(

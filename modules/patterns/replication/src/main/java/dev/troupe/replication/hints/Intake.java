@@ -56,7 +56,7 @@ final class Intake {
   /** Stops the actor of the open page if that is the one that was sealed. */
   void sealed(int slot) {
     if (isOpen(slot)) {
-      open.orElseThrow().actor.tell(new PageActor.Close());
+      open.orElseThrow().actor.tell(new PageActor.Stop());
       open = Optional.empty();
     }
   }
@@ -84,7 +84,7 @@ final class Intake {
     if (batcher.isWriting()) {
       return Optional.empty();
     }
-    if (open.filter(page -> isDone(page, state, tick, isReplayable, wall)).isPresent()) {
+    if (open.filter(page -> shouldSeal(page, state, tick, isReplayable, wall)).isPresent()) {
       return open.map(OpenPage::sealed);
     }
     if (batcher.isWaiting()) {
@@ -96,7 +96,8 @@ final class Intake {
     return Optional.empty();
   }
 
-  private boolean isDone(
+  /** Only the oldest page can be replayed, so a page behind others keeps filling. */
+  private boolean shouldSeal(
       OpenPage page, TargetState state, boolean tick, boolean isReplayable, Instant wall) {
     boolean oldest = state.pages().getFirst().slot() == page.slot;
     return page.isFull(settings)

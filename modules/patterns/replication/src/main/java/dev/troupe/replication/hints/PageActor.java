@@ -34,7 +34,8 @@ final class PageActor extends PersistentActor<PageActor.Command, PageEvent, Page
   /** Deletes the page from disk, and replies {@link Target.Erased}. */
   record Erase() implements Command {}
 
-  record Close() implements Command {}
+  /** Stops the actor, and leaves the page on disk. */
+  record Stop() implements Command {}
 
   private static final Duration RETRY = Duration.ofSeconds(1);
 
@@ -92,7 +93,7 @@ final class PageActor extends PersistentActor<PageActor.Command, PageEvent, Page
                   .thenRun(p -> owner.tell(new Target.Appended(slot)));
           case Erase erase ->
               Effect().none().thenRun(p -> retention().deleteSnapshots(Long.MAX_VALUE));
-          case Close close -> Effect().stop();
+          case Stop stop -> Effect().stop();
         };
   }
 

@@ -47,7 +47,7 @@ final class PageReading {
 
   /** Stops the page's actor, and leaves its content on disk. */
   void release() {
-    actor.tell(new PageActor.Close());
+    actor.tell(new PageActor.Stop());
   }
 
   /**

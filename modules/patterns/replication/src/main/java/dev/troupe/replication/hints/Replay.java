@@ -24,7 +24,10 @@ final class Replay {
   private final SortedMap<Long, Integer> sent = new TreeMap<>();
   private final List<String> expired = new ArrayList<>();
   private int next;
+
+  /** The current limit on hints in flight. Not {@link HintsSettings#window}, their maximum age. */
   private int window;
+
   private long lastReplyAt;
   private long requests;
 

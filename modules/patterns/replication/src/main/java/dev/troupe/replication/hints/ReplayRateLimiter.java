@@ -9,6 +9,8 @@ final class ReplayRateLimiter {
   private static final long BURST = Duration.ofMillis(200).toNanos();
 
   private final int bytesPerSecond;
+
+  /** When the bytes sent so far would all have been sent at exactly the permitted rate. */
   private long paidUntil;
 
   ReplayRateLimiter(int bytesPerSecond) {

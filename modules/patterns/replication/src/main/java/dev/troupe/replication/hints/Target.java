@@ -30,7 +30,8 @@ final class Target {
   /**
    * Anti-entropy has repaired the marked keys.
    *
-   * @param expired the count of dropped hints when the repair was requested
+   * @param expired the count of dropped hints when the repair was requested. It grows with every
+   *     mark, so it serves as the version of the marks
    */
   record Repaired(long expired) implements Command {}
 

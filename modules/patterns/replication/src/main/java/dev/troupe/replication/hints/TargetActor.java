@@ -56,9 +56,17 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
   private Optional<PageReading> reading = Optional.empty();
   private boolean away;
   private boolean departed;
+
+  /** No hint is sent before this time, in monotonic nanoseconds. A timeout moves it. */
   private long notBefore;
+
+  /** Anti-entropy is not asked again before this time, in monotonic nanoseconds. */
   private long nextRepairRequest;
+
+  /** The first unused request id. It spans pages, so that a late reply settles no other hint. */
   private long requests;
+
+  /** The number of page actors spawned, which makes their names unique. */
   private long children;
 
   static Behavior<Command> create(
@@ -138,6 +146,7 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
       case Target.Away gone -> {
         away = true;
         replay().ifPresent(Replay::restart);
+        // If a handover is sending to the target itself, it moves on to the next candidate.
         if (!delivery.isToOtherNode()) {
           delivery.nextRecipient();
         }

@@ -13,16 +13,20 @@
  * which other nodes (<i>stand-ins</i>) store them too.
  *
  * <p>A hint is merged into the target's state, so a late or duplicate one cannot undo a newer write
- * or delete. For that reason tombstones are kept longer than hints.
+ * or delete. For that reason tombstones are kept longer than hints: {@code
+ * troupe.anti-entropy.tombstone-ttl} must exceed {@code window}.
  *
  * <p><b>Dropped hints.</b> A hint is dropped if it is older than {@code window} or if there is no
  * space for it. Its key is then counted and <i>marked</i>. Once the target is available, this
- * node's anti-entropy compares it with the other replicas of the marked partitions, at its next
- * scheduled step, and the marks are cleared. Hints for a node that has left the ring are deleted.
+ * node's anti-entropy compares the target with the other replicas of the marked partitions, at its
+ * next scheduled step, and the marks are cleared. Hints for a node that has left the ring are
+ * deleted.
  *
  * <p><b>Handover.</b> A node that leaves the cluster gracefully sends its hints to their targets
- * or, failing that, to other nodes, trying one after the other. The handover has a timeout. What
- * remains stays on disk and is replayed if the node returns.
+ * or, failing that, to other nodes, trying one after the other. Troupe's node sends {@code
+ * HandOver} at shutdown and waits for {@code handover-timeout}; an application that starts {@code
+ * HintedStore} in its own actor system must do both itself. What remains stays on disk and is
+ * replayed if the node returns.
  *
  * <p><b>Not guaranteed.</b> A write that was not acknowledged may have no hints, since its
  * coordinator may crash first. A hint's age is measured by wall clocks, so a wrong clock leaves
@@ -38,10 +42,10 @@
  *
  * <p><b>The path of a hint.</b> {@code Intake} accepts it, {@code HintBatcher} batches it, and the
  * {@code PageActor} of the <i>open</i> page persists it. A page is <i>sealed</i> when it is full,
- * or as soon as it could be replayed. {@code PageReading} loads the oldest sealed page, {@code
- * Replay} decides which hints to send, and {@code Delivery} sends them. When each hint is
- * acknowledged or has expired, the page is deleted and then <i>closed</i>, which frees its
- * <i>slot</i>: the number in its persistence id.
+ * as soon as it could be replayed, or when all its hints have expired. {@code PageReading} loads
+ * the oldest sealed page, {@code Replay} decides which hints to send, and {@code Delivery} sends
+ * them. When each hint is acknowledged or has expired, the page is deleted and then <i>closed</i>,
+ * which frees its <i>slot</i>: the number in its persistence id.
  *
  * <p><b>Names in the protocol.</b> <i>Kept</i> means persisted, <i>left over</i> means marked for
  * anti-entropy, <i>away</i> and <i>back</i> mean unhealthy and healthy again, and <i>figures</i>

@@ -49,11 +49,14 @@ final class OffsetTracker {
   }
 
   /**
-   * Records that an envelope was read, and returns the checkpoint before its event.
+   * Records that an envelope was read, and returns the checkpoint before its event. While events
+   * are read again after a recovery, the stored settlements may concern later events, so the
+   * checkpoint evicts none.
    *
    * @param cursor after that envelope
    */
   Checkpoint read(Cursor cursor, OutboxState state) {
+    // Only the first envelope of an event moves the checkpoint; further parts share it.
     if (cursor.parts() == 1) {
       Offset before = cursor.resumeAfter();
       boolean isRereading = recoveredReadTo.filter(to -> Offsets.isBefore(before, to)).isPresent();
@@ -65,7 +68,10 @@ final class OffsetTracker {
     return latest;
   }
 
-  /** Returns whether a message that was read at this offset was settled before the recovery. */
+  /**
+   * Returns whether a message that was read at this offset was settled before the recovery. One
+   * after {@link #recoveredReadTo} never was, whatever its sequence number.
+   */
   boolean isSettled(Message message, Offset offset, OutboxState state) {
     return recoveredReadTo.filter(to -> Offsets.isBefore(to, offset)).isEmpty()
         && state.isSettled(message);

@@ -77,7 +77,10 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
   private OffsetTracker tracker;
   private int inFlight;
 
-  /** While the disk is full the actor restarts with backoff, which loses nothing. */
+  /**
+   * While the disk is full the journal rejects events. The actor then restarts with backoff, which
+   * loses nothing.
+   */
   static Behavior<Command> create(
       NodeContext node,
       OutboxSettings settings,

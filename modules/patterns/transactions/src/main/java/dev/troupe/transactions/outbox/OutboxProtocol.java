@@ -49,6 +49,10 @@ final class OutboxProtocol {
   enum Tick implements Command {
     RESTART_READER,
     SAVE_PROGRESS,
+    /**
+     * Lets the journal discard deleted events while the outbox is idle. Otherwise the outbox of a
+     * rare tag would seem to lag, and be cut off.
+     */
     RELEASE
   }
 }

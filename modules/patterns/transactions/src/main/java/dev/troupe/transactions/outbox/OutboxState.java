@@ -32,7 +32,7 @@ final class OutboxState {
   /**
    * The outbox has made progress.
    *
-   * @param offset all messages up to this offset are settled
+   * @param offset all messages up to this offset are settled; empty before the first event
    * @param evictTo the settlements up to this number concern messages up to the offset
    * @param sent the messages acknowledged since the last such event, in order
    * @param readTo no message after this offset is settled; absent before version 3
@@ -161,6 +161,7 @@ final class OutboxState {
       }
       case Died(Message message, String reason, int attempts, Instant at) -> {
         DeadLetterQueue redriven = queues.get(message.key());
+        // A redriven message that fails again is already the head of its queue, and settled.
         List<Message> messages = redriven == null ? new ArrayList<>() : redriven.messages();
         if (redriven == null) {
           messages.add(message);
@@ -192,7 +193,8 @@ final class OutboxState {
     RequestKey id = Message.id(message.key(), message.sequence(), message.part());
     DeadLetterQueue redriven = queues.get(message.key());
     if (redriven != null && redriven.messages().getFirst().id().equals(id)) {
-      settlements++; // every acknowledgement has a number, though this message was settled before
+      // It was settled when it joined the queue, but OffsetTracker numbers every acknowledgement.
+      settlements++;
       removeHead(message.key());
       unblock(message.key());
     } else {

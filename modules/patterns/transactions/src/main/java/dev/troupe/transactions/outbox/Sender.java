@@ -55,7 +55,7 @@ final class Sender {
     this.settings = settings;
     this.mapper = mapper;
     this.sink = sink;
-    this.limiter = new TimeLimiter(system, settings.timeout(), 0);
+    this.limiter = new TimeLimiter(system, settings.timeout(), /* reserve= */ 0);
     this.jitter = node.random("outbox-" + outbox);
   }
 
@@ -68,6 +68,8 @@ final class Sender {
     item.attempts++;
     item.problem = Optional.empty();
     Duration backoff = settings.backoff().delay(item.attempts, jitter.nextDouble());
+    // An event that could not be mapped is in the item if it was read from the journal, and in the
+    // state if it was redriven.
     var mapping =
         item.unmapped
             .map(event -> mapper.map(event, item.message.part()))
@@ -79,6 +81,7 @@ final class Sender {
         item.unmapped = Optional.empty();
         yield send(item.message, item.attempts >= settings.maxAttempts(), backoff);
       }
+      // The payload function failed earlier and now skips the event, which counts as sent.
       case Skipped() -> CompletableFuture.completedStage(new Acknowledged());
       case MessageMapper.Failed failed -> {
         item.problem = Optional.of(failed.reason());

@@ -66,6 +66,7 @@ final class TaggedEvents {
       Materializer materializer,
       Cursor cursor,
       Function<List<EventEnvelope>, CompletionStage<Done>> handler) {
+    // Releasing also registers the outbox as a consumer, so that the journal retains later events.
     return release(Offsets.text(cursor.resumeAfter()))
         .thenCompose(
             released ->

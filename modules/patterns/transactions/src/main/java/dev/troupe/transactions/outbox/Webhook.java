@@ -78,6 +78,7 @@ final class Webhook {
         .thenCompose(Webhook::receipt);
   }
 
+  /** Gets only statuses below 500: {@link HttpCall} turns the others into failures to retry. */
   private static CompletionStage<Receipt> receipt(HttpResponse<?> response) {
     int status = response.statusCode();
     String answer = "%s answered %d".formatted(response.uri(), status);

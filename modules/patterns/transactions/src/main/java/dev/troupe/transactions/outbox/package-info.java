@@ -9,12 +9,13 @@
  * <p><b>Guarantees.</b> The message for every tagged event is delivered at least once, whatever
  * crashes. Messages with the same key, by default the persistence id, are delivered in order. A
  * receiver that deduplicates by {@link dev.troupe.transactions.outbox.Message#id()} applies each
- * exactly once, and needs only the last sequence number per client of that id.
+ * exactly once, and needs only the last sequence number for each {@code id().client()}: the
+ * message's key, with a suffix for the later parts of a split event.
  *
  * <p><b>How it works.</b> The application tags the events to publish. The outbox reads them from
  * the journal, sends different keys in parallel, and persists its offset after the
- * acknowledgements. Both of Troupe's journals retain unsent events even if their actors delete
- * them.
+ * acknowledgements. The embedded journal and the cluster journal retain unsent events even if their
+ * actors delete them.
  *
  * <p><b>An example of progress.</b> The outbox has read four events:
  *

@@ -148,6 +148,8 @@ final class Coordinator extends AbstractBehavior<Coordinator.Message> {
     switch (message) {
       case GroupReplied(Outcome.Answered<Reply>(Undecided(long newest, long expired))) -> {
         undecidedAt = Math.min(newest, request.ticket().map(Ticket::value).orElse(newest));
+        // An earlier decision on this transaction would have a number above undecidedAt. If such
+        // a number has expired, Undecided does not prove that the transaction never committed.
         if (undecidedAt < expired) {
           return reply(TwoPhase.Unknown.EXPIRED);
         }
@@ -165,7 +167,7 @@ final class Coordinator extends AbstractBehavior<Coordinator.Message> {
       case Voted(Yes(NodeId by, var values)) -> {
         prepared.put(by, values);
         if (prepared.size() == request.orders().size() && !isDeciding) {
-          trace("transaction-promised");
+          trace("transaction-promised"); // All voted to commit; nothing is decided yet.
           decide(new Commit(request.transaction(), attempt, names(), undecidedAt));
         }
       }

@@ -34,7 +34,8 @@ import org.pcollections.TreePMap;
  * @param newest the highest number assigned
  * @param newestExpired the highest number of an expired decision
  * @param ttl of a decision, in milliseconds
- * @param maxDecisions the number of decisions at which new transactions are rejected
+ * @param maxDecisions the number of decisions at which new transactions are rejected. Only {@link
+ *     Find} checks it, because a transaction that has begun must be able to get a decision
  */
 record Decisions(
     PSortedMap<String, Entry> entries,
@@ -191,7 +192,8 @@ record Decisions(
         : Math.ceilDiv(next, EXPIRY_GRANULARITY) * EXPIRY_GRANULARITY;
   }
 
-  // Limits are recorded in the log, so they are equal on all members
+  // Limits are recorded in the log, so they are equal on all members. The settings give only the
+  // initial values; PUT /groups/transactions/rules changes them.
 
   @Override
   public SortedMap<String, Long> foundingLimits() {

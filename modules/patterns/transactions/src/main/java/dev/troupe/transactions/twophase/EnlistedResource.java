@@ -30,7 +30,7 @@ final class EnlistedResource {
     this.resource = resource;
     this.clock = clock;
     this.timeout = timeout;
-    this.limiter = new TimeLimiter(system, timeout, 0);
+    this.limiter = new TimeLimiter(system, timeout, /* reserve= */ 0);
   }
 
   /** Returns the resource's vote; never fails. */

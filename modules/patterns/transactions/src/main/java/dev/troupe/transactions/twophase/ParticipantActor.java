@@ -90,7 +90,11 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
   /** By attempt: at how many ticks it has been prepared. */
   private SortedMap<String, Integer> ticksPrepared = new TreeMap<>();
 
-  /** Set when the group rejects {@link AcknowledgeAttempts}, until the next tick. */
+  /**
+   * Set when the group rejects {@link AcknowledgeAttempts}, as it does until all its members are
+   * upgraded. The older {@link Acknowledge} is then used until the next tick. Replies do not name
+   * their request, so any rejection sets it.
+   */
   private boolean acknowledgesByName;
 
   /**
@@ -278,6 +282,11 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
     }
   }
 
+  /**
+   * Runs after {@link Prepared} is persisted, so that the resource is rolled back even if this node
+   * crashes during its prepare. If the resource votes to abort, the keys stay locked until the
+   * abort reaches this participant.
+   */
   private void vote(Prepare request, Yes yes) {
     resource.ifPresentOrElse(
         it ->
@@ -366,7 +375,10 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
         });
   }
 
-  /** A branch is in doubt once it has been prepared at two consecutive ticks. */
+  /**
+   * A branch is in doubt once it has been prepared at two consecutive ticks, which takes between
+   * one and two times {@code in-doubt-after}.
+   */
   private List<Prepared> inDoubt(ParticipantState state) {
     return state.prepared().values().stream()
         .filter(branch -> ticksPrepared.getOrDefault(branch.attempt(), 0) > 1)

@@ -78,7 +78,7 @@ public final class TwoPhase {
    * keeps its keys locked until then.
    *
    * @param values the new values of each node's keys. Empty if an earlier call with the same name
-   *     committed it. A {@link Resource} has no values here
+   *     committed it. A {@link Resource} keeps its own data, so its keys map to the empty string
    */
   public record Committed(SortedMap<NodeId, SortedMap<String, String>> values) implements End {}
 
@@ -170,6 +170,7 @@ public final class TwoPhase {
    */
   public static TwoPhase start(ActorContext<?> context, NodeContext node, Resource resource) {
     Config config = context.getSystem().settings().config();
+    // The participant still locks the keys and persists the branch, but changes no values.
     Work unchanged = (what, values) -> new Work.Possible(values);
     return new TwoPhase(
             context, node, config, unchanged, Optional.of(resource), decisions(node, config))
@@ -254,6 +255,7 @@ public final class TwoPhase {
    * @return fails if the group has no quorum, or stores {@code max-decisions} decisions
    */
   public CompletionStage<Ticket> ticket() {
+    // No transaction has the empty name, so the group replies with its newest decision number.
     return Asks.get(system)
         .<StateClient.Message, Outcome<Reply>>ask(
             group, replyTo -> new StateClient.Asked<>(new Find(""), groupTimeout, replyTo), timeout)

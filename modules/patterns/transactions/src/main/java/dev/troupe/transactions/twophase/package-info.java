@@ -24,9 +24,10 @@
  * because a transaction without a decision is presumed to abort.
  *
  * <p><b>Retries.</b> A retry under the same name returns the decision. If there is none yet, the
- * retry is a second attempt, and at most one attempt commits. Decisions expire after {@code
- * troupe.two-phase.decision-ttl}. A later retry is executed again, unless it carries a {@link
- * dev.troupe.transactions.twophase.TwoPhase.Ticket}.
+ * retry is a second attempt, and at most one attempt commits. A participant that has prepared one
+ * attempt votes against the other, so a retry can abort a transaction that is still running.
+ * Decisions expire after {@code troupe.two-phase.decision-ttl}. A later retry is executed again,
+ * unless it carries a {@link dev.troupe.transactions.twophase.TwoPhase.Ticket}.
  *
  * <p><b>Not guaranteed.</b> Waiting for locks: a transaction that meets a locked key aborts at
  * once. So there are no deadlocks, but many aborts under contention; back off and retry under a new
@@ -37,8 +38,9 @@
  * {@link dev.troupe.transactions.twophase.Work}, or the application's own {@link
  * dev.troupe.transactions.twophase.Resource}.
  *
- * <p><b>Persisted.</b> By a participant: its votes to commit, the outcomes, and the string map. By
- * the group: each decision, until it is old and all participants have acknowledged it.
+ * <p><b>Persisted.</b> By a participant: each branch that it prepares (before an enlisted resource
+ * is asked to vote), the outcomes, and the string map. By the group: each decision, until it is old
+ * and all participants have acknowledged it.
  *
  * <p><b>Settings.</b> {@code troupe.two-phase} in {@code reference.conf}.
  *
