@@ -25,19 +25,19 @@ public final class FailoverOwners {
   public static void start(
       ActorSystem<?> system,
       List<String> names,
-      Function<NodeContext, Behavior<?>> home,
+      Function<NodeContext, Behavior<?>> owner,
       Trace trace) {
     ShardedDaemonProcess.get(system)
         .init(
             Void.class,
-            "homes",
+            "owners",
             names.size(),
             number ->
                 Behaviors.setup(
                     context -> {
                       var node = LiveNode.of(new NodeId(names.get(number)), system, trace);
                       // If the child stops, this actor stops too, and Pekko restarts it.
-                      context.watch(context.spawn(home.apply(node), "home"));
+                      context.watch(context.spawn(owner.apply(node), "owner"));
                       return Behaviors.empty();
                     }));
   }

@@ -162,7 +162,7 @@ public final class KnownKeys {
   /** Adds the keys that Pekko reads in the section of any plugin of this kind. */
   private static Config withPekkos(Config reference, String section, String fallback) {
     String path = ROOT + "." + section;
-    return reference.hasPath(path)
+    return reference.hasPath(path + ".class") // otherwise its module is absent
         ? reference.withFallback(reference.getConfig("pekko.persistence." + fallback).atPath(path))
         : reference;
   }

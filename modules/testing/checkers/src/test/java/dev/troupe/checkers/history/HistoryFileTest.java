@@ -105,7 +105,9 @@ class HistoryFileTest {
     String next = "{:process 1, :type :invoke, :f :read}\n";
     refused(good + "{:process 0, :type :ok, :f\n", "line 2: the text ends", "delete the line");
     refused(
-        good + "{:process 0, :type :ok, :f :read, :f :read}" + next, "line 2: key 'f' ", "Mend");
+        good + "{:process 0, :type :ok, :f :read, :f :read}" + next,
+        "line 2: key 'f' ",
+        "Fix the line");
     refused(good + "[1 2]\n" + next, "line 2: [1,2] is no operation", "looks like {:process 3");
     refused(good + good, "line 2: process 0 invokes read while its read (index 0) is pending");
     refused("{:process 4, :type :ok, :f :read}\n", "line 1: process 4 completes read but");
@@ -198,7 +200,10 @@ class HistoryFileTest {
   @Test
   void badLogsAreRejectedWithTheirLine() {
     String good = "INFO  jepsen.util - 0\t:invoke\t:read\tnil\n";
-    refused(good + good + "1 :invoke :read nil", "line 2: process 0 invokes read while", "Mend");
+    refused(
+        good + good + "1 :invoke :read nil",
+        "line 2: process 0 invokes read while",
+        "Fix the line");
     refused(
         good + "0 :ok :re",
         "line 2: an operation that ends before its value",
