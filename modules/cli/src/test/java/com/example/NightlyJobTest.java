@@ -12,6 +12,7 @@ class NightlyJobTest {
 
   @TempDir Path data;
 
+  @Tag("slow")
   @Test
   void oneOfThreeNodesLeads() throws Exception {
     try (var nodes = new ThreeNodes(data, () -> new NightlyJob().create())) {

@@ -25,6 +25,7 @@ class SimulatedZombieLeaderTest {
   private final Script script = Scripts.named("zombie-leader", ScriptsTest.FOLDER);
   private final Stage stage = new SimulatedStage();
 
+  @Tag("slow")
   @Test
   void zombieIsRejectedByTheFenceAndBooksTwiceWithoutIt() throws Exception {
     var progress = new ArrayList<String>();

@@ -22,6 +22,7 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.stream.javadsl.Sink;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -62,6 +63,7 @@ class GroupCountTest {
         .get(30, TimeUnit.SECONDS);
   }
 
+  @Tag("slow")
   @Test
   void withMoreGroupsEverythingIsFoundAndFewerAreRefused() throws Exception {
     var common = TckConfig.in("count");

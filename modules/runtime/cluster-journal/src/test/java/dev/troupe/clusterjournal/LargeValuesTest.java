@@ -164,6 +164,7 @@ class LargeValuesTest {
     assertThat(ask(spawn("large", ""), "recover")).isEqualTo(hashOf(8_000_000));
   }
 
+  @Tag("slow")
   @Test
   void valuesBeyondTheLimitAreRejectedAtOnce() {
     start("");

@@ -103,6 +103,7 @@ class MutantRunnerTest {
             new Verdict.NotRun("GenerationTest#thereIsNoSuchTest in time: there is no such test"));
   }
 
+  @Tag("slow")
   @Test
   void mutantThatHangsIsCaughtOnlyWhenItsPatchSaysSo() {
     assertThat(verdict("hangs"))

@@ -9,6 +9,7 @@ import dev.troupe.simulation.junit.SimulationTest;
 import dev.troupe.simulation.network.Latency;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A counter that replies before it persists: found by a sweep, replayed from its seed. */
@@ -46,6 +47,7 @@ class BuggyCounterTest {
     run(seed, Answers.WHEN_PERSISTED);
   }
 
+  @Tag("slow")
   @Test
   void theBuggyCounterIsFoundAndReplayed() {
     List<SimulationFailure> found = Sweep.seeds(1, 60).failures(seed -> run(seed, Answers.AT_ONCE));

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
+import org.junit.jupiter.api.Tag;
 
 /** Services that crash, pause and lose replies, and a client that retries until it gets one. */
 class ServiceChaosTest {
@@ -95,6 +96,7 @@ class ServiceChaosTest {
     }
   }
 
+  @Tag("slow")
   @SimulationTest(
       seeds = 40,
       mustReach = {"crash", "kill", "pause", "undone before done", "refused"})

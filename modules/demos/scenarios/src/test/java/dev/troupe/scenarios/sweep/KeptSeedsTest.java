@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,7 @@ class KeptSeedsTest {
   private static final int LOAD_DIVISOR = 4;
 
   private static final Stage STAGE = SimulatedStage.fast();
-  private static final Map<String, Sides> RUNS = new ConcurrentHashMap<>();
+  private static final Map<String, Lazy> RUNS = new ConcurrentHashMap<>();
 
   private record Side(RunResult judged, SortedMap<String, Long> work) {
 
@@ -69,35 +70,7 @@ class KeptSeedsTest {
     }
   }
 
-  private record Sides(Side pattern, Side twin) {
-
-    static Sides of(Script script) {
-      assertThat(script.twin()).as("the twin of %s", script.name()).isPresent();
-      return new Sides(
-          Side.of(script, ScenarioRunner.pattern(script, STAGE, 1)),
-          Side.of(script, ScenarioRunner.twin(script, STAGE, 1)));
-    }
-
-    Sides assertConclusive(String name) {
-      assertThat(pattern.judged().verdict())
-          .as("the pattern of %s: %s", name, pattern)
-          .isEqualTo(RunVerdict.HOLDS);
-      assertThat(pattern.work())
-          .allSatisfy(
-              (operation, calls) -> {
-                assertThat(calls)
-                    .as("successful '%s' calls in the pattern of %s", operation, name)
-                    .isGreaterThanOrEqualTo(MIN_CALLS);
-                assertThat(twin.work().get(operation))
-                    .as("successful '%s' calls in the twin of %s", operation, name)
-                    .isGreaterThanOrEqualTo(Math.max(MIN_CALLS, calls / MAX_WORK_RATIO));
-              });
-      assertThat(twin.judged().verdict())
-          .as("the twin of %s: %s", name, twin)
-          .isEqualTo(RunVerdict.BROKEN);
-      return this;
-    }
-  }
+  private record Sides(Side pattern, Side twin) {}
 
   static List<String> scenarios() {
     String wanted = System.getProperty("scenarios", ".*");
@@ -106,19 +79,15 @@ class KeptSeedsTest {
 
   @ParameterizedTest
   @MethodSource("scenarios")
-  void patternHoldsTwinBreaksAndBothDoRealWork(String name) {
-    conclusive(name);
-  }
-
-  static List<String> loadTests() {
-    return scenarios().stream().filter(KeptSeedsTest::isLoadTest).toList();
+  void patternHoldsAndDoesRealWork(String name) {
+    assertHolds(name, isLoadTest(name) ? pattern(lighter(script(name))) : pattern(name));
   }
 
   @Tag("slow")
   @ParameterizedTest
-  @MethodSource("loadTests")
-  void loadTestIsConclusiveAtItsFullRequestRate(String name) {
-    Sides.of(script(name)).assertConclusive(name);
+  @MethodSource("scenarios")
+  void patternHoldsTwinBreaksAndBothDoRealWork(String name) {
+    conclusive(name);
   }
 
   /**
@@ -150,6 +119,7 @@ class KeptSeedsTest {
     assertThat(pattern.verdict()).as("%s: %s", seed, pattern.checks()).isEqualTo(RunVerdict.HOLDS);
   }
 
+  @Tag("slow")
   @Test
   void pushOnlyGossipBreaksOnlyDissemination() {
     Side twin = conclusive("rumour").twin();
@@ -157,12 +127,14 @@ class KeptSeedsTest {
     assertThat(twin.verdict("nobody-failed-needlessly")).isNotEqualTo(Verdict.BROKEN);
   }
 
+  @Tag("slow")
   @Test
   void gossipWithoutTombstonesResurrectsMembersButAccusesNobody() {
     assertThat(conclusive("churn").twin().verdict("nobody-failed-needlessly"))
         .isNotEqualTo(Verdict.BROKEN);
   }
 
+  @Tag("slow")
   @Test
   void forgedGossipIsRejectedOnlyWithSignatures() {
     Sides run = conclusive("poison");
@@ -170,6 +142,7 @@ class KeptSeedsTest {
     assertThat(run.twin().verdict("within-budget")).isNotEqualTo(Verdict.BROKEN);
   }
 
+  @Tag("slow")
   @Test
   void fixedTimeoutEvictsPausedNodesAndExceedsTheEvictionCap() {
     Side twin = conclusive("gc-pause").twin();
@@ -177,12 +150,14 @@ class KeptSeedsTest {
     assertThat(twin.verdict("evictions-are-capped")).isEqualTo(Verdict.BROKEN);
   }
 
+  @Tag("slow")
   @Test
   void fixedTimeoutFlapsOnASlowNetwork() {
     assertThat(conclusive("jittery-network").twin().verdict("no-flapping"))
         .isEqualTo(Verdict.BROKEN);
   }
 
+  @Tag("slow")
   @Test
   void sagaCompletesOrdersAndTheTwinsServicesStayIdempotent() {
     Sides run = conclusive("order-saga");
@@ -191,6 +166,7 @@ class KeptSeedsTest {
     assertThat(run.twin().verdict("each-effect-once")).isEqualTo(Verdict.HOLDS);
   }
 
+  @Tag("slow")
   @Test
   void hintsAreReplayedAndQuorumWritesAreSafeWithoutThem() {
     Sides run = conclusive("down-for-a-while");
@@ -199,11 +175,13 @@ class KeptSeedsTest {
     assertThat(run.twin().verdict("quorum-reads-see-writes")).isEqualTo(Verdict.HOLDS);
   }
 
+  @Tag("slow")
   @Test
   void cartsFilledOnBothSidesOfAPartitionBecomeSiblings() {
     assertThat(conclusive("shopping-cart").pattern().figure("siblings-read")).isPositive();
   }
 
+  @Tag("slow")
   @Test
   void localReadsAreNotLinearizable() {
     assertThat(conclusive("torn-cluster").twin().verdict("linearizable-cas-register"))
@@ -211,6 +189,7 @@ class KeptSeedsTest {
   }
 
   /** Three of five voters are a majority, so only a third slow voter delays a write. */
+  @Tag("slow")
   @Test
   void writesStayFastWithTwoSlowVotersButNotWithThree() {
     Side pattern = conclusive("slow-voters").pattern();
@@ -221,14 +200,72 @@ class KeptSeedsTest {
   }
 
   private static Sides conclusive(String name) {
-    return RUNS.computeIfAbsent(name, any -> Sides.of(quick(script(name)))).assertConclusive(name);
+    Side pattern = pattern(name);
+    assertHolds(name, pattern);
+    Side twin = twin(name);
+    pattern
+        .work()
+        .forEach(
+            (operation, calls) ->
+                assertThat(twin.work().get(operation))
+                    .as("successful '%s' calls in the twin of %s", operation, name)
+                    .isGreaterThanOrEqualTo(Math.max(MIN_CALLS, calls / MAX_WORK_RATIO)));
+    assertThat(twin.judged().verdict())
+        .as("the twin of %s: %s", name, twin)
+        .isEqualTo(RunVerdict.BROKEN);
+    return new Sides(pattern, twin);
+  }
+
+  private static void assertHolds(String name, Side pattern) {
+    assertThat(pattern.judged().verdict())
+        .as("the pattern of %s: %s", name, pattern)
+        .isEqualTo(RunVerdict.HOLDS);
+    assertThat(pattern.work())
+        .allSatisfy(
+            (operation, calls) ->
+                assertThat(calls)
+                    .as("successful '%s' calls in the pattern of %s", operation, name)
+                    .isGreaterThanOrEqualTo(MIN_CALLS));
+  }
+
+  private static Side pattern(String name) {
+    return once("pattern of " + name, () -> pattern(script(name)));
+  }
+
+  private static Side pattern(Script script) {
+    return Side.of(script, Player.pattern(script, STAGE, 1));
+  }
+
+  private static Side twin(String name) {
+    Script script = script(name);
+    assertThat(script.twin()).as("the twin of %s", name).isPresent();
+    return once("twin of " + name, () -> Side.of(script, Player.twin(script, STAGE, 1)));
+  }
+
+  private static Side once(String key, Supplier<Side> run) {
+    return RUNS.computeIfAbsent(key, any -> new Lazy(run)).get();
+  }
+
+  /** Runs outside the map, whose lock would block other keys for the whole run. */
+  private static final class Lazy {
+
+    private final Supplier<Side> run;
+    private Side result;
+
+    Lazy(Supplier<Side> run) {
+      this.run = run;
+    }
+
+    synchronized Side get() {
+      if (result == null) {
+        result = run.get();
+      }
+      return result;
+    }
   }
 
   /** Keeps all faults and checks. The cost of a run is proportional to its requests. */
-  private static Script quick(Script script) {
-    if (!isLoadTest(script.name())) {
-      return script;
-    }
+  private static Script lighter(Script script) {
     Workload full = script.workload();
     var rate = ConfigValueFactory.fromAnyRef(full.perSecond("rate", 0) / LOAD_DIVISOR + "/s");
     return script.withWorkload(new Workload(full.kind(), full.settings().withValue("rate", rate)));

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,7 @@ class SeedSweepTest {
     script = Scripts.named("zombie-leader", folder);
   }
 
+  @Tag("slow")
   @Test
   void workersRunEachSeedOnceWithTheSameResultAsInProcess() throws Exception {
     var seen = new ArrayList<Integer>();

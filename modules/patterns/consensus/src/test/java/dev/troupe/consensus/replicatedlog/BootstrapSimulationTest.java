@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
+import org.junit.jupiter.api.Tag;
 
 /** Nodes with empty disks never make a second group beside one that has written. */
 class BootstrapSimulationTest {
@@ -130,6 +131,7 @@ class BootstrapSimulationTest {
   }
 
   /** n2 lacks the second word, and n3 has forgotten it: together they are no majority. */
+  @Tag("slow")
   @SimulationTest(seeds = 5)
   void voterWithAnEmptyDiskCannotHelpElectALeader(long seed) {
     try (var group = new Group(seed, "[n1, n2, n3]", "n1", "n2", "n3")) {

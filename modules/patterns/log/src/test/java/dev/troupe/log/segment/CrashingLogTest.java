@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -37,6 +38,7 @@ class CrashingLogTest {
 
   private record Batch(List<Written> records, long end) {}
 
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource
   void aCrashKeepsEverythingDurableAndOnlyWholeBatchesInOrder(Policy policy) throws IOException {

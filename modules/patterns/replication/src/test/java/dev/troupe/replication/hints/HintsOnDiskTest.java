@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /** Replayed hints are deleted from disk. */
 class HintsOnDiskTest {
@@ -28,6 +29,7 @@ class HintsOnDiskTest {
    * Each incarnation crashes at one of its writes, which covers replaying, deleting and closing a
    * page.
    */
+  @Tag("slow")
   @SimulationTest(
       seeds = 4,
       mustReach = {"hints-replayed", "crash"})

@@ -158,6 +158,7 @@ class MovingTest {
   }
 
   /** Another client has overwritten or deleted an entry. Each node keeps its last valid ring. */
+  @Tag("slow")
   @SimulationTest(seeds = 1)
   void malformedRingIsIgnored(long seed) {
     try (var sim = start(seed)) {

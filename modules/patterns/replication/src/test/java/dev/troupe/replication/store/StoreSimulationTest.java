@@ -35,6 +35,7 @@ class StoreSimulationTest {
     withClients(seed, Nemesis.chaos().until(CHAOS));
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 10, mustReach = "crash")
   void noDotIsReusedDespiteRepeatedCrashes(long seed) {
     withClients(

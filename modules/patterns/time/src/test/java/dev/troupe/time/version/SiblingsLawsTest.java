@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares random replicas and clients with the brute-force model. */
@@ -91,6 +92,7 @@ class SiblingsLawsTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void noSiblingIsLostAndNoneIsKeptThatWasOverwritten() {
     int siblings = 0;
@@ -105,6 +107,7 @@ class SiblingsLawsTest {
     assertThat(siblings).as("a run without siblings proves nothing").isGreaterThan(5);
   }
 
+  @Tag("slow")
   @Test
   void replicasConvergeInAnyDeliveryOrder() {
     for (int seed = 0; seed < 500; seed++) {

@@ -15,6 +15,7 @@ import dev.troupe.checkers.history.History;
 import dev.troupe.checkers.history.HistoryException;
 import dev.troupe.checkers.history.Operation.Type;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ExactlyOnceTest {
@@ -65,6 +66,7 @@ class ExactlyOnceTest {
         .hasMessageContaining("operation 0: the value of 'request' must be the request's id");
   }
 
+  @Tag("slow")
   @Test
   void agreesWithItsDefinition() {
     Variations.agree(
