@@ -60,6 +60,13 @@ class GuaranteesTest {
   }
 
   @Test
+  void ticketZeroDoesNotReturnTheTokenOfAHolderThatNeverQueued() {
+    does(new Lock.Acquire("door", lease(), ""));
+    assertThat(state.answer(new Lock.AwaitTurn("door", 0)).orElseThrow())
+        .isEqualTo(new Lock.Gone());
+  }
+
+  @Test
   void waitersAreServedInOrderOfArrival() {
     does(new Lock.Acquire("door", lease(), ""));
     long second = lease();

@@ -292,7 +292,7 @@ public record Locks(
     }
     return Optional.of(
         entry.holders().values().stream()
-            .filter(place -> place.ticket() == ticket)
+            .filter(place -> ticket > 0 && place.ticket() == ticket) // 0: it never queued
             .findFirst()
             .<Lock.Reply>map(place -> new Acquired(place.token()))
             .orElseGet(Gone::new));
