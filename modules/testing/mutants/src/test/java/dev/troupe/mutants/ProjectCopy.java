@@ -22,6 +22,7 @@ public final class ProjectCopy {
           "modules/patterns/time/src/main",
           "modules/patterns/time/src/test/java",
           "modules/patterns/time/target",
+          "modules/testing/mutants/src/main",
           "modules/testing/mutants/target/classes",
           "modules/testing/mutants/target/tests.properties");
 

@@ -233,13 +233,13 @@ class KeptSeedsTest {
   }
 
   private static Side pattern(Script script) {
-    return Side.of(script, Player.pattern(script, STAGE, 1));
+    return Side.of(script, ScenarioRunner.pattern(script, STAGE, 1));
   }
 
   private static Side twin(String name) {
     Script script = script(name);
     assertThat(script.twin()).as("the twin of %s", name).isPresent();
-    return once("twin of " + name, () -> Side.of(script, Player.twin(script, STAGE, 1)));
+    return once("twin of " + name, () -> Side.of(script, ScenarioRunner.twin(script, STAGE, 1)));
   }
 
   private static Side once(String key, Supplier<Side> run) {
