@@ -76,6 +76,21 @@ class PlacementTest {
   }
 
   @Test
+  void newNodesWaitWhileEnoughListedNodesAreDownToHoldAGroup() {
+    try (var sim = builder(3, "").start()) {
+      var journal = withOneState(sim, 1);
+      Stream.of("n1", "n2", "n3").map(sim::node).forEach(SimulatedNode::kill);
+
+      restart(
+          sim, SimulatedJournal.nodes("n4", "n5", "n6", "n1", "n2", "n3"), "app", "n4", "n5", "n6");
+      assertThat(read(journal, "n4")).contains("cannot start until", "node-n1, node-n2, node-n3");
+
+      restart(sim, "", "n1");
+      assertThat(read(journal, "n4")).contains("has its replicas on [node-n1, node-n2, node-n3]");
+    }
+  }
+
+  @Test
   void renamedNodesAndEmptyDisksStartNoSecondJournal() {
     try (var sim = builder(0, "").start()) {
       var journal = withOneState(sim, 1);

@@ -58,7 +58,11 @@ public final class Placement {
     }
     var silent =
         settings.nodes().stream().filter(it -> !now.agents().containsKey(it.name())).toList();
-    if (!silent.isEmpty() || !now.isComplete()) {
+    // Fewer nodes than a group has replicas cannot be the only ones that know it.
+    boolean mayKnowIt = silent.size() >= settings.copies();
+    if (mayKnowIt
+        || settings.membersOf(group).stream().anyMatch(silent::contains)
+        || !now.isComplete()) {
       return Optional.of(
           "%s cannot start until %s have confirmed that it is new. Start them, with this version of Troupe"
               .formatted(name, silent.isEmpty() ? "all nodes" : silent));
