@@ -205,6 +205,14 @@ final class SimulatedJournal {
     }
   }
 
+  static void deleteTables(SimulatedNode node) throws IOException {
+    for (String file : files(node, 0).keySet()) {
+      if (file.endsWith(".table")) {
+        node.disk().folder(folder(0)).delete(file);
+      }
+    }
+  }
+
   /** Flips a bit in every table file of the first group. */
   static void damageTables(SimulatedNode node) throws IOException {
     for (String file : files(node, 0).keySet()) {

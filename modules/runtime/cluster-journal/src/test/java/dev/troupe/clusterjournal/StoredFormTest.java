@@ -2,18 +2,27 @@ package dev.troupe.clusterjournal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.clusterjournal.protocol.Admin;
+import dev.troupe.clusterjournal.protocol.Admin.Gap;
+import dev.troupe.clusterjournal.protocol.Admin.Layout;
+import dev.troupe.clusterjournal.protocol.Admin.Membership;
+import dev.troupe.clusterjournal.protocol.ChunkedValue;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Append;
 import dev.troupe.clusterjournal.protocol.Journal.Changes;
+import dev.troupe.clusterjournal.protocol.Journal.ChunkId;
 import dev.troupe.clusterjournal.protocol.Journal.Claim;
+import dev.troupe.clusterjournal.protocol.Journal.ConsumerOffset;
 import dev.troupe.clusterjournal.protocol.Journal.DeleteEvents;
 import dev.troupe.clusterjournal.protocol.Journal.DeleteSnapshots;
 import dev.troupe.clusterjournal.protocol.Journal.Event;
 import dev.troupe.clusterjournal.protocol.Journal.Pass;
 import dev.troupe.clusterjournal.protocol.Journal.Range;
 import dev.troupe.clusterjournal.protocol.Journal.ReadHighest;
+import dev.troupe.clusterjournal.protocol.Journal.SaveChunk;
 import dev.troupe.clusterjournal.protocol.Journal.SavePart;
 import dev.troupe.clusterjournal.protocol.Journal.SaveState;
+import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
 import dev.troupe.clusterjournal.protocol.Journal.Snapshot;
 import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.protocol.Split.Begin;
@@ -26,9 +35,11 @@ import dev.troupe.clusterjournal.protocol.Split.Piece;
 import dev.troupe.clusterjournal.protocol.Split.Seal;
 import dev.troupe.clusterjournal.protocol.Split.Share;
 import dev.troupe.clusterjournal.protocol.Split.Take;
+import dev.troupe.clusterjournal.replica.LayoutFile;
 import dev.troupe.clusterjournal.state.EntityKeys;
 import dev.troupe.clusterjournal.state.EntityKeys.Head;
 import dev.troupe.clusterjournal.state.JournalMachine;
+import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.log.storage.FileStorage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -64,6 +75,25 @@ class StoredFormTest {
           new DeleteSnapshots("Cart|b", 0, new Range(1, 2, 3, 4)),
           new Pass(1000),
           new SaveState("Cart|c", 1, 5, List.of("new"), BYTES, 4));
+
+  private static final Layout LAYOUT =
+      new Layout(42, List.of(new Membership(1, 9, List.of("a", "b"))));
+  private static final ChunkId CHUNK = new ChunkId(false, 1, 8, 0);
+  private static final Admin.Catalog CATALOG =
+      new Admin.Catalog(LAYOUT, List.of(new Gap(0, 4096)), List.of(new ConsumerOffset("view", 5)));
+
+  private static final List<Object> CHANGES_OF_LEVEL_2 =
+      List.of(
+          new Admin.Register(LAYOUT.journal(), LAYOUT.groups()),
+          new Admin.StartAfter(new Gap(0, 4096)),
+          new Admin.RestoreGaps(9, List.of(new Gap(1, 2))),
+          new SetConsumer("view", Optional.of(5L), Slices.ALL),
+          new SaveChunk("Cart|a", 0, CHUNK, BYTES),
+          new Append(
+              "Cart|a", 0, List.of(new Event(1, List.of(), new ChunkedValue(8, 3, 1).bytes()))),
+          new SaveState("Cart|b", 1, 5, List.of(), BYTES, 1),
+          new Admin.Erase(
+              "Cart|c", 0, 1, Long.MAX_VALUE, List.of(new Admin.OrderEntry(Journal.Kind.IDS, 7))));
 
   static String golden(String file) {
     try (var in = StoredFormTest.class.getResourceAsStream(file)) {
@@ -142,8 +172,15 @@ class StoredFormTest {
    */
   private static JournalMachine written(
       List<Object> changes, String newest, String golden, Path folder) throws IOException {
+    return written(FeatureLevel.INITIAL, changes, newest, golden, folder);
+  }
+
+  private static JournalMachine written(
+      int level, List<Object> changes, String newest, String golden, Path folder)
+      throws IOException {
     var written = FileStorage.open(folder.resolve("written"));
     var machine = new JournalMachine(written, null, Duration.ZERO);
+    machine.featureLevelIs(level);
     var entry = new Changes(changes.stream().map(Journal.CODEC::bytes).toList());
     machine.apply(5, Journal.CODEC.bytes(entry));
     var image = new ByteArrayOutputStream();
@@ -185,5 +222,47 @@ class StoredFormTest {
     var read = written(changes, "split-table-1.txt", "split-table-1.txt", folder);
     assertThat(Journal.CODEC.message(read.query(Journal.CODEC.bytes(new ReadHighest(id)))))
         .isEqualTo(new Moved(sixth));
+  }
+
+  @Test
+  void changesOfLevelTwoAndTheCatalogOfABackupKeepTheirStoredForm() throws IOException {
+    assertForms(Stream.concat(CHANGES_OF_LEVEL_2.stream(), Stream.of(CATALOG)), "changes-2.txt");
+  }
+
+  @Test
+  void keysOfLevelTwoKeepTheirStoredForm(@TempDir Path folder) throws IOException {
+    var read =
+        written(
+            FeatureLevel.LEVEL_2,
+            CHANGES_OF_LEVEL_2,
+            "level-2-table-1.txt",
+            "level-2-table-1.txt",
+            folder);
+
+    var catalog = (Admin.Catalog) ask(read, new Admin.ReadCatalog());
+    assertThat(catalog.layout().groups()).containsAll(LAYOUT.groups());
+    assertThat(catalog.gaps()).isEqualTo(CATALOG.gaps());
+    assertThat(catalog.consumers()).isEqualTo(CATALOG.consumers());
+    assertThat(((Journal.Part) ask(read, new Journal.ReadChunk("Cart|a", CHUNK))).bytes())
+        .isEqualTo(BYTES);
+    for (String id : List.of("Cart|a", "Cart|b")) {
+      assertThat(((Admin.ErasureStep) ask(read, new Admin.PlanErasure(id, 0))).unindexed())
+          .isEmpty();
+    }
+  }
+
+  private static Object ask(JournalMachine machine, Journal.Question query) {
+    return Journal.CODEC.message(machine.query(Journal.CODEC.bytes(query)));
+  }
+
+  @Test
+  void memberFileKeepsItsStoredForm(@TempDir Path folder) throws IOException {
+    var storage = FileStorage.open(folder);
+    LayoutFile.write(storage, LAYOUT);
+    String content = HexFormat.of().formatHex(Files.readAllBytes(folder.resolve("member")));
+    write("member-1.txt", content);
+
+    assertThat(content).isEqualTo(golden("member-1.txt"));
+    assertThat(LayoutFile.read(storage, 1)).isEqualTo(LAYOUT);
   }
 }
