@@ -2,6 +2,7 @@ package dev.troupe.clusterjournal;
 
 import dev.troupe.clusterjournal.backup.BackupFile;
 import dev.troupe.clusterjournal.backup.BackupSource;
+import dev.troupe.clusterjournal.backup.ErasedEntities;
 import dev.troupe.clusterjournal.protocol.Admin.Catalog;
 import dev.troupe.clusterjournal.protocol.Admin.Gap;
 import dev.troupe.clusterjournal.protocol.Admin.RestoreGaps;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -48,7 +50,9 @@ import org.apache.pekko.stream.javadsl.Source;
  * <p>A backup contains everything that was acknowledged when it started: the events, the newest
  * snapshot of each actor, the durable states, and the consumers with the deleted events that are
  * kept for them. It may contain later writes, but for each actor it has a state that the actor
- * really had. Backup and restore survive outages of a few minutes.
+ * really had. An entity that is erased meanwhile is restored as it was, or without events; do not
+ * use its id again until the backup has completed. Backup and restore survive outages of a few
+ * minutes.
  */
 public final class JournalBackup {
 
@@ -151,32 +155,56 @@ public final class JournalBackup {
   }
 
   private CompletionStage<Content> restore() {
+    var erased = new ErasedEntities();
     return file.read()
-        .runFold(new Ends(null, Catalog.NONE, null), Ends::with, system)
+        .runFold(
+            new Ends(null, Catalog.NONE, null),
+            (ends, record) -> {
+              erased.add(record);
+              return ends.with(record);
+            },
+            system)
         .thenCompose(
             ends -> {
               if (ends.first() instanceof BackupBegun(long backup)
                   && ends.last() instanceof BackupEnded(long position)) {
-                return restore(backup, ends.catalog(), position);
+                return restore(backup, ends.catalog(), position, erased.ids());
               }
               throw file.damaged("its first or last record is missing");
             });
   }
 
-  private CompletionStage<Content> restore(long backup, Catalog catalog, long position) {
+  private CompletionStage<Content> restore(
+      long backup, Catalog catalog, long position, Set<String> erased) {
+    if (!erased.isEmpty()) {
+      system
+          .log()
+          .info(
+              "{} entities are not restored, because they were erased during the backup",
+              erased.size());
+    }
+    var records = file.read().filterNot(record -> id(record).filter(erased::contains).isPresent());
     var tally = new Tally();
     return checkEmpty(backup)
         .thenCompose(any -> each(group -> groups.change(group, new BeginRestore(backup))))
         .thenCompose(any -> restoreConsumers(catalog))
         .thenCompose(
             any ->
-                withProgress(file.read(), tally)
+                withProgress(records, tally)
                     .mapConcat(this::splitIfTooLarge)
                     .mapAsync(MAX_IN_FLIGHT, record -> restore(backup, record))
                     .runWith(Sink.ignore(), system))
         .thenCompose(any -> restoreGaps(backup, catalog, position))
         .thenCompose(any -> each(group -> groups.change(group, new EndRestore(backup, position))))
         .thenApply(any -> tally.all);
+  }
+
+  private static Optional<String> id(Object record) {
+    return switch (record) {
+      case Entity entity -> Optional.of(entity.id());
+      case Journal.OfId change -> Optional.of(change.id());
+      default -> Optional.empty();
+    };
   }
 
   /** Precedes the events, or a compaction could drop those that are kept only for consumers. */

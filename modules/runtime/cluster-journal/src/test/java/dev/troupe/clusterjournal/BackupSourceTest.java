@@ -3,6 +3,7 @@ package dev.troupe.clusterjournal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.clusterjournal.backup.BackupSource;
+import dev.troupe.clusterjournal.backup.ErasedEntities;
 import dev.troupe.clusterjournal.protocol.Admin;
 import dev.troupe.clusterjournal.protocol.Journal.Append;
 import dev.troupe.clusterjournal.protocol.Journal.BackupEnded;
@@ -36,10 +37,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -51,12 +54,16 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Actors write, save and delete, and groups split, between any two queries of a backup. */
 class BackupSourceTest {
 
   private static final ActorTestKit KIT = ActorTestKit.create();
   private static final int PARTS = 3;
+  private static final Admin.Catalog CATALOG =
+      new Admin.Catalog(new Admin.Layout(1, List.of()), List.of(), List.of());
 
   @TempDir private Path folder;
 
@@ -132,10 +139,11 @@ class BackupSourceTest {
               });
       List<Object> records =
           source
-              .records(Admin.Catalog.NONE)
+              .records(CATALOG)
               .runWith(Sink.seq(), KIT.system())
               .toCompletableFuture()
               .get(60, TimeUnit.SECONDS);
+      assertThat(erased(records)).isEmpty();
       var next = new OneGroup(folder.resolve("to-" + seed));
       assertThat(next.change(new BeginRestore(seed))).isEqualTo(new Done());
       for (Object record : records) {
@@ -154,6 +162,49 @@ class BackupSourceTest {
       }
       assertThat(positions(next)).isSorted().allMatch(position -> position <= end);
     }
+  }
+
+  private static Set<String> erased(List<Object> records) {
+    var erased = new ErasedEntities();
+    records.forEach(erased::add);
+    return erased.ids();
+  }
+
+  /** The entity takes two pages of events, and then the parts of its snapshot. */
+  @ParameterizedTest
+  @CsvSource({"1, false", "1, true", "2, false", "2, true", "4, false"})
+  void entityThatIsErasedAfterItsFirstPageIsRecognised(int queries, boolean isReused)
+      throws Exception {
+    var groups = new Splitting(folder, new Random(1));
+    groups.ask(new Claim("cart", 7, 1));
+    for (long number = 1; number <= 8; number++) {
+      groups.ask(new Append("cart", 7, List.of(new Event(number, List.of(), event(number)))));
+    }
+    for (int part = 0; part < PARTS; part++) {
+      groups.ask(new SavePart("cart", 7, new Snapshot(2, 2), part, PARTS, bytes(2)));
+    }
+    groups.ask(new DeleteEvents("cart", 7, 2));
+    var answered = new AtomicInteger();
+    var source =
+        new BackupSource(
+            1,
+            (slices, question) -> {
+              if (answered.getAndIncrement() == queries) {
+                groups.ask(new Admin.Erase("cart", 7, 0, Long.MAX_VALUE, List.of()));
+                if (isReused) {
+                  groups.ask(new Append("cart", 0, List.of(new Event(1, List.of(), event(1)))));
+                }
+              }
+              try {
+                return CompletableFuture.completedStage(groups.ask(slices, question));
+              } catch (IllegalStateException gone) { // as the log reports it
+                return CompletableFuture.failedStage(new IllegalArgumentException(gone));
+              }
+            });
+
+    var records = source.records(CATALOG).runWith(Sink.seq(), KIT.system()).toCompletableFuture();
+
+    assertThat(erased(records.get(30, TimeUnit.SECONDS))).containsExactly("cart");
   }
 
   /** Recovers an actor, checks that no event is missing, and returns its last sequence number. */

@@ -2,23 +2,37 @@ package dev.troupe.clusterjournal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.clusterjournal.protocol.Admin.Erase;
 import dev.troupe.clusterjournal.protocol.ChunkedValue;
+import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Append;
+import dev.troupe.clusterjournal.protocol.Journal.BeginRestore;
 import dev.troupe.clusterjournal.protocol.Journal.ChunkId;
 import dev.troupe.clusterjournal.protocol.Journal.Claim;
 import dev.troupe.clusterjournal.protocol.Journal.DeleteEvents;
+import dev.troupe.clusterjournal.protocol.Journal.Done;
+import dev.troupe.clusterjournal.protocol.Journal.EndRestore;
+import dev.troupe.clusterjournal.protocol.Journal.Entity;
 import dev.troupe.clusterjournal.protocol.Journal.Event;
 import dev.troupe.clusterjournal.protocol.Journal.Fenced;
+import dev.troupe.clusterjournal.protocol.Journal.Found;
 import dev.troupe.clusterjournal.protocol.Journal.Part;
+import dev.troupe.clusterjournal.protocol.Journal.Placed;
 import dev.troupe.clusterjournal.protocol.Journal.ReadChunk;
+import dev.troupe.clusterjournal.protocol.Journal.ReadState;
 import dev.troupe.clusterjournal.protocol.Journal.Refused;
+import dev.troupe.clusterjournal.protocol.Journal.Restore;
 import dev.troupe.clusterjournal.protocol.Journal.SaveChunk;
 import dev.troupe.clusterjournal.protocol.Journal.SaveState;
+import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
+import dev.troupe.clusterjournal.protocol.Journal.State;
+import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.state.EntityKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,6 +107,48 @@ class ChunksTest {
     assertThat(upload(new ChunkId(true, 2, 10, 0))).isInstanceOf(Refused.class);
     group.change(new Claim(ID, WRITER + 1, 1));
     assertThat(upload(new ChunkId(false, 1, 11, 0))).isInstanceOf(Fenced.class);
+  }
+
+  @Test
+  void stateIsRejectedIfAnErasureHasRemovedItsChunks() {
+    uploaded(true, 1, 10);
+    group.change(new Erase(ID, WRITER, 0, Long.MAX_VALUE, List.of()));
+    byte[] reference = new ChunkedValue(10, BYTES, 1).bytes();
+
+    assertThat(group.change(new SaveState(ID, 1, 10, List.of(), reference, 1)))
+        .isInstanceOf(Refused.class);
+    assertThat(((State) group.ask(new ReadState(ID))).revision()).isZero();
+  }
+
+  /** A backup has an event's chunks before the event, but after the id's deletion mark. */
+  @Test
+  void compactionDuringARestoreKeepsTheChunksOfEventsThatAConsumerNeeds() throws IOException {
+    group.change(new BeginRestore(9));
+    group.change(new SetConsumer("view", Optional.of(0L), Slices.ALL));
+    group.change(new Restore(9, deletedUpToTwo(List.of())));
+    var chunk = new ChunkId(false, 2, 20, 0);
+    group.change(new SaveChunk(ID, Journal.NO_WRITER, chunk, new byte[BYTES]));
+    group.saveAndRestart();
+    var event = new Event(2, List.of(), new ChunkedValue(20, BYTES, 1).bytes());
+    group.change(new Restore(9, deletedUpToTwo(List.of(new Placed(5000, event)))));
+    group.change(new EndRestore(9, 6000));
+
+    assertThat(exists(chunk)).isTrue();
+  }
+
+  private static Entity deletedUpToTwo(List<Placed> events) {
+    return new Entity(ID, 2, 2, events, Optional.empty(), Found.NONE);
+  }
+
+  /** A restore that was interrupted after it had ended in some groups sends everything again. */
+  @Test
+  void chunksOfARestoreThatHasEndedAreIgnored() {
+    committed(true, 1, 10);
+    var chunk = new ChunkId(true, 1, 11, 0);
+
+    assertThat(group.change(new SaveChunk(ID, Journal.NO_WRITER, chunk, new byte[BYTES])))
+        .isEqualTo(new Done());
+    assertThat(exists(chunk)).isFalse();
   }
 
   @Test

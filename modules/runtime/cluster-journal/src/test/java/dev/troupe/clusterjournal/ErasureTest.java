@@ -14,14 +14,20 @@ import dev.troupe.clusterjournal.protocol.Admin.Register;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Append;
 import dev.troupe.clusterjournal.protocol.Journal.Claim;
+import dev.troupe.clusterjournal.protocol.Journal.Claimed;
 import dev.troupe.clusterjournal.protocol.Journal.Event;
 import dev.troupe.clusterjournal.protocol.Journal.Fenced;
+import dev.troupe.clusterjournal.protocol.Journal.Found;
 import dev.troupe.clusterjournal.protocol.Journal.Highest;
 import dev.troupe.clusterjournal.protocol.Journal.Kind;
 import dev.troupe.clusterjournal.protocol.Journal.Ordered;
 import dev.troupe.clusterjournal.protocol.Journal.OrderedPage;
+import dev.troupe.clusterjournal.protocol.Journal.Page;
+import dev.troupe.clusterjournal.protocol.Journal.ReadEvents;
 import dev.troupe.clusterjournal.protocol.Journal.ReadHighest;
 import dev.troupe.clusterjournal.protocol.Journal.ReadOrder;
+import dev.troupe.clusterjournal.protocol.Journal.SavePart;
+import dev.troupe.clusterjournal.protocol.Journal.Snapshot;
 import dev.troupe.clusterjournal.protocol.Journal.Wanted;
 import dev.troupe.clusterjournal.state.Erasure;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
@@ -67,6 +73,16 @@ class ErasureTest {
     assertThat(listed(Kind.EVENTS)).isEmpty();
     assertThat(listed(Kind.IDS)).isEmpty();
     assertThat(group.ask(new ReadHighest("cart"))).isEqualTo(new Highest(0));
+  }
+
+  @Test
+  void partlyErasedEntityRecoversEmpty() {
+    write(7, Erasure.EVENTS_PER_STEP + 5);
+    group.change(new SavePart("cart", 7, new Snapshot(10, 99), 0, 1, new byte[1]));
+    group.change(new Erase("cart", 7, 0, Erasure.EVENTS_PER_STEP, List.of()));
+
+    assertThat(((Page) group.ask(new ReadEvents("cart", 1, Long.MAX_VALUE))).events()).isEmpty();
+    assertThat(((Claimed) group.change(new Claim("cart", 8, 1))).newest()).isEqualTo(Found.NONE);
   }
 
   @Test

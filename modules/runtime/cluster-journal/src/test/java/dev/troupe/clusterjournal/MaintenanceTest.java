@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.clusterjournal.backup.BackupFile;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.journal.store.ConsumerCutOffException;
 import java.io.IOException;
@@ -160,5 +161,27 @@ class MaintenanceTest {
         .hasCauseInstanceOf(ConsumerCutOffException.class);
     now(restored.queries.forget("view"));
     now(restored.queries.seen("view", seen));
+  }
+
+  /**
+   * Such an entity has lost its first events, and the backup lacks the snapshot that covers them.
+   */
+  @Test
+  @Tag("slow")
+  void restoreLeavesOutAnEntityThatWasErasedBeforeItsSnapshotWasCopied() {
+    var old = new Node(TckConfig.in("old"));
+    old.add("erased", "text", 25);
+    old.add("kept", "text", 25);
+    now(JournalBackup.write(old.kit.system(), folder.resolve("whole"), progress -> {}));
+    var records =
+        new BackupFile(folder.resolve("whole"), old.kit.system())
+            .read()
+            .filterNot(it -> it instanceof Journal.SavePart part && part.id().equals("erased"));
+    now(new BackupFile(folder.resolve("backup"), old.kit.system()).write(records));
+
+    var restored = new Node(TckConfig.in("restored"));
+    now(JournalBackup.restore(restored.kit.system(), folder.resolve("backup"), progress -> {}));
+
+    assertThat(restored.all(restored.queries.currentPersistenceIds())).containsExactly("kept");
   }
 }

@@ -33,6 +33,7 @@ final class Compaction implements Survivors {
   private ConsumerOffset slowest = new ConsumerOffset("", Long.MAX_VALUE);
   private long heldBytes;
   private boolean wasRestored;
+  private boolean isRestoring;
   private final BitSet given = new BitSet();
   private final ChunkCollector chunks = new ChunkCollector();
 
@@ -56,6 +57,7 @@ final class Compaction implements Survivors {
       slowest = Consumers.slowest(value).orElse(slowest);
     } else if (Arrays.equals(key, Restoring.KEY)) {
       wasRestored = true;
+      isRestoring = Restoring.isInProgress(value);
     } else if (Order.isCount(key) && events.isEmpty()) {
       // Vary the modulus, so that an entry kept by a collision is dropped the next time.
       bits -= (int) (ByteBuffer.wrap(value).getLong() % (1 << 16));
@@ -71,7 +73,8 @@ final class Compaction implements Survivors {
       }
       events.set(bit(StoredEvent.position(value)));
     }
-    return chunks.keeps(key, value);
+    // A restore writes chunks before their event, which may be deleted but kept for a consumer.
+    return isRestoring || chunks.keeps(key, value);
   }
 
   private void held(int bytes) {

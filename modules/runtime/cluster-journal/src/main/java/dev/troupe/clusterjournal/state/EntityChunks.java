@@ -1,12 +1,14 @@
 package dev.troupe.clusterjournal.state;
 
 import dev.troupe.clusterjournal.protocol.ChunkedValue;
+import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.ChunkId;
 import dev.troupe.clusterjournal.protocol.Journal.Done;
 import dev.troupe.clusterjournal.protocol.Journal.Fenced;
 import dev.troupe.clusterjournal.protocol.Journal.Part;
 import dev.troupe.clusterjournal.protocol.Journal.ReadChunk;
 import dev.troupe.clusterjournal.protocol.Journal.SaveChunk;
+import dev.troupe.clusterjournal.protocol.Journal.SaveState;
 import dev.troupe.clusterjournal.state.EntityKeys.StoredEvent;
 import dev.troupe.log.lsm.LsmTree;
 import java.io.IOException;
@@ -33,6 +35,9 @@ final class EntityChunks {
     var keys = new EntityKeys(change.id());
     ChunkId chunk = change.chunk();
     if (!isRestoring && chunk.ofState()) {
+      if (change.writer() == Journal.NO_WRITER) {
+        return new Done(); // a retry of a restore that has ended in this group
+      }
       long revision = states.read(change.id()).revision();
       if (chunk.number() != revision + 1) {
         return EntityStates.conflict(change.id(), chunk.number(), revision);
@@ -42,6 +47,19 @@ final class EntityChunks {
     }
     tree.put(keys.chunk(chunk), change.bytes());
     return new Done();
+  }
+
+  /**
+   * Returns whether an erasure has removed chunks of this state since they were saved. Only a first
+   * revision can follow an erasure, and its first chunk is the oldest.
+   */
+  boolean wereErased(SaveState state) throws IOException {
+    Optional<ChunkedValue> reference = ChunkedValue.of(state.bytes());
+    if (reference.isEmpty() || states.read(state.id()).revision() != 0 || state.revision() != 1) {
+      return false;
+    }
+    var first = new ChunkId(true, 1, reference.get().upload(), 0);
+    return tree.get(new EntityKeys(state.id()).chunk(first)).isEmpty();
   }
 
   /** Returns a chunk, or no bytes if it was collected after its value was deleted or replaced. */

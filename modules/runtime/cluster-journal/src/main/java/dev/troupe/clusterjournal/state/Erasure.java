@@ -6,6 +6,7 @@ import dev.troupe.clusterjournal.protocol.Admin.PlanErasure;
 import dev.troupe.clusterjournal.protocol.Journal.Done;
 import dev.troupe.clusterjournal.protocol.Journal.Fenced;
 import dev.troupe.clusterjournal.protocol.Journal.Kind;
+import dev.troupe.clusterjournal.protocol.Journal.Range;
 import dev.troupe.clusterjournal.state.EntityKeys.Head;
 import dev.troupe.clusterjournal.state.EntityKeys.StoredEvent;
 import dev.troupe.log.lsm.Entries;
@@ -28,12 +29,19 @@ public final class Erasure {
   private final LsmTree tree;
   private final Order order;
   private final EntityEvents events;
+  private final EntitySnapshots snapshots;
   private final EntityStates states;
 
-  public Erasure(LsmTree tree, Order order, EntityEvents events, EntityStates states) {
+  Erasure(
+      LsmTree tree,
+      Order order,
+      EntityEvents events,
+      EntitySnapshots snapshots,
+      EntityStates states) {
     this.tree = tree;
     this.order = order;
     this.events = events;
+    this.snapshots = snapshots;
     this.states = states;
   }
 
@@ -63,8 +71,9 @@ public final class Erasure {
     }
     removeEvents(keys, step);
     if (step.upTo() < Long.MAX_VALUE) {
-      long deletedTo = Math.max(head.deletedTo(), step.upTo());
-      tree.put(keys.head(), new Head(head.highest(), deletedTo, head.writer()).bytes());
+      // Hide the rest, so that neither a recovery nor a backup finds a part of the history.
+      tree.put(keys.head(), new Head(head.highest(), head.highest(), head.writer()).bytes());
+      snapshots.delete(keys, Range.ANY);
       return new Done();
     }
     states.unlist(step.id());

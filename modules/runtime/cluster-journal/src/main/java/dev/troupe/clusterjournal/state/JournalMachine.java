@@ -103,7 +103,7 @@ public final class JournalMachine implements StateMachine {
     this.copies = new EntityCopies(tree, order, events, snapshots, states);
     this.consumers = new Consumers(tree);
     this.layout = new StoredLayout(tree);
-    this.erasure = new Erasure(tree, order, events, states);
+    this.erasure = new Erasure(tree, order, events, snapshots, states);
     this.helper = helper;
     this.shares = new Shares(tree, order, () -> applied);
     this.restoring = new Restoring(tree, order, copies, shares);
@@ -215,6 +215,8 @@ public final class JournalMachine implements StateMachine {
         tree.put(keys.head(), new Head(head.highest(), deletedTo, writer).bytes());
         yield new Done();
       }
+      case SaveState state when chunks.wereErased(state) ->
+          new Refused(state.id() + " was erased while its state was being written");
       case SaveState state -> {
         Optional<Refused> other = layout.begin(state.groups());
         yield other.isPresent() ? other.get() : states.save(state, featureLevel);

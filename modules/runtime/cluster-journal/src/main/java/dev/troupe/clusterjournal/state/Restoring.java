@@ -80,6 +80,11 @@ final class Restoring {
     tree.put(KEY, next.stored());
   }
 
+  /** Reads the value of {@link #KEY}. */
+  static boolean isInProgress(byte[] stored) {
+    return !Backup.of(stored).hasEnded();
+  }
+
   boolean isInProgress() throws IOException {
     return !last().hasEnded();
   }
