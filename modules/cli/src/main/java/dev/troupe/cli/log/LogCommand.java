@@ -88,7 +88,8 @@ public final class LogCommand implements Runnable {
               description = "include deleted events that are still in the files")
           boolean deleted) {
     if (limit < 1) {
-      throw new ParameterException(spec.commandLine(), "--limit: at least 1, not " + limit);
+      throw new ParameterException(
+          spec.commandLine(), "--limit must be at least 1, but is " + limit);
     }
     return LogFolder.told(
         () -> {

@@ -49,8 +49,8 @@ public final class NodeOption {
     if (node == null || node.getHost() == null) {
       throw new ParameterException(
           spec.commandLine(),
-          "%s: %s; name a node, as http://127.0.0.1:8080 (the command 'up' prints theirs), here or in TROUPE_NODE"
-              .formatted(option, node == null ? "there is none" : "'" + node + "' has no host"));
+          "%s: %s; pass a node's URL, such as http://127.0.0.1:8080, in this option or in TROUPE_NODE (the command 'up' prints the URLs)"
+              .formatted(option, node == null ? "no URL was given" : "'" + node + "' has no host"));
     }
     return new NodeClient(node);
   }

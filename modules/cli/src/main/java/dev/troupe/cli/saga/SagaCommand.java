@@ -101,7 +101,9 @@ public final class SagaCommand implements Runnable {
   private String word(String name, String value, String form) {
     if (!value.matches(form)) {
       throw new ParameterException(
-          spec.commandLine(), "%s: '%s' is none, such as shop/17".formatted(name, value));
+          spec.commandLine(),
+          "%s: '%s' is invalid. A saga id looks like shop/17, and a state like parked"
+              .formatted(name, value));
     }
     return value;
   }

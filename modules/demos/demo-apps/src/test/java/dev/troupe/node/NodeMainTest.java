@@ -144,7 +144,7 @@ class NodeMainTest {
                   .formatted(other)),
           "troupe.node.data = " + folder.resolve("data"),
           "locked",
-          "End that one first");
+          "Stop the lock holder first");
 
       node.terminate();
       assertThat(node.exitCode()).isZero();

@@ -347,7 +347,7 @@ final class JournalNode {
       context
           .getLog()
           .warn(
-              "This node's replica of {} is damaged: {}. Copying a peer's",
+              "This node's replica of {} is damaged: {}. It is being repaired with the files of another replica",
               group,
               cause.toString());
       member.files().awaitRepair();

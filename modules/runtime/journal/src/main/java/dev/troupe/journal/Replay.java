@@ -95,7 +95,7 @@ final class Replay {
     if (!(record instanceof JournalRecord.Write write)
         || !write.persistenceId().equals(range.persistenceId())) {
       throw new IllegalStateException(
-          "the index says that a record of %s is where there is %s"
+          "cannot replay %s: the journal's index does not match its log, and points to %s. Stop the node, and check the journal's folder with: troupe log verify"
               .formatted(range.persistenceId(), record));
     }
     Range rest = range;

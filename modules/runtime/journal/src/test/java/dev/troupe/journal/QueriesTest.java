@@ -326,6 +326,6 @@ class QueriesTest {
         new TimeBasedUUID(java.util.UUID.fromString("49225740-2019-11ea-a752-ffae2393b6e4"));
     assertThatThrownBy(() -> journal.eventsByTag("fruit", other))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("is no offset of this journal");
+        .hasMessageContaining("is not an offset of this journal");
   }
 }

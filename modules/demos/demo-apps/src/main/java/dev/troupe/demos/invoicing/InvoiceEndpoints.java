@@ -107,7 +107,7 @@ public final class InvoiceEndpoints {
               case Conflict(var id, var first) ->
                   Answer.error(
                       422,
-                      "%s was submitted before for %s, %d cents: take a new sequence for another invoice"
+                      "%s was submitted before for %s, %d cents: use a new sequence number for a different invoice"
                           .formatted(id, first.customer(), first.cents()));
               case Overloaded(var id, var due) ->
                   Answer.error(429, due + " invoices are due: nothing was done, try again later");

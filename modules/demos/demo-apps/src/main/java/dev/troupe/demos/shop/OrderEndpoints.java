@@ -78,17 +78,19 @@ public final class OrderEndpoints {
       case Conflict(var id, var definition, var facts) ->
           Answer.error(
               422,
-              "%s was placed before for %s: take a new sequence for another order"
+              "%s was placed before for %s: use a new sequence number for a different order"
                   .formatted(id, facts.entries()));
       case StartExpired(var id) ->
           Answer.error(
               410,
               id
-                  + "  has an expired session: this request had no effect, but an earlier one may have placed the order");
+                  + " has an expired session: this request had no effect, but an earlier one may have placed the order");
       case Overloaded(var id, var limit) ->
           Answer.error(429, limit + ": nothing was done, try again later");
       case NoSuchDefinition(var id, var definition) ->
-          Answer.error(503, "its owner node takes no orders: give that node the role orders");
+          Answer.error(
+              503,
+              "the order was not placed, because its owner node does not accept orders: give that node the role orders");
     };
   }
 

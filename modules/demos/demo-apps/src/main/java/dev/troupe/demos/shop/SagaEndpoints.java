@@ -307,7 +307,7 @@ public final class SagaEndpoints {
   }
 
   private static Answer unknown(RequestKey id) {
-    return Answer.error(404, id + "  was never placed here, or has finished and was evicted");
+    return Answer.error(404, id + " was never placed here, or has finished and was evicted");
   }
 
   private static SagaStatus status(String state) {

@@ -72,7 +72,9 @@ public final class Shipping implements Business {
     switch (entry.kind()) {
       case BOOKED -> booked.add(entry.step().saga());
       case CANCELLED, SHIPPED -> booked.remove(entry.step().saga());
-      default -> throw new IllegalStateException("shipping did no such thing: " + entry);
+      default ->
+          throw new IllegalStateException(
+              "unexpected entry in the shipping service's journal: " + entry);
     }
   }
 }

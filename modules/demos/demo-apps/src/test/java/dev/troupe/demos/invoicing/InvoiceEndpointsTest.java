@@ -94,7 +94,7 @@ class InvoiceEndpointsTest {
     ledger(new Ledger.Conflict(ID, new Invoice(ID, "Bob", 7)));
     assertThat(submit())
         .isEqualTo(
-            "409 {\"error\":\"shop/1 was submitted before for Bob, 7 cents: take a new sequence for another invoice\"}");
+            "409 {\"error\":\"shop/1 was submitted before for Bob, 7 cents: use a new sequence number for a different invoice\"}");
     ledger(new Ledger.Overloaded(ID, 9));
     assertThat(submit())
         .isEqualTo("429 {\"error\":\"9 invoices are due: nothing was done, try again later\"}");

@@ -78,7 +78,8 @@ sealed interface Proposer {
 
     @Override
     public Proposer with(Attempt attempt) {
-      throw new IllegalStateException("nothing to try: " + attempt);
+      throw new IllegalStateException(
+          "an idle proposer cannot have an attempt, but was given " + attempt);
     }
   }
 

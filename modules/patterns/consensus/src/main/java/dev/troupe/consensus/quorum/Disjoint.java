@@ -24,7 +24,7 @@ record Disjoint(SortedSet<NodeId> one, SortedSet<NodeId> other) {
     voters.addAll(otherRule.voters());
     if (voters.size() > MOST_VOTERS) {
       throw new IllegalArgumentException(
-          "%d voters are too many to check that their quorums meet: use %d at most"
+          "%d voters are too many to check that their quorums intersect: use %d at most"
               .formatted(voters.size(), MOST_VOTERS));
     }
     return find(rule, new TreeSet<>(), otherRule, new TreeSet<>(), List.copyOf(voters));

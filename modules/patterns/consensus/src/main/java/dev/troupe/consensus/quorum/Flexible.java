@@ -45,7 +45,7 @@ public record Flexible(Quorum first, Quorum second) {
     Optional<Disjoint> disjoint = Disjoint.find(rule, otherRule);
     if (disjoint.isPresent()) {
       throw new IllegalArgumentException(
-          "%s suffices for %s and %s for %s, and they share no voter: use larger quorums"
+          "the quorums do not intersect: %s suffices for %s and %s for %s, and they share no voter: use larger quorums"
               .formatted(disjoint.get().one(), one, disjoint.get().other(), other));
     }
   }

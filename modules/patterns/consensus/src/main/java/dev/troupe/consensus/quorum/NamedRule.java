@@ -76,7 +76,8 @@ public sealed interface NamedRule extends QuorumRule {
   record ByCount(int commits) implements NamedRule {
     public ByCount {
       if (commits < 1) {
-        throw new IllegalArgumentException(commits + " cannot commit: use 1 or more");
+        throw new IllegalArgumentException(
+            commits + " is not a valid commit quorum size: use 1 or more");
       }
     }
 

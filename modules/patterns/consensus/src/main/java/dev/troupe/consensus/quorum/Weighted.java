@@ -41,7 +41,8 @@ public record Weighted(SortedMap<NodeId, Integer> weights, long needed) implemen
         });
     long all = total(weights);
     if (all == 0) {
-      throw new IllegalArgumentException("nobody in " + weights + " has a vote: give one to some");
+      throw new IllegalArgumentException(
+          "nobody in " + weights + " has a vote: give at least one voter a weight above 0");
     }
     if (needed < 1 || needed > all) {
       throw new IllegalArgumentException(

@@ -304,8 +304,12 @@ final class Leading implements Role {
       case ChangeMembers changing -> change.begin(changing, server.commit() >= first, now);
       case ChangeRules changing -> change.begin(changing, server.commit() >= first, now);
       case TransferLeadership transfer -> handover.begin(transfer, now);
-      case GetStatus status -> throw new IllegalArgumentException("answered for all roles alike");
-      case FoundAnew force -> throw new IllegalArgumentException("answered for all roles alike");
+      case GetStatus status ->
+          throw new IllegalArgumentException(
+              "GetStatus must be handled before it reaches the leader role");
+      case FoundAnew force ->
+          throw new IllegalArgumentException(
+              "FoundAnew must be handled before it reaches the leader role");
     }
     return this;
   }

@@ -117,7 +117,8 @@ final class Proposals {
           new SessionExpired(
               request.id(), request instanceof Propose propose ? propose.session() : 0);
       case Conflicting(long index) -> conflict(request, index);
-      case Noted noted -> throw new IllegalStateException("nobody asked for " + noted);
+      case Noted noted ->
+          throw new IllegalStateException("a client request cannot have the outcome " + noted);
     };
   }
 

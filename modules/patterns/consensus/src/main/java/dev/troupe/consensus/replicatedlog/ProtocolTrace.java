@@ -351,7 +351,9 @@ final class ProtocolTrace implements Observer {
         fill(message, chunk.index(), 0, 0); // as etcd's trace does: the snapshot's index
         message.put("commit", 0).put("reject", false).put("rejectHint", 0);
       }
-      default -> throw new IllegalArgumentException("no line for " + letter.message());
+      default ->
+          throw new IllegalArgumentException(
+              "the Raft trace has no format for the message " + letter.message());
     }
     return message
         .put("term", letter.term())

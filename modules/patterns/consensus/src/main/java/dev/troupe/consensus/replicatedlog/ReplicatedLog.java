@@ -24,7 +24,7 @@ public final class ReplicatedLog {
   public static ProtocolKey<Command> key(String group) {
     if (!isName(group)) {
       throw new IllegalArgumentException(
-          "'" + group + "' names no group: use 1 to 64 letters, digits or '-'");
+          "'" + group + "' is not a valid group name: use 1 to 64 letters, digits or '-'");
     }
     return new ProtocolKey<>("replicated-log-" + group, Command.class);
   }

@@ -43,7 +43,9 @@ final class SnapshotSaver {
             snapshot = taken.whole();
           } catch (RuntimeException e) {
             replicator.tell(
-                new SnapshotFailed("the state machine could not write it or read it back: " + e));
+                new SnapshotFailed(
+                    "the state machine could not serialize the snapshot or read it back; check its serialization: "
+                        + e));
             return Behaviors.stopped();
           }
           var metadata = SnapshotMetadata.apply(id.id(), sequenceNr);

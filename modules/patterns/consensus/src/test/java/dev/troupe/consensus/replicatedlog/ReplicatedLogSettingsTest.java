@@ -144,7 +144,8 @@ class ReplicatedLogSettingsTest {
   void aGroupsNameIsOneThatFitsIntoAnActorsName() {
     assertThat(ReplicatedLog.key("jobs-2").name()).isEqualTo("replicated-log-jobs-2");
     for (String name : List.of("", "a/b", "a b", "x".repeat(65))) {
-      assertThatThrownBy(() -> ReplicatedLog.key(name)).hasMessageContaining("names no group");
+      assertThatThrownBy(() -> ReplicatedLog.key(name))
+          .hasMessageContaining("is not a valid group name");
     }
   }
 }

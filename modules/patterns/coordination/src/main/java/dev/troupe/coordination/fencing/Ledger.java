@@ -59,7 +59,7 @@ public final class Ledger {
       }
       Texts.whole("customer", customer);
       if (cents < 1) {
-        throw new IllegalArgumentException("cents: more than 0, not " + cents);
+        throw new IllegalArgumentException("cents: must be more than 0, but is " + cents);
       }
     }
   }

@@ -81,7 +81,9 @@ public final class GroupCommit {
   }
 
   private void lead(List<Waiter> batch) {
-    Exception failure = new IllegalStateException("the leader of the commit died");
+    Exception failure =
+        new IllegalStateException(
+            "the thread that ran this group commit failed, so the record may or may not have been written");
     try {
       for (Waiter waiter : batch) {
         if (log.gatheredBytes() >= BATCH_BYTES) {

@@ -17,7 +17,7 @@ public final class StorageLockedException extends IOException {
    */
   public StorageLockedException(String folder, String holder) {
     super(
-        "folder %s is locked: %s uses it. End that one first, or give this one a folder of its own."
+        "folder %s is locked: %s uses it. Stop the lock holder first, or give each node a folder of its own."
             .formatted(folder, holder));
   }
 }

@@ -166,7 +166,9 @@ final class ReplicaHost {
       case Merge c -> c.replyTo().tell(outdated);
       case Fetch c -> c.replyTo().tell(outdated);
       case FetchPage c -> c.replyTo().tell(outdated);
-      default -> throw new IllegalStateException(command + " counts nobody");
+      default ->
+          throw new IllegalStateException(
+              command + " is not a command that can be rejected for an outdated epoch");
     }
   }
 

@@ -52,7 +52,7 @@ public record Step(
     }
     if (undo.isPresent() && leavesNothing) {
       throw new IllegalArgumentException(
-          "step '%s' leaves nothing and is undone by '%s': drop one of them"
+          "step '%s' is declared to need no compensation, but has the compensation '%s': remove one of the two"
               .formatted(name, undo.get().what()));
     }
   }

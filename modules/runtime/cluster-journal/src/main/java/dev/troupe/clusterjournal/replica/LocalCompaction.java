@@ -55,7 +55,7 @@ public final class LocalCompaction {
     GroupFiles files = replicas.get(group);
     if (files == null) {
       throw new IllegalStateException(
-          "it runs no replica of %s: check its troupe.cluster-journal.groups"
+          "the node runs no replica of %s: check its troupe.cluster-journal.groups"
               .formatted(ClusterJournalSettings.group(group)));
     }
     return files;
@@ -118,7 +118,7 @@ public final class LocalCompaction {
     private boolean isSaved(long index, long polls) {
       if (polls == MAX_POLLS_PER_SNAPSHOT) {
         throw new IllegalStateException(
-            "its replica of %s took no snapshot within a minute: it lags, or its disk is full"
+            "the node's replica of %s took no snapshot within a minute: check whether the replica lags or its disk is full"
                 .formatted(ClusterJournalSettings.group(group)));
       }
       if (polls % POLLS_PER_CHECKPOINT == POLLS_PER_CHECKPOINT - 1) {
@@ -140,7 +140,8 @@ public final class LocalCompaction {
     private void poll(LongPredicate isDone, long polls, CompletableFuture<Done> done) {
       try {
         if (files(group) != files || files.restoredIndex() != restoredIndex) {
-          throw new IllegalStateException("its files were replaced with a peer's meanwhile");
+          throw new IllegalStateException(
+              "the node's files were replaced with those of another replica during the compaction");
         }
         if (isDone.test(polls)) {
           done.complete(Done.getInstance());

@@ -104,7 +104,12 @@ public final class Repair {
       }
       proceed();
     } catch (IOException e) {
-      context.getLog().warn("Could not repair {} yet: {}", storage.describe(), e.toString());
+      context
+          .getLog()
+          .warn(
+              "Could not repair the damaged replica in {} from its peers: {}. The repair is retried automatically; if this repeats, check the disk",
+              storage.describe(),
+              e.toString());
     }
     return Behaviors.same();
   }

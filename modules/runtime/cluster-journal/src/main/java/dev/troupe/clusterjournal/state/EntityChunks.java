@@ -68,7 +68,8 @@ final class EntityChunks {
     Optional<byte[]> found = tree.get(keys.chunk(query.chunk()));
     if (found.isEmpty() && isInUse(query, keys)) {
       throw new IllegalStateException(
-          "%s of %s is missing: restore a backup".formatted(query.chunk(), query.id()));
+          "%s of persistence id %s is missing from this replica, so its snapshot or durable state cannot be read: restore a backup"
+              .formatted(query.chunk(), query.id()));
     }
     return new Part(found.orElse(new byte[0]));
   }

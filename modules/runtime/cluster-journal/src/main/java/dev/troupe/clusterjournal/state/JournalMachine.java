@@ -370,7 +370,8 @@ public final class JournalMachine implements StateMachine {
 
   @Override
   public byte[] snapshot() {
-    throw new UnsupportedOperationException("it is written by beginSnapshot");
+    throw new UnsupportedOperationException(
+        "snapshot() is not supported: the journal writes its snapshots with beginSnapshot()");
   }
 
   @Override

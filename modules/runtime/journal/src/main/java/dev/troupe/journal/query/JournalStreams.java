@@ -185,6 +185,6 @@ public final class JournalStreams {
       return 0;
     }
     throw new IllegalArgumentException(
-        "%s is no offset of this journal: a Sequence or noOffset".formatted(offset));
+        "%s is not an offset of this journal: use a Sequence or noOffset".formatted(offset));
   }
 }

@@ -51,7 +51,7 @@ final class Consumers {
       } catch (CorruptFileException damaged) {
         throw new IOException(
             damaged.getMessage()
-                + "; delete it, and what consumers have not read yet may be deleted before they have",
+                + "; delete it to continue. The consumers' offsets are then lost, so events that they have not read yet may be deleted",
             damaged);
       }
     }

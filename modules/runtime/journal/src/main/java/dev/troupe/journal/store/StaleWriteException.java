@@ -11,7 +11,7 @@ public final class StaleWriteException extends IOException {
 
   public StaleWriteException(String persistenceId, long sequenceNr, long highest) {
     super(
-        "event %d of persistence id %s is refused: the journal has its events up to %d. Another writer uses this id; let only one live at a time."
+        "event %d of persistence id %s is refused: the journal has its events up to %d. Another writer uses this id; run only one actor per persistence id at a time."
             .formatted(sequenceNr, persistenceId, highest));
   }
 }

@@ -31,7 +31,8 @@ public record StoreSettings(
     }
     if (!(liveShare >= 0 && liveShare < 1)) {
       throw new IllegalArgumentException(
-          "live share is %s, and must be at least 0 and below 1".formatted(liveShare));
+          "the cleaner threshold (a segment's share of live data) is %s, and must be at least 0 and below 1"
+              .formatted(liveShare));
     }
   }
 

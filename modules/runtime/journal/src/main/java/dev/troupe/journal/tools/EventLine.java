@@ -98,7 +98,8 @@ public sealed interface EventLine {
       throw new IOException("it is not JSON: " + bad.getOriginalMessage(), bad);
     }
     if (!json.isObject()) {
-      throw new IOException("it is no JSON object, as {\"persistenceId\":\"order-1\", ...}");
+      throw new IOException(
+          "it is not a JSON object, such as {\"persistenceId\":\"order-1\", ...}");
     }
     if (json.has("journal")) {
       Json.checkFields(json, "journal");

@@ -145,7 +145,7 @@ public final class EventLines {
     if (!together.isEmpty()) {
       PersistentRepr last = together.getLast();
       throw new IllegalArgumentException(
-          "the lines end, but event %d of %s is atomic with a next one: they were cut short"
+          "the input ends inside an atomic write, after event %d of %s: it is truncated, so export it again"
               .formatted(last.sequenceNr(), last.persistenceId()));
     }
     return Optional.empty();

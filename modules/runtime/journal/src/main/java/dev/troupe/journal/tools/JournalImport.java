@@ -135,7 +135,7 @@ public final class JournalImport {
           chars = 0;
         } else if (chars > EventLine.MOST_CHARS) {
           throw new IOException(
-              "the events that are atomic with it have more than %d characters"
+              "the events of this atomic write exceed the limit of %d characters"
                   .formatted(EventLine.MOST_CHARS));
         }
         gathered();
@@ -145,7 +145,7 @@ public final class JournalImport {
     }
     if (!together.isEmpty()) {
       throw new IOException(
-          "the input ends, but event %d of %s is atomic with a next one: it was cut short, export again"
+          "the input ends inside an atomic write, after event %d of %s: it is truncated, so export it again"
               .formatted(together.getLast().sequenceNr(), together.getLast().persistenceId()));
     }
     if (lines.isEmpty()) {
@@ -213,7 +213,7 @@ public final class JournalImport {
     String id = event.persistenceId();
     if (event.sequenceNr() <= highest) {
       throw new IOException(
-          "event %d of %s is there already: the journal, or a line before, has its events up to %d. Leave out what is there, or import into a new folder"
+          "event %d of %s already exists: the journal or an earlier line has its events up to %d. Remove the duplicate lines, or import into a new folder"
               .formatted(event.sequenceNr(), id, highest));
     }
     if (event.sequenceNr() > highest + 1) {

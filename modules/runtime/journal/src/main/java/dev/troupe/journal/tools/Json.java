@@ -67,7 +67,7 @@ final class Json {
   static JsonNode typed(JsonNode json, String name, String what, Kind kind) throws IOException {
     JsonNode node = json.path(name);
     if (!node.isMissingNode() && !kind.fits(node)) {
-      throw new IOException("'%s' must be %s".formatted(name, what));
+      throw new IOException("'%s' must be %s, but is %.100s".formatted(name, what, node));
     }
     return node;
   }
@@ -81,7 +81,7 @@ final class Json {
             && node.asLong() <= max;
     if (!fits) {
       throw new IOException(
-          "'%s' must be there, a whole number from %d to %d".formatted(name, min, max));
+          "'%s' is required, and must be a whole number from %d to %d".formatted(name, min, max));
     }
     return node.asLong();
   }
@@ -92,7 +92,7 @@ final class Json {
   static String text(JsonNode json, String name, String otherwise) throws IOException {
     JsonNode node = typed(json, name, "a text", JsonNode::isTextual);
     if (node.isMissingNode() && otherwise == null) {
-      throw new IOException("it lacks '%s', a text".formatted(name));
+      throw new IOException("the required string field '%s' is missing".formatted(name));
     }
     return node.isMissingNode() ? otherwise : whole(name, node);
   }
@@ -100,11 +100,11 @@ final class Json {
   /** Rejects unpaired surrogates, which JSON can express but UTF-8 cannot. */
   static String whole(String name, JsonNode text) throws IOException {
     if (!text.isTextual()) {
-      throw new IOException("'%s' must have texts only".formatted(name));
+      throw new IOException("'%s' must contain only strings".formatted(name));
     }
     if (text.asText().codePoints().anyMatch(c -> c >= 0xD800 && c <= 0xDFFF)) {
       throw new IOException(
-          "'%s' has half of a character (a surrogate alone): write it whole".formatted(name));
+          "'%s' contains an unpaired surrogate: use valid Unicode".formatted(name));
     }
     return text.asText();
   }
@@ -126,7 +126,7 @@ final class Json {
       byte[] bytes = Base64.getDecoder().decode(text(json, "payloadBase64", null));
       return new Content(serializer, manifest, bytes);
     } catch (IllegalArgumentException bad) {
-      throw new IOException("'payloadBase64' is no Base64: " + bad.getMessage(), bad);
+      throw new IOException("'payloadBase64' is not valid Base64: " + bad.getMessage(), bad);
     }
   }
 

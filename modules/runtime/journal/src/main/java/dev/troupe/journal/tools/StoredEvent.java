@@ -73,7 +73,9 @@ public record StoredEvent(
       }
       return new StoredEvent(manifest, writer, timestamp, payload, metadata, tags);
     } catch (BufferUnderflowException | NegativeArraySizeException noEvent) {
-      throw new IOException("the log's records are no events of a journal", noEvent);
+      throw new IOException(
+          "a record of the log cannot be decoded as a journal event: check that the folder belongs to an event journal",
+          noEvent);
     }
   }
 

@@ -101,8 +101,8 @@ class EventLineTest {
     for (List<String> bad :
         List.of(
             List.of("events", "it is not JSON: "),
-            List.of("[]", "it is no JSON object, as {\"persistenceId\""),
-            List.of("{}", "it lacks 'persistenceId', a text"),
+            List.of("[]", "it is not a JSON object, such as {\"persistenceId\""),
+            List.of("{}", "the required string field 'persistenceId' is missing"),
             List.of("{" + good + "\"payload\":\"x\"} {}", "it is not JSON: "),
             List.of("{" + good + "\"payload\":\"x\",\"sequenceNr\":2}", "uplicate"),
             List.of(
@@ -111,13 +111,15 @@ class EventLineTest {
                 "{" + good + "\"payload\":\"x\",\"tags\":\"t\"}",
                 "'tags' must be an array of texts"),
             List.of("{" + good + "\"payload\":{}}", "'payload' must be a text"),
-            List.of("{" + good + "\"payload\":\"\\ud83d\"}", "'payload' has half of a character"),
-            List.of("{" + good + "\"payloadBase64\":\"?\"}", "'payloadBase64' is no Base64"),
+            List.of(
+                "{" + good + "\"payload\":\"\\ud83d\"}",
+                "'payload' contains an unpaired surrogate"),
+            List.of("{" + good + "\"payloadBase64\":\"?\"}", "'payloadBase64' is not valid Base64"),
             List.of("{" + good + "\"payload\":\"\",\"payloadBase64\":\"\"}", "not both"),
             List.of("{" + good + "\"writer\":\"\"}", "not none"),
             List.of(
                 "{\"persistenceId\":\"a\",\"deletedTo\":0}",
-                "'deletedTo' must be there, a whole number from 1"),
+                "'deletedTo' is required, and must be a whole number from 1"),
             List.of("{\"persistenceId\":\"a\",\"sequenceNr\":1.5}", "'payload'"),
             List.of("[".repeat(100_000), "it is not JSON: "))) {
       assertThatThrownBy(() -> EventLine.parse(bad.get(0)))

@@ -167,9 +167,9 @@ class EventLinesTest {
           into(kit, lines);
           assertThat(add(kit, "a", IN_MEMORY)).containsExactly("one", "two");
           assertThatThrownBy(() -> into(kit, lines.subList(0, 1)))
-              .hasStackTraceContaining("event 1 of a is atomic with a next one");
+              .hasStackTraceContaining("ends inside an atomic write, after event 1 of a");
           assertThatThrownBy(() -> into(kit, List.of("{}")))
-              .hasStackTraceContaining("it lacks 'persistenceId'");
+              .hasStackTraceContaining("field 'persistenceId' is missing");
         });
   }
 }

@@ -152,7 +152,7 @@ class JournalImportTest {
     String deletion = "{\"persistenceId\":\"a\",\"deletedTo\":2}\n";
     create(copy, deletion + ONE + line("a", 2, "") + line("a", 3, ""));
     assertThat(exported(copy)).hasSize(2).last().asString().contains("\"sequenceNr\":3");
-    assertRefused(deletion + ONE + ONE, "line 3: event 1 of a is there already");
+    assertRefused(deletion + ONE + ONE, "line 3: event 1 of a already exists");
   }
 
   @Test
@@ -187,12 +187,12 @@ class JournalImportTest {
     assertRefused(
         ONE + "\r\n\n" + line("a", 3, ""), "line 4: event 2 of a is missing before event 3");
     assertRefused(line("a", 3, ""), "{\"persistenceId\":\"a\",\"deletedTo\":2}");
-    assertRefused(ONE + ONE, "line 2: event 1 of a is there already");
+    assertRefused(ONE + ONE, "line 2: event 1 of a already exists");
     assertRefused(
         ONE + "{\"persistenceId\":\"a\",\"deletedTo\":1}", "line 2: a has events up to 1");
     assertRefused(ONE + "{\"persis", "line 2: it is not JSON");
     String begun = line("a", 1, ",\"atomicWithNext\":true");
-    assertRefused(begun, "the input ends, but event 1 of a is atomic");
+    assertRefused(begun, "the input ends inside an atomic write, after event 1 of a");
     assertRefused(begun + line("b", 1, ""), "line 2: event 1 of a is atomic with the next one");
   }
 
@@ -203,7 +203,7 @@ class JournalImportTest {
     create(target, ONE);
     List<String> before = exported(target);
     assertThatThrownBy(() -> add(target, line("b", 1, "") + line("a", 1, "")))
-        .hasMessageContaining("line 2: event 1 of a is there already");
+        .hasMessageContaining("line 2: event 1 of a already exists");
     assertThat(exported(target)).isEqualTo(before);
     assertThat(add(target, line("b", 1, "") + line("a", 2, ""))).isEqualTo(2);
     assertThat(exported(target)).hasSize(3).containsAll(before);

@@ -53,7 +53,7 @@ public final class CoordinationForms {
 
   private static void requireString(String field, Object value) {
     if (value == null) {
-      throw new IllegalArgumentException(field + ": a text, not null");
+      throw new IllegalArgumentException(field + ": must be a string, but is null");
     }
   }
 }

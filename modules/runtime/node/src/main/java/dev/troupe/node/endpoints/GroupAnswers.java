@@ -51,6 +51,6 @@ final class GroupAnswers {
   }
 
   private static Answer unfit(Reply reply) {
-    throw new IllegalStateException("no answer to what was asked: " + reply);
+    throw new IllegalStateException("the group's reply does not match the request: " + reply);
   }
 }

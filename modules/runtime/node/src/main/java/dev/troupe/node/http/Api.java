@@ -90,7 +90,10 @@ public final class Api {
         request
             .getHeader("Raw-Request-URI")
             .map(HttpHeader::value)
-            .orElseThrow(() -> new IllegalStateException("raw-request-uri-header is off"));
+            .orElseThrow(
+                () ->
+                    new IllegalStateException(
+                        "the request has no Raw-Request-URI header, so it cannot be routed: bind the server with raw-request-uri-header on (withRawRequestUriHeader)"));
     var stranger = otherOrigin(request);
     if (stranger.isPresent()) {
       request.discardEntityBytes(system);

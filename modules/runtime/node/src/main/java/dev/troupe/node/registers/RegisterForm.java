@@ -91,7 +91,8 @@ public final class RegisterForm implements StateForm<Registers> {
     if (record(from) instanceof Command command && !(command instanceof Fenced)) {
       return command;
     }
-    throw new IllegalArgumentException("a token without a command");
+    throw new IllegalArgumentException(
+        "malformed register message: the fencing token is not followed by an unfenced command");
   }
 
   @Override
@@ -100,11 +101,13 @@ public final class RegisterForm implements StateForm<Registers> {
     try {
       Object message = record(from);
       if (from.hasRemaining()) {
-        throw new IllegalArgumentException("%d bytes too many".formatted(from.remaining()));
+        throw new IllegalArgumentException(
+            "malformed register message: %d trailing bytes".formatted(from.remaining()));
       }
       return message;
     } catch (BufferUnderflowException e) {
-      throw new IllegalArgumentException("cut short after %d bytes".formatted(bytes.length), e);
+      throw new IllegalArgumentException(
+          "malformed register message: truncated after %d bytes".formatted(bytes.length), e);
     }
   }
 
@@ -164,7 +167,8 @@ public final class RegisterForm implements StateForm<Registers> {
     int length = length(from);
     if (length < 0 || length > from.remaining()) {
       throw new IllegalArgumentException(
-          "a text of %d bytes, and %d are left".formatted(length, from.remaining()));
+          "malformed register message: a string has the length %d, but only %d bytes remain"
+              .formatted(length, from.remaining()));
     }
     byte[] text = new byte[length];
     from.get(text);

@@ -221,11 +221,12 @@ class RegistersTest {
         .hasMessageContaining("format 2, this build reads 1: use the build that wrote them");
     assertThatThrownBy(() -> FORM.message(bytes("010d")))
         .hasMessageContaining("unknown record type 13 in format 1");
-    assertThatThrownBy(() -> FORM.message(bytes("01010161"))).hasMessageContaining("cut short");
+    assertThatThrownBy(() -> FORM.message(bytes("01010161")))
+        .hasMessageContaining("truncated after 4 bytes");
     assertThatThrownBy(() -> FORM.message(bytes("0101ffffffff0f")))
-        .hasMessageContaining("a text of -1 bytes");
+        .hasMessageContaining("a string has the length -1");
     assertThatThrownBy(() -> FORM.message(bytes("010400")))
-        .hasMessageContaining("1 bytes too many");
+        .hasMessageContaining("1 trailing bytes");
     assertThat(registers.fault(bytes("010900")).toString()).contains("not a change");
   }
 

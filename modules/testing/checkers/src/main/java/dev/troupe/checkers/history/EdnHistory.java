@@ -32,7 +32,8 @@ final class EdnHistory implements Source {
     if (end != Text.END) {
       text.next();
       if (values.peek() != Text.END) {
-        throw new HistoryException("something follows the list of operations: one history a file");
+        throw new HistoryException(
+            "unexpected content after the list of operations: a file must contain only one history");
       }
     }
   }

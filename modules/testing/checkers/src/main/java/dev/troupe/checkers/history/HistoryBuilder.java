@@ -116,8 +116,8 @@ final class HistoryBuilder {
     boolean tells = parsed.process().isPresent();
     if (!operations.isEmpty() && tells != namesProcess) {
       throw new HistoryException(
-          "the process is %s, unlike before: say who did it for every operation, or for none"
-              .formatted(tells ? "told" : "missing"));
+          "the process is %s, unlike in earlier operations: give a process for every operation, or for none"
+              .formatted(tells ? "given" : "missing"));
     }
     namesProcess = tells;
     return parsed.process().orElse(0);
@@ -141,7 +141,7 @@ final class HistoryBuilder {
       return TRANSACTION;
     }
     throw new HistoryException(
-        "it does not say what is asked for: 'f' is missing, as in :f :write, and the value is no transaction");
+        "the operation has no function: 'f' is missing, and the value is not a transaction. Add one, such as :f :write");
   }
 
   /** Recognizes a list of steps, such as {@code [[:append :x 1] [:r :y nil]]}. */

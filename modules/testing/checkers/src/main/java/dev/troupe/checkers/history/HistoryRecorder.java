@@ -121,7 +121,7 @@ public final class HistoryRecorder implements AutoCloseable {
         .orElseThrow(
             () ->
                 new HistoryException(
-                    "process %d has nothing pending to complete: a late answer to an unknown call is not recorded"
+                    "process %d has nothing pending to complete: record the invocation first, and do not record a late answer to a call that was already completed as unknown"
                         .formatted(process)));
   }
 

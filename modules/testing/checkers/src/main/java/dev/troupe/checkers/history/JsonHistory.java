@@ -55,7 +55,8 @@ final class JsonHistory implements Source {
         Maps.add(op, line, EXAMPLE, into);
       }
       if (isList && next() != null) {
-        throw new HistoryException("something follows the list of operations: one history a file");
+        throw new HistoryException(
+            "unexpected content after the list of operations: a file must contain only one history");
       }
     } catch (JsonProcessingException e) {
       bad = true;

@@ -56,7 +56,7 @@ final class LookAlikes {
     while (likely.find()) {
       if (isOperation(line, likely)) {
         throw new HistoryException(
-            "it looks like an operation, but those are written 3 :invoke :write 5: delete it if it is none");
+            "the line looks like an operation, but cannot be parsed: write it like 3 :invoke :write 5, or delete it if it is not an operation");
       }
     }
   }

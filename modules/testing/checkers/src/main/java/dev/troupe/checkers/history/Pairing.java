@@ -69,7 +69,7 @@ final class Pairing {
             .orElseThrow(
                 () ->
                     new HistoryException(
-                        "process %d completes %s but has nothing pending: a late answer to an unknown call is not recorded"
+                        "process %d completes %s but has nothing pending: record the invocation first, and do not record a late answer to a call that was already completed as unknown"
                             .formatted(op.process(), op.function())));
     if (!open.function().equals(op.function())) {
       throw new HistoryException(

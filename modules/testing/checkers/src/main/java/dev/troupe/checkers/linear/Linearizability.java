@@ -102,8 +102,11 @@ public final class Linearizability implements Checker {
     return switch (again.run()) {
       case Finding.Unexplained none ->
           new Explanation(transitions, few, none, again.statesThere()).counterexample();
-      case Finding.Explained explained -> throw new IllegalStateException("cut to an order");
-      case Finding.GaveUp gaveUp -> throw new IllegalStateException("no limit, but reached");
+      case Finding.Explained explained ->
+          throw new IllegalStateException(
+              "checker bug: the reduced counterexample is linearizable");
+      case Finding.GaveUp gaveUp ->
+          throw new IllegalStateException("checker bug: a search without limits gave up");
     };
   }
 

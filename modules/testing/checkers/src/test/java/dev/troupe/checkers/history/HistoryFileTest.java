@@ -115,14 +115,14 @@ class HistoryFileTest {
     refused(good + "{:process \"0\", :type :ok, :f :read}", "process must be a whole number");
     refused(good + "{:process 0.5, :type :ok, :f :read}", "process must be", "is 0.5");
     refused(good + "{:process -1, :type :ok, :f :read}", "neither may be negative");
-    refused(good + "{:type :ok, :f :read}", "process is missing, unlike before");
-    refused("{:type :invoke, :f :read}" + next, "process is told, unlike before");
+    refused(good + "{:type :ok, :f :read}", "process is missing, unlike in earlier operations");
+    refused("{:type :invoke, :f :read}" + next, "process is given, unlike in earlier operations");
     refused("{:process 0, :type :invoke}", "'f' is missing");
     refused(good + "{:process 0, :type :ok, :f 7}", "'f' must be a word but is 7");
     refused(good + "{:process 0, :f :read}", "'type' must be a word but is missing");
     refused("{:index 3 " + good.substring(1) + "{:index 3 " + next.substring(1), "index 3 after 3");
     refused("[" + good, "ends inside of the list of operations");
-    refused("[" + good + "]" + good, "something follows the list");
+    refused("[" + good + "]" + good, "unexpected content after the list");
     refused(good + "[".repeat(100_000), "line 2: values nested more than");
   }
 

@@ -50,7 +50,8 @@ public record Recording(
     files = Collections.unmodifiableMap(new LinkedHashMap<>(files));
     if (duration.isNegative() || duration.isZero()) {
       throw new IllegalArgumentException(
-          "a recording of %s cannot be drawn: it must have lasted some time".formatted(duration));
+          "the recording's duration is %s, so it cannot be rendered: pass a positive duration"
+              .formatted(duration));
     }
   }
 

@@ -217,7 +217,9 @@ final class ScheduledFault {
       case LinkRule.Refuse refuse -> Kind.REFUSE;
       case LinkRule.Slow slow -> Kind.SLOW;
       case LinkRule.Reset reset -> Kind.RESET;
-      case LinkRule.Pass pass -> throw new IllegalArgumentException("passing is no fault");
+      case LinkRule.Pass pass ->
+          throw new IllegalArgumentException(
+              "LinkRule.Pass is not a fault, so it has no fault kind");
     };
   }
 }

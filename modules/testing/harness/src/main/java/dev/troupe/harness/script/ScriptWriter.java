@@ -133,7 +133,9 @@ public final class ScriptWriter {
       case LinkRule.Refuse refuse -> "refuse";
       case LinkRule.Slow slow -> "slow";
       case LinkRule.Reset reset -> "reset-once";
-      case LinkRule.Pass pass -> throw new IllegalArgumentException("passing is no fault");
+      case LinkRule.Pass pass ->
+          throw new IllegalArgumentException(
+              "LinkRule.Pass is not a fault, so it cannot be written to a script");
     };
   }
 

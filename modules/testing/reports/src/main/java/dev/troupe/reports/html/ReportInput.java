@@ -26,10 +26,10 @@ public record ReportInput(
     patterns = List.copyOf(patterns);
     if (outcome.twin().isPresent() != twin.isPresent()) {
       throw new IllegalArgumentException(
-          "the outcome %s a twin, the recording %s"
+          "the outcome %s a naive twin, but the twin's recording %s: pass both or neither"
               .formatted(
                   outcome.twin().isPresent() ? "has" : "lacks",
-                  twin.isPresent() ? "is there" : "is missing"));
+                  twin.isPresent() ? "is present" : "is missing"));
     }
   }
 }

@@ -64,6 +64,9 @@ public final class DatabaseSetup extends Setup {
         .setup()
         .get(DatabaseSetup.class)
         .map(setup -> setup.database)
-        .orElseThrow(() -> new IllegalStateException("this is a plugin for simulated nodes"));
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    "the simulated database plugin works only in a simulated node: configure another persistence plugin for this actor system"));
   }
 }

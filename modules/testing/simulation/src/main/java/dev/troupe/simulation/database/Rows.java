@@ -162,6 +162,7 @@ final class Rows {
       return 0;
     }
     throw new IllegalArgumentException(
-        "%s is no offset of the simulated database: a Sequence or noOffset".formatted(offset));
+        "%s is not an offset of the simulated database: use a Sequence or noOffset"
+            .formatted(offset));
   }
 }
