@@ -128,7 +128,16 @@ final class Signatures {
     return Stream.concat(
             Stream.ofNullable(type.getGenericSuperclass()), Stream.of(type.getGenericInterfaces()))
         .filter(parent -> !parent.getTypeName().matches("java\\.lang\\.(Object|Record|Enum<.*)"))
+        .filter(parent -> !onlySharesCode(parent))
         .toList();
+  }
+
+  /** Returns whether this is an internal base class that has no superclass to pass on. */
+  private static boolean onlySharesCode(Type parent) {
+    return (parent instanceof ParameterizedType generic ? generic.getRawType() : parent)
+            instanceof Class<?> base
+        && base.getSuperclass() == Object.class
+        && isInternal(base.getAnnotation(API.class));
   }
 
   static List<AccessibleObject> members(Class<?> type) {

@@ -10,6 +10,7 @@ import dev.troupe.clusterjournal.protocol.Journal.SaveState;
 import dev.troupe.clusterjournal.protocol.Journal.State;
 import dev.troupe.clusterjournal.protocol.Journal.Wanted;
 import dev.troupe.journal.EventCodec;
+import dev.troupe.journal.state.AbstractStateStore;
 import dev.troupe.journal.state.States;
 import dev.troupe.journal.store.ByteSink;
 import java.nio.ByteBuffer;
@@ -23,12 +24,9 @@ import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.apache.pekko.japi.Pair;
 import org.apache.pekko.persistence.Persistence;
-import org.apache.pekko.persistence.query.DeletedDurableState;
 import org.apache.pekko.persistence.query.DurableStateChange;
 import org.apache.pekko.persistence.query.Offset;
-import org.apache.pekko.persistence.query.UpdatedDurableState;
 import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
 import org.apache.pekko.stream.javadsl.Source;
 
@@ -37,7 +35,7 @@ import org.apache.pekko.stream.javadsl.Source;
  * actor. A query reports an actor that changed several times since the offset once, with its
  * current state. Thread-safe.
  */
-public final class ClusterDurableStateStore<A> implements States<A> {
+public final class ClusterDurableStateStore<A> extends AbstractStateStore<A> implements States<A> {
 
   /** The plugin's id. */
   public static final String IDENTIFIER = "troupe.cluster-state-store";
@@ -45,19 +43,14 @@ public final class ClusterDurableStateStore<A> implements States<A> {
   private final JournalGroups groups;
   private final ChunkClient chunks;
   private final OrderedStreams streams;
-  private final Persistence persistence;
   private final EventCodec codec;
 
   ClusterDurableStateStore(ExtendedActorSystem system, Duration pollEvery) {
+    super(Persistence.get(system));
     this.groups = JournalGroups.in(Adapter.toTyped(system));
     this.chunks = new ChunkClient(groups);
     this.streams = new OrderedStreams(Adapter.toTyped(system), pollEvery);
-    this.persistence = Persistence.get(system);
     this.codec = new EventCodec(system);
-  }
-
-  Persistence persistence() {
-    return persistence;
   }
 
   @Override
@@ -154,14 +147,6 @@ public final class ClusterDurableStateStore<A> implements States<A> {
     return write(persistenceId, revision, Optional.of(value), tag);
   }
 
-  /** Deletes a state at whatever revision it has. */
-  @Override
-  @Deprecated // by Pekko: without a revision, it may delete a concurrent write
-  public CompletionStage<Done> deleteObject(String persistenceId) {
-    return read(persistenceId)
-        .thenCompose(last -> deleteObject(persistenceId, last.revision() + 1));
-  }
-
   /** Deletes a state. Fails if the revision is not the stored one plus 1. */
   @Override
   public CompletionStage<Done> deleteObject(String persistenceId, long revision) {
@@ -169,56 +154,29 @@ public final class ClusterDurableStateStore<A> implements States<A> {
   }
 
   @Override
-  public Source<DurableStateChange<A>, NotUsed> currentChanges(String tag, Offset offset) {
-    return streams.current(Kind.STATES, Wanted.tagged(tag), offset).map(this::change);
+  protected CompletionStage<Long> revision(String id) {
+    return read(id).thenApply(State::revision);
   }
 
   @Override
-  public Source<DurableStateChange<A>, NotUsed> changes(String tag, Offset offset) {
-    return streams.live(Kind.STATES, Wanted.tagged(tag), offset).map(this::change);
+  protected Source<String, NotUsed> currentIds() {
+    return streams.select(Kind.STATE_IDS, Wanted.ALL, Offset.noOffset(), false).map(Ordered::id);
   }
 
   @Override
-  public Source<DurableStateChange<A>, NotUsed> currentChangesBySlices(
-      String entityType, int minSlice, int maxSlice, Offset offset) {
-    var wanted = Wanted.slices(entityType, minSlice, maxSlice);
-    return streams.current(Kind.STATES, wanted, offset).map(this::change);
+  protected Source<DurableStateChange<A>, NotUsed> byTag(String tag, Offset offset, boolean live) {
+    return streams.select(Kind.STATES, Wanted.tagged(tag), offset, live).map(this::change);
   }
 
   @Override
-  public Source<DurableStateChange<A>, NotUsed> changesBySlices(
-      String entityType, int minSlice, int maxSlice, Offset offset) {
-    var wanted = Wanted.slices(entityType, minSlice, maxSlice);
-    return streams.live(Kind.STATES, wanted, offset).map(this::change);
+  protected Source<DurableStateChange<A>, NotUsed> bySlices(
+      String entityType, int min, int max, Offset offset, boolean live) {
+    var wanted = Wanted.slices(entityType, min, max);
+    return streams.select(Kind.STATES, wanted, offset, live).map(this::change);
   }
 
   private DurableStateChange<A> change(Ordered found) {
-    var offset = Offset.sequence(found.position());
     Written<A> state = decode(found.bytes());
-    return state
-        .value()
-        .<DurableStateChange<A>>map(
-            value ->
-                new UpdatedDurableState<>(found.id(), found.number(), value, offset, state.at()))
-        .orElseGet(() -> new DeletedDurableState<>(found.id(), found.number(), offset, state.at()));
-  }
-
-  @Override
-  public Source<String, NotUsed> currentPersistenceIds(Optional<String> afterId, long limit) {
-    var ids = streams.current(Kind.STATE_IDS, Wanted.ALL, Offset.noOffset()).map(Ordered::id);
-    return afterId
-        .map(id -> ids.dropWhile(next -> !next.equals(id)).drop(1))
-        .orElse(ids)
-        .take(limit);
-  }
-
-  @Override
-  public int sliceForPersistenceId(String persistenceId) {
-    return persistence.sliceForPersistenceId(persistenceId);
-  }
-
-  @Override
-  public List<Pair<Integer, Integer>> sliceRanges(int numberOfRanges) {
-    return persistence.getSliceRanges(numberOfRanges);
+    return change(found.id(), found.number(), state.value(), found.position(), state.at());
   }
 }

@@ -4,6 +4,7 @@ import dev.troupe.core.settings.Keys;
 import dev.troupe.journal.state.ScalaLogDurableStateStore;
 import java.time.Duration;
 import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.state.DurableStateStoreProvider;
 
 /** Made by Pekko for {@code troupe.cluster-state-store}. */
@@ -18,7 +19,7 @@ public final class ClusterDurableStateStoreProvider implements DurableStateStore
         new Keys(system.settings().config())
             .duration(ClusterDurableStateStore.IDENTIFIER + ".poll-interval", Duration.ofMillis(1));
     this.java = new ClusterDurableStateStore<>(system, pollEvery);
-    this.scala = new ScalaLogDurableStateStore<>(java, java.persistence());
+    this.scala = new ScalaLogDurableStateStore<>(java, Persistence.get(system));
   }
 
   @Override

@@ -116,7 +116,7 @@ public final class ClusterJournalMaintenance {
         .flatMapConcat(
             kind ->
                 streams
-                    .current(kind, Wanted.ALL.in(Slices.of(id)), Offset.noOffset())
+                    .select(kind, Wanted.ALL.in(Slices.of(id)), Offset.noOffset(), false)
                     .filter(entry -> entry.id().equals(id))
                     .take(1)
                     .map(entry -> new OrderEntry(kind, entry.position())))

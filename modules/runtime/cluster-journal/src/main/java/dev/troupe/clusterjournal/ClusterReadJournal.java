@@ -17,14 +17,14 @@ import dev.troupe.clusterjournal.protocol.Journal.Wanted;
 import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.state.Consumers;
 import dev.troupe.journal.EventCodec;
+import dev.troupe.journal.JournalReader;
+import dev.troupe.journal.query.AbstractReadJournal;
 import dev.troupe.journal.query.ConsumerOffsets;
 import dev.troupe.journal.query.Queries;
 import dev.troupe.journal.store.ConsumerCutOffException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -40,11 +40,9 @@ import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.journal.EventAdapters;
-import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.Sequence;
 import org.apache.pekko.stream.javadsl.Source;
-import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * Queries the events of the cluster journal, on any node. Thread-safe.
@@ -54,64 +52,66 @@ import scala.jdk.javaapi.CollectionConverters;
  * one group, which holds for {@code sliceRanges(n)} if n is a multiple of {@code
  * troupe.cluster-journal.groups}.
  */
-public final class ClusterReadJournal implements Queries, ConsumerOffsets {
+public final class ClusterReadJournal extends AbstractReadJournal
+    implements Queries, ConsumerOffsets {
 
   /** The plugin's id. */
   public static final String IDENTIFIER = "troupe.cluster-read-journal";
-
-  /** An event after its event adapter was applied. */
-  private record Read(long position, PersistentRepr event) {}
 
   private final ActorSystem<?> system;
   private final Duration pollEvery;
   private final JournalGroups groups;
   private final ChunkClient chunks;
   private final OrderedStreams streams;
-  private final Persistence persistence;
   private final EventAdapters adapters;
   private final EventCodec codec;
   private final AtomicBoolean hasWarned = new AtomicBoolean();
 
   ClusterReadJournal(ExtendedActorSystem system, Duration pollEvery) {
+    super(Persistence.get(system));
     this.system = Adapter.toTyped(system);
     this.pollEvery = pollEvery;
     this.groups = JournalGroups.in(this.system);
     this.chunks = new ChunkClient(groups);
     this.streams = new OrderedStreams(this.system, pollEvery);
-    this.persistence = Persistence.get(system);
-    this.adapters = persistence.adaptersFor(ClusterJournalSettings.PATH, ConfigFactory.empty());
+    this.adapters =
+        Persistence.get(system).adaptersFor(ClusterJournalSettings.PATH, ConfigFactory.empty());
     this.codec = new EventCodec(system);
   }
 
-  Persistence persistence() {
-    return persistence;
+  @Override
+  protected Source<String, NotUsed> ids(boolean live) {
+    return streams.select(Kind.IDS, Wanted.ALL, Offset.noOffset(), live).map(Ordered::id);
   }
 
   @Override
-  public Source<String, NotUsed> currentPersistenceIds() {
-    return streams.current(Kind.IDS, Wanted.ALL, Offset.noOffset()).map(Ordered::id);
-  }
-
-  @Override
-  public Source<String, NotUsed> persistenceIds() {
-    return streams.live(Kind.IDS, Wanted.ALL, Offset.noOffset()).map(Ordered::id);
-  }
-
-  @Override
-  public Source<EventEnvelope, NotUsed> currentEventsByPersistenceId(
-      String persistenceId, long from, long to) {
+  protected Source<PersistentRepr, NotUsed> byId(String id, long from, long to, boolean live) {
+    if (live) {
+      return follow(id, from, to);
+    }
     return Source.lazyCompletionStageSource(
-            () ->
-                highest(persistenceId)
-                    .thenApply(
-                        highest ->
-                            eventsByPersistenceId(persistenceId, from, Math.min(to, highest))))
+            () -> highest(id).thenApply(highest -> follow(id, from, Math.min(to, highest))))
         .mapMaterializedValue(later -> NotUsed.getInstance());
   }
 
   @Override
-  public Source<EventEnvelope, NotUsed> eventsByPersistenceId(
-      String persistenceId, long from, long to) {
+  protected Source<JournalReader.Event, NotUsed> byTag(String tag, Offset offset, boolean live) {
+    return read(streams.select(Kind.EVENTS, Wanted.tagged(tag), offset, live));
+  }
+
+  @Override
+  protected Source<JournalReader.Event, NotUsed> bySlices(
+      String entityType, int min, int max, Offset offset, boolean live) {
+    return read(streams.select(Kind.EVENTS, Wanted.slices(entityType, min, max), offset, live));
+  }
+
+  @Override
+  protected CompletionStage<Long> highest(String id) {
+    return groups.read(id, new ReadHighest(id), Highest.class).thenApply(Highest::number);
+  }
+
+  /** Returns the events in this range, and waits for those that are not written yet. */
+  private Source<PersistentRepr, NotUsed> follow(String persistenceId, long from, long to) {
     return Source.unfoldAsync(
             from,
             (Long next) ->
@@ -123,7 +123,7 @@ public final class ClusterReadJournal implements Queries, ConsumerOffsets {
         .mapConcat(found -> found)
         .mapAsync(1, event -> read(persistenceId, event))
         .mapConcat(found -> found)
-        .map(ClusterReadJournal::envelope);
+        .map(JournalReader.Event::event);
   }
 
   /** Returns the next page, or an empty one after the poll interval if there is no new event. */
@@ -142,89 +142,20 @@ public final class ClusterReadJournal implements Queries, ConsumerOffsets {
                         page.events()));
   }
 
-  private CompletionStage<Long> highest(String id) {
-    return groups.read(id, new ReadHighest(id), Highest.class).thenApply(Highest::number);
-  }
-
   /** Returns nothing for a large event that was deleted before its chunks were read. */
-  private CompletionStage<List<Read>> read(String id, Event event) {
+  private CompletionStage<List<JournalReader.Event>> read(String id, Event event) {
     long number = event.number();
     return chunks
         .resolve(Owner.event(id, number), event.bytes())
         .thenApply(value -> value.map(it -> read(number, id, number, it)).orElse(List.of()));
   }
 
-  private List<Read> read(long position, String id, long number, byte[] bytes) {
-    PersistentRepr event = codec.decode(id, number, bytes);
-    var adapted =
-        adapters.get(event.payload().getClass()).fromJournal(event.payload(), event.manifest());
-    return CollectionConverters.asJava(adapted.events()).stream()
-        .map(payload -> new Read(position, event.withPayload(payload)))
-        .toList();
+  private List<JournalReader.Event> read(long position, String id, long number, byte[] bytes) {
+    return JournalReader.Event.adapted(adapters, position, codec.decode(id, number, bytes));
   }
 
-  private static EventEnvelope envelope(Read read) {
-    PersistentRepr event = read.event();
-    return new EventEnvelope(
-        Offset.sequence(read.position()),
-        event.persistenceId(),
-        event.sequenceNr(),
-        event.payload(),
-        event.timestamp(),
-        event.metadata());
-  }
-
-  @Override
-  public CompletionStage<Optional<Long>> currentLastSequenceNumberByPersistenceId(
-      String persistenceId) {
-    return highest(persistenceId)
-        .thenApply(highest -> highest == 0 ? Optional.empty() : Optional.of(highest));
-  }
-
-  @Override
-  public Source<EventEnvelope, NotUsed> currentEventsByTag(String tag, Offset offset) {
-    return read(streams.current(Kind.EVENTS, Wanted.tagged(tag), offset))
-        .map(ClusterReadJournal::envelope);
-  }
-
-  @Override
-  public Source<EventEnvelope, NotUsed> eventsByTag(String tag, Offset offset) {
-    return read(streams.live(Kind.EVENTS, Wanted.tagged(tag), offset))
-        .map(ClusterReadJournal::envelope);
-  }
-
-  private Source<Read, NotUsed> read(Source<Ordered, NotUsed> found) {
+  private Source<JournalReader.Event, NotUsed> read(Source<Ordered, NotUsed> found) {
     return found.mapConcat(it -> read(it.position(), it.id(), it.number(), it.bytes()));
-  }
-
-  @Override
-  public <E>
-      Source<org.apache.pekko.persistence.query.typed.EventEnvelope<E>, NotUsed>
-          currentEventsBySlices(String entityType, int minSlice, int maxSlice, Offset offset) {
-    var wanted = Wanted.slices(entityType, minSlice, maxSlice);
-    return read(streams.current(Kind.EVENTS, wanted, offset)).map(this::typed);
-  }
-
-  @Override
-  public <E>
-      Source<org.apache.pekko.persistence.query.typed.EventEnvelope<E>, NotUsed> eventsBySlices(
-          String entityType, int minSlice, int maxSlice, Offset offset) {
-    var wanted = Wanted.slices(entityType, minSlice, maxSlice);
-    return read(streams.live(Kind.EVENTS, wanted, offset)).map(this::typed);
-  }
-
-  @SuppressWarnings("unchecked") // the caller knows the event type of these entities
-  private <E> org.apache.pekko.persistence.query.typed.EventEnvelope<E> typed(Read read) {
-    PersistentRepr event = read.event();
-    return new org.apache.pekko.persistence.query.typed.EventEnvelope<>(
-        Offset.sequence(read.position()),
-        event.persistenceId(),
-        event.sequenceNr(),
-        scala.Option.apply((E) event.payload()),
-        event.timestamp(),
-        event.metadata(),
-        Wanted.type(event.persistenceId()),
-        sliceForPersistenceId(event.persistenceId()));
   }
 
   /**
@@ -282,44 +213,13 @@ public final class ClusterReadJournal implements Queries, ConsumerOffsets {
   }
 
   @Override
-  public int sliceForPersistenceId(String persistenceId) {
-    return persistence.sliceForPersistenceId(persistenceId);
-  }
-
-  @Override
-  public List<Pair<Integer, Integer>> sliceRanges(int ranges) {
-    return persistence.getSliceRanges(ranges);
-  }
-
-  @Override
-  public CompletionStage<Optional<Instant>> timestampOf(String persistenceId, long sequenceNr) {
-    return event(persistenceId, sequenceNr)
-        .thenApply(found -> found.map(read -> Instant.ofEpochMilli(read.event().timestamp())));
-  }
-
-  /** Loads one event. Fails with {@link NoSuchElementException} if it does not exist. */
-  @Override
-  public <E>
-      CompletionStage<org.apache.pekko.persistence.query.typed.EventEnvelope<E>> loadEnvelope(
-          String persistenceId, long sequenceNr) {
-    return event(persistenceId, sequenceNr)
-        .thenApply(
-            found ->
-                typed(
-                    found.orElseThrow(
-                        () ->
-                            new NoSuchElementException(
-                                "there is no event %d of %s"
-                                    .formatted(sequenceNr, persistenceId)))));
-  }
-
-  private CompletionStage<Optional<Read>> event(String id, long number) {
+  protected CompletionStage<Optional<JournalReader.Event>> event(String id, long number) {
     return groups
         .read(id, new ReadEvents(id, number, number), Page.class)
         .thenCompose(
             page ->
                 page.events().isEmpty()
-                    ? CompletableFuture.completedStage(List.<Read>of())
+                    ? CompletableFuture.completedStage(List.<JournalReader.Event>of())
                     : read(id, page.events().getFirst()))
         .thenApply(found -> found.stream().findFirst());
   }

@@ -4,6 +4,7 @@ import dev.troupe.core.settings.Keys;
 import dev.troupe.journal.query.ScalaLogReadJournal;
 import java.time.Duration;
 import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.query.ReadJournalProvider;
 
 /** Made by Pekko for {@code troupe.cluster-read-journal}. */
@@ -18,7 +19,7 @@ public final class ClusterReadJournalProvider implements ReadJournalProvider {
         new Keys(system.settings().config())
             .duration(ClusterReadJournal.IDENTIFIER + ".poll-interval", Duration.ofMillis(1));
     this.java = new ClusterReadJournal(system, pollEvery);
-    this.scala = new ScalaLogReadJournal(java, java.persistence());
+    this.scala = new ScalaLogReadJournal(java, Persistence.get(system));
   }
 
   @Override

@@ -68,9 +68,12 @@ final class OrderedStreams {
     this.pollEvery = pollEvery;
   }
 
-  /** Returns the items that exist when the stream starts. */
-  Source<Ordered, NotUsed> current(Journal.Kind kind, Wanted wanted, Offset after) {
+  /** Returns the items that exist when the stream starts; if live, also all later ones. */
+  Source<Ordered, NotUsed> select(Journal.Kind kind, Wanted wanted, Offset after, boolean live) {
     List<Part> start = start(wanted, after);
+    if (live) {
+      return steps(new At(start, Optional.empty()), kind, wanted);
+    }
     return Source.lazyCompletionStageSource(
             () ->
                 read(start, kind, wanted)
@@ -80,11 +83,6 @@ final class OrderedStreams {
                           return steps(new At(parts, Optional.of(end)), kind, wanted);
                         }))
         .mapMaterializedValue(later -> NotUsed.getInstance());
-  }
-
-  /** Returns the current items, and then all later ones. */
-  Source<Ordered, NotUsed> live(Journal.Kind kind, Wanted wanted, Offset after) {
-    return steps(new At(start(wanted, after), Optional.empty()), kind, wanted);
   }
 
   /** Returns a position after all current events, and makes every group continue after it. */

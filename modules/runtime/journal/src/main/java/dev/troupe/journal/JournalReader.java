@@ -38,7 +38,19 @@ public final class JournalReader {
    *
    * @param offset its query offset
    */
-  public record Event(long offset, PersistentRepr event) {}
+  public record Event(long offset, PersistentRepr event) {
+
+    /** Returns the events into which the adapters turn a stored event, all with its offset. */
+    public static List<Event> adapted(EventAdapters adapters, long offset, PersistentRepr stored) {
+      var adapted =
+          adapters
+              .get(stored.payload().getClass())
+              .fromJournal(stored.payload(), stored.manifest());
+      return CollectionConverters.asJava(adapted.events()).stream()
+          .map(payload -> new Event(offset, stored.withPayload(payload)))
+          .toList();
+    }
+  }
 
   /**
    * A page of the events of one id.
@@ -173,7 +185,8 @@ public final class JournalReader {
             new Replay.Range(persistenceId, from, to, max, PAGE_BYTES),
             event -> {
               next[0] = event.sequenceNr() + 1;
-              events.addAll(adapt(event));
+              Event.adapted(adapters, event.sequenceNr(), event)
+                  .forEach(it -> events.add(it.event()));
             });
     return FutureConverters.asJava(done).thenApply(all -> new OfId(events, next[0]));
   }
@@ -249,19 +262,10 @@ public final class JournalReader {
       if (position > found.after()
           && sequenceNr > place.deletedTo()
           && selection.has(id, EventCodec.tags(id, sequenceNr, bytes))) {
-        for (PersistentRepr event : adapt(codec.decode(id, sequenceNr, bytes))) {
-          events.add(new Event(found.offsets().offsetOf(position), event));
-        }
+        long offset = found.offsets().offsetOf(position);
+        events.addAll(Event.adapted(adapters, offset, codec.decode(id, sequenceNr, bytes)));
       }
     }
-  }
-
-  private List<PersistentRepr> adapt(PersistentRepr event) {
-    var adapted =
-        adapters.get(event.payload().getClass()).fromJournal(event.payload(), event.manifest());
-    return CollectionConverters.asJava(adapted.events()).stream()
-        .map(payload -> event.withPayload(payload))
-        .toList();
   }
 
   /** Keeps the events after this offset for a consumer, even if they are deleted. */

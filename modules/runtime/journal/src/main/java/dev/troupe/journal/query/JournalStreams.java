@@ -142,13 +142,19 @@ public final class JournalStreams {
   }
 
   /** Like Pekko, but accepts any string as an id. */
-  static String entityType(String persistenceId) {
+  public static String entityType(String persistenceId) {
     int end = persistenceId.indexOf(PersistenceId.DefaultSeparator());
     return end < 0 ? "" : persistenceId.substring(0, end);
   }
 
+  /** Returns the selected events after an offset; if live, also future ones. */
+  public Source<JournalReader.Event, NotUsed> select(
+      Selection selection, Offset offset, boolean live) {
+    return live ? live(selection, offset) : current(selection, offset);
+  }
+
   /** Returns the selected events that exist when the stream starts. */
-  public Source<JournalReader.Event, NotUsed> current(Selection selection, Offset offset) {
+  private Source<JournalReader.Event, NotUsed> current(Selection selection, Offset offset) {
     record At(long seenTo, long end) {}
     return steps(
         new At(position(offset), Long.MAX_VALUE),
@@ -164,17 +170,14 @@ public final class JournalStreams {
   }
 
   /** Returns the selected current and future events. */
-  public Source<JournalReader.Event, NotUsed> live(Selection selection, Offset offset) {
+  private Source<JournalReader.Event, NotUsed> live(Selection selection, Offset offset) {
     return steps(
         position(offset),
         (seenTo, waiting) ->
             journal
                 .awaitEvent(seenTo, selection, waiting)
                 .thenCompose(there -> journal.events(seenTo, selection))
-                .thenApply(
-                    page -> {
-                      return new Step<>(page.seenTo(), page.events(), false);
-                    }));
+                .thenApply(page -> new Step<>(page.seenTo(), page.events(), false)));
   }
 
   static long position(Offset offset) {

@@ -1,18 +1,14 @@
 package dev.troupe.journal.query;
 
 import dev.troupe.journal.JournalReader;
+import dev.troupe.journal.JournalReader.Event;
 import dev.troupe.journal.store.Selection;
-import java.time.Instant;
-import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.japi.Pair;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.PersistentRepr;
-import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.Sequence;
 import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
@@ -37,7 +33,7 @@ import org.apache.pekko.stream.javadsl.Source;
  * across restarts and cleaning. An offset that this journal has not issued, such as one issued
  * after the backup that was since restored, fails the query with {@link IllegalArgumentException}.
  */
-public final class LogReadJournal
+public final class LogReadJournal extends AbstractReadJournal
     implements Queries,
         ConsumerOffsets,
         ReadJournal,
@@ -61,94 +57,44 @@ public final class LogReadJournal
   private final Persistence persistence;
 
   LogReadJournal(JournalReader journal, Persistence persistence) {
+    super(persistence);
     this.journal = journal;
     this.streams = new JournalStreams(journal);
     this.persistence = persistence;
   }
 
   @Override
-  public Source<String, NotUsed> currentPersistenceIds() {
-    return streams.currentIds();
+  protected Source<String, NotUsed> ids(boolean live) {
+    return live ? streams.ids() : streams.currentIds();
   }
 
   @Override
-  public Source<String, NotUsed> persistenceIds() {
-    return streams.ids();
+  protected Source<PersistentRepr, NotUsed> byId(String id, long from, long to, boolean live) {
+    return live ? streams.of(id, from, to) : streams.currentOf(id, from, to);
   }
 
   @Override
-  public Source<EventEnvelope, NotUsed> currentEventsByPersistenceId(
-      String persistenceId, long from, long to) {
-    return streams.currentOf(persistenceId, from, to).map(it -> envelope(it, it.sequenceNr()));
+  protected Source<Event, NotUsed> byTag(String tag, Offset offset, boolean live) {
+    return streams.select(Selection.tagged(tag), offset, live);
   }
 
   @Override
-  public Source<EventEnvelope, NotUsed> eventsByPersistenceId(
-      String persistenceId, long from, long to) {
-    return streams.of(persistenceId, from, to).map(it -> envelope(it, it.sequenceNr()));
-  }
-
-  private static EventEnvelope envelope(PersistentRepr event, long offset) {
-    return new EventEnvelope(
-        Offset.sequence(offset),
-        event.persistenceId(),
-        event.sequenceNr(),
-        event.payload(),
-        event.timestamp(),
-        event.metadata());
+  protected Source<Event, NotUsed> bySlices(
+      String entityType, int min, int max, Offset offset, boolean live) {
+    return streams.select(streams.slices(persistence, entityType, min, max), offset, live);
   }
 
   @Override
-  public CompletionStage<Optional<Long>> currentLastSequenceNumberByPersistenceId(
-      String persistenceId) {
+  protected CompletionStage<Long> highest(String id) {
+    return journal.highest(id);
+  }
+
+  @Override
+  protected CompletionStage<Optional<Event>> event(String id, long sequenceNr) {
     return journal
-        .highest(persistenceId)
-        .thenApply(highest -> highest == 0 ? Optional.empty() : Optional.of(highest));
-  }
-
-  @Override
-  public Source<EventEnvelope, NotUsed> currentEventsByTag(String tag, Offset offset) {
-    return streams
-        .current(Selection.tagged(tag), offset)
-        .map(it -> envelope(it.event(), it.offset()));
-  }
-
-  @Override
-  public Source<EventEnvelope, NotUsed> eventsByTag(String tag, Offset offset) {
-    return streams.live(Selection.tagged(tag), offset).map(it -> envelope(it.event(), it.offset()));
-  }
-
-  @Override
-  public <E>
-      Source<org.apache.pekko.persistence.query.typed.EventEnvelope<E>, NotUsed>
-          currentEventsBySlices(String entityType, int minSlice, int maxSlice, Offset offset) {
-    return streams
-        .current(streams.slices(persistence, entityType, minSlice, maxSlice), offset)
-        .map(this::typed);
-  }
-
-  @Override
-  public <E>
-      Source<org.apache.pekko.persistence.query.typed.EventEnvelope<E>, NotUsed> eventsBySlices(
-          String entityType, int minSlice, int maxSlice, Offset offset) {
-    return streams
-        .live(streams.slices(persistence, entityType, minSlice, maxSlice), offset)
-        .map(this::typed);
-  }
-
-  @SuppressWarnings("unchecked") // the caller knows the event type
-  private <E> org.apache.pekko.persistence.query.typed.EventEnvelope<E> typed(
-      JournalReader.Event found) {
-    PersistentRepr event = found.event();
-    return new org.apache.pekko.persistence.query.typed.EventEnvelope<>(
-        Offset.sequence(found.offset()),
-        event.persistenceId(),
-        event.sequenceNr(),
-        scala.Option.apply((E) event.payload()),
-        event.timestamp(),
-        event.metadata(),
-        JournalStreams.entityType(event.persistenceId()),
-        persistence.sliceForPersistenceId(event.persistenceId()));
+        .events(id, sequenceNr, sequenceNr, 1)
+        .thenApply(
+            found -> found.events().stream().findFirst().map(it -> new Event(sequenceNr, it)));
   }
 
   /**
@@ -176,45 +122,5 @@ public final class LogReadJournal
   /** Unregisters a consumer that was removed, or that starts over. */
   public CompletionStage<Done> forget(String consumer) {
     return journal.forget(consumer);
-  }
-
-  @Override
-  public int sliceForPersistenceId(String persistenceId) {
-    return persistence.sliceForPersistenceId(persistenceId);
-  }
-
-  @Override
-  public List<Pair<Integer, Integer>> sliceRanges(int ranges) {
-    return persistence.getSliceRanges(ranges);
-  }
-
-  @Override
-  public CompletionStage<Optional<Instant>> timestampOf(String persistenceId, long sequenceNr) {
-    return event(persistenceId, sequenceNr)
-        .thenApply(found -> found.map(event -> Instant.ofEpochMilli(event.timestamp())));
-  }
-
-  /** Fails with {@link NoSuchElementException} when there is no such event. */
-  @Override
-  public <E>
-      CompletionStage<org.apache.pekko.persistence.query.typed.EventEnvelope<E>> loadEnvelope(
-          String persistenceId, long sequenceNr) {
-    return event(persistenceId, sequenceNr)
-        .thenApply(
-            found ->
-                typed(
-                    new JournalReader.Event(
-                        sequenceNr,
-                        found.orElseThrow(
-                            () ->
-                                new NoSuchElementException(
-                                    "there is no event %d of %s"
-                                        .formatted(sequenceNr, persistenceId))))));
-  }
-
-  private CompletionStage<Optional<PersistentRepr>> event(String persistenceId, long sequenceNr) {
-    return journal
-        .events(persistenceId, sequenceNr, sequenceNr, 1)
-        .thenApply(found -> found.events().stream().findFirst());
   }
 }

@@ -1,8 +1,8 @@
 package dev.troupe.simulation.database;
 
-import dev.troupe.journal.state.States;
+import dev.troupe.journal.JournalReader.Event;
+import dev.troupe.journal.state.AbstractStateStore;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -10,12 +10,9 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ActorRef;
-import org.apache.pekko.japi.Pair;
 import org.apache.pekko.persistence.PersistentRepr;
-import org.apache.pekko.persistence.query.DeletedDurableState;
 import org.apache.pekko.persistence.query.DurableStateChange;
 import org.apache.pekko.persistence.query.Offset;
-import org.apache.pekko.persistence.query.UpdatedDurableState;
 import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apiguardian.api.API;
@@ -25,7 +22,7 @@ import org.apiguardian.api.API;
  * offset is emitted once, with its current state.
  */
 @API(status = API.Status.INTERNAL)
-public final class DatabaseStates<A> implements States<A> {
+public final class DatabaseStates<A> extends AbstractStateStore<A> {
 
   /** Stored in the adapter manifest, which states do not otherwise use. */
   private static final String DELETED = "deleted";
@@ -34,6 +31,7 @@ public final class DatabaseStates<A> implements States<A> {
   private final Rows rows;
 
   DatabaseStates(Table states, Rows rows) {
+    super(rows.persistence());
     this.states = states;
     this.rows = rows;
   }
@@ -45,13 +43,13 @@ public final class DatabaseStates<A> implements States<A> {
             found ->
                 found
                     .map(rows::read)
-                    .map(it -> new GetObjectResult<>(state(it), it.content().sequenceNr()))
+                    .map(it -> new GetObjectResult<>(state(it), it.event().sequenceNr()))
                     .orElse(new GetObjectResult<>(Optional.empty(), 0)));
   }
 
   @SuppressWarnings("unchecked") // the caller knows the state type
-  private Optional<A> state(Rows.Read revision) {
-    PersistentRepr content = revision.content();
+  private Optional<A> state(Event revision) {
+    PersistentRepr content = revision.event();
     return content.manifest().equals(DELETED)
         ? Optional.empty()
         : Optional.of((A) content.payload());
@@ -63,14 +61,6 @@ public final class DatabaseStates<A> implements States<A> {
       String persistenceId, long revision, A value, String tag) {
     return write(
         persistenceId, revision, value, "", tag.isEmpty() ? Set.of() : Collections.singleton(tag));
-  }
-
-  /** Deletes the state, whatever its revision. */
-  @Override
-  @Deprecated // by Pekko: without a revision it may delete a concurrent write
-  public CompletionStage<Done> deleteObject(String persistenceId) {
-    return rows.ask(() -> states.highest(persistenceId))
-        .thenCompose(highest -> deleteObject(persistenceId, highest + 1));
   }
 
   /** Fails when the revision is not the one after the last. */
@@ -112,56 +102,29 @@ public final class DatabaseStates<A> implements States<A> {
   }
 
   @Override
-  public Source<DurableStateChange<A>, NotUsed> currentChanges(String tag, Offset offset) {
-    return rows.all(Rows.tagged(tag), offset, false).map(this::change);
+  protected CompletionStage<Long> revision(String id) {
+    return rows.ask(() -> states.highest(id));
   }
 
   @Override
-  public Source<DurableStateChange<A>, NotUsed> changes(String tag, Offset offset) {
-    return rows.all(Rows.tagged(tag), offset, true).map(this::change);
+  protected Source<String, NotUsed> currentIds() {
+    return rows.ids(false);
   }
 
   @Override
-  public Source<DurableStateChange<A>, NotUsed> currentChangesBySlices(
-      String entityType, int minSlice, int maxSlice, Offset offset) {
-    return rows.all(rows.slices(entityType, minSlice, maxSlice), offset, false).map(this::change);
+  protected Source<DurableStateChange<A>, NotUsed> byTag(String tag, Offset offset, boolean live) {
+    return rows.all(Rows.tagged(tag), offset, live).map(this::change);
   }
 
   @Override
-  public Source<DurableStateChange<A>, NotUsed> changesBySlices(
-      String entityType, int minSlice, int maxSlice, Offset offset) {
-    return rows.all(rows.slices(entityType, minSlice, maxSlice), offset, true).map(this::change);
+  protected Source<DurableStateChange<A>, NotUsed> bySlices(
+      String entityType, int min, int max, Offset offset, boolean live) {
+    return rows.all(rows.slices(entityType, min, max), offset, live).map(this::change);
   }
 
-  private DurableStateChange<A> change(Rows.Read found) {
-    PersistentRepr revision = found.content();
-    String id = revision.persistenceId();
-    var offset = Offset.sequence(found.position());
-    return state(found)
-        .<DurableStateChange<A>>map(
-            state ->
-                new UpdatedDurableState<>(
-                    id, revision.sequenceNr(), state, offset, revision.timestamp()))
-        .orElseGet(
-            () ->
-                new DeletedDurableState<>(id, revision.sequenceNr(), offset, revision.timestamp()));
-  }
-
-  @Override
-  public Source<String, NotUsed> currentPersistenceIds(Optional<String> afterId, long limit) {
-    return afterId
-        .map(id -> rows.ids(false).dropWhile(next -> !next.equals(id)).drop(1))
-        .orElse(rows.ids(false))
-        .take(limit);
-  }
-
-  @Override
-  public int sliceForPersistenceId(String persistenceId) {
-    return rows.persistence().sliceForPersistenceId(persistenceId);
-  }
-
-  @Override
-  public List<Pair<Integer, Integer>> sliceRanges(int numberOfRanges) {
-    return rows.persistence().getSliceRanges(numberOfRanges);
+  private DurableStateChange<A> change(Event found) {
+    PersistentRepr it = found.event();
+    return change(
+        it.persistenceId(), it.sequenceNr(), state(found), found.offset(), it.timestamp());
   }
 }

@@ -1,5 +1,7 @@
 package dev.troupe.simulation.database;
 
+import dev.troupe.journal.JournalReader.Event;
+import dev.troupe.journal.query.JournalStreams;
 import dev.troupe.simulation.database.Table.Row;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +21,6 @@ import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.Sequence;
-import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializationExtension;
 import org.apache.pekko.stream.javadsl.Source;
@@ -29,9 +30,6 @@ import org.apache.pekko.stream.javadsl.Source;
  * second, and fails if the database does not respond.
  */
 final class Rows {
-
-  /** A row with its deserialized content. */
-  record Read(long position, PersistentRepr content) {}
 
   private static final Duration REFRESH = Duration.ofSeconds(1);
 
@@ -54,19 +52,19 @@ final class Rows {
   }
 
   /** Rows of all ids, in the order in which they were committed. */
-  Source<Read, NotUsed> all(Predicate<Row> wanted, Offset after, boolean isLive) {
+  Source<Event, NotUsed> all(Predicate<Row> wanted, Offset after, boolean isLive) {
     return stream(isLive, position(after), seen -> table.rows(seen, wanted), Row::position)
         .map(this::read);
   }
 
   /** The rows of one id, in a range of numbers. */
-  Source<Read, NotUsed> of(String id, long from, long to, boolean isLive) {
+  Source<Event, NotUsed> of(String id, long from, long to, boolean isLive) {
     Source<Row, NotUsed> rows =
         stream(isLive, from - 1, seen -> table.rows(id, seen + 1, to), Row::number);
     return rows.takeWhile(row -> row.number() < to, true).map(this::read);
   }
 
-  CompletionStage<Optional<Read>> one(String id, long number) {
+  CompletionStage<Optional<Event>> one(String id, long number) {
     return ask(() -> table.rows(id, number, number).stream().findFirst())
         .thenApply(found -> found.map(this::read));
   }
@@ -118,8 +116,8 @@ final class Rows {
             Optional.of(Pair.create(position.applyAsLong(found.getLast()), found)));
   }
 
-  Read read(Row row) {
-    return new Read(
+  Event read(Row row) {
+    return new Event(
         row.position(), serialization.deserialize(row.bytes(), PersistentRepr.class).get());
   }
 
@@ -136,18 +134,14 @@ final class Rows {
   Predicate<Row> slices(String entityType, int least, int most) {
     return row -> {
       int slice = persistence.sliceForPersistenceId(row.id());
-      return slice >= least && slice <= most && entityType(row.id()).equals(entityType);
+      return slice >= least
+          && slice <= most
+          && JournalStreams.entityType(row.id()).equals(entityType);
     };
   }
 
   static Predicate<Row> tagged(String tag) {
     return row -> row.tags().contains(tag);
-  }
-
-  /** Like Pekko, but accepts any string as an id. */
-  static String entityType(String persistenceId) {
-    int end = persistenceId.indexOf(PersistenceId.DefaultSeparator());
-    return end < 0 ? "" : persistenceId.substring(0, end);
   }
 
   Persistence persistence() {
