@@ -162,10 +162,6 @@ final class Sessions {
     replyBytes += applied.reply == null ? 0 : applied.reply.length();
   }
 
-  int size() {
-    return sessions.size();
-  }
-
   /** Looks a command up without marking its session as used. */
   Lookup peek(Command command) {
     Session session = sessions.get(command.session());

@@ -48,10 +48,6 @@ final class Intervals {
     }
   }
 
-  int size() {
-    return size;
-  }
-
   double mean() {
     return origin + sum / size;
   }

@@ -156,8 +156,4 @@ final class Member {
   boolean isOfThisLife(Entry entry) {
     return entry.incarnation() >= born;
   }
-
-  MembershipRecorder recorder() {
-    return recorder;
-  }
 }

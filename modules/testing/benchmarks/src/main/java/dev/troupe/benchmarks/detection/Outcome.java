@@ -25,10 +25,6 @@ record Outcome(
    */
   record Times(double median, double p99) {}
 
-  double wrongSuspicionsPerHour() {
-    return wrongSuspicions / nodeHours;
-  }
-
   double wrongFailuresPerHour() {
     return wrongFailures / nodeHours;
   }

@@ -30,10 +30,6 @@ final class GossipRun implements AutoCloseable {
     simulation.runFor(time);
   }
 
-  String hash() {
-    return simulation.trace().hash();
-  }
-
   @Override
   public void close() {
     simulation.close();

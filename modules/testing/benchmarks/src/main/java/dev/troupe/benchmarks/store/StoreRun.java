@@ -113,11 +113,6 @@ final class StoreRun implements AutoCloseable {
     jvms.world().crash(VICTIM);
   }
 
-  void restart() {
-    jvms.world().restart(VICTIM);
-    comeBack();
-  }
-
   private void comeBack() {
     jvms.pass(NOTICED);
     jvms.until(VICTIM + " answers", RETURN, () -> answers(jvms.api(VICTIM)));

@@ -14,7 +14,6 @@ public final class Components {
   private static final int UNSEEN = -1;
 
   private final int[] component;
-  private final int[] properSize;
 
   /** Finds the components in linear time. */
   public static Components of(Digraph graph, int mask) {
@@ -24,10 +23,6 @@ public final class Components {
   private Components(Search search) {
     search.run();
     this.component = search.component;
-    this.properSize = new int[search.found];
-    for (int node = 0; node < search.graph.proper(); node++) {
-      properSize[component[node]]++;
-    }
   }
 
   /** Returns the number of the node's component. */
@@ -38,16 +33,6 @@ public final class Components {
   /** Returns whether two nodes are in the same component. */
   public boolean together(int a, int b) {
     return component[a] == component[b];
-  }
-
-  /** Returns the number of components. */
-  public int count() {
-    return properSize.length;
-  }
-
-  /** Returns the size of a component without its joints. */
-  public int properSize(int number) {
-    return properSize[number];
   }
 
   private static final class Search {

@@ -57,10 +57,6 @@ final class Writers {
     return byKey.getOrDefault(key, new LinkedHashMap<>());
   }
 
-  Iterable<String> keys() {
-    return byKey.keySet();
-  }
-
   /** Describes an append for messages. */
   static String told(String key, String element) {
     return "%s to %s".formatted(Values.plain(element), Values.plain(key));

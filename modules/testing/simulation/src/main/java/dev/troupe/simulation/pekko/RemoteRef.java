@@ -28,10 +28,6 @@ final class RemoteRef extends InternalActorRef implements ActorRefScope {
     this.target = target;
   }
 
-  Target target() {
-    return target;
-  }
-
   /** Returns the link to the actor's node, which is cached. */
   Consumer<Packet> route() {
     if (route == null) {

@@ -24,11 +24,6 @@ final class Target {
     return path;
   }
 
-  /** Returns the path in Pekko's serialization format. */
-  String text() {
-    return text;
-  }
-
   String systemName() {
     return path.address().host().get();
   }

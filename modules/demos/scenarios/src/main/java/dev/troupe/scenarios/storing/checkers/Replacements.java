@@ -22,10 +22,6 @@ final class Replacements {
     return writes.putIfAbsent(write.value(), write);
   }
 
-  List<Written> all() {
-    return List.copyOf(writes.values());
-  }
-
   List<Written> acknowledged() {
     return writes.values().stream().filter(Written::acknowledged).toList();
   }
