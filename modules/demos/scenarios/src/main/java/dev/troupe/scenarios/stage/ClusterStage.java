@@ -3,12 +3,11 @@ package dev.troupe.scenarios.stage;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.harness.cluster.ClusterWorld;
 import dev.troupe.harness.script.Fault;
+import dev.troupe.harness.support.Tooling;
 import dev.troupe.harness.world.WorldException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -65,13 +64,8 @@ public record ClusterStage(Optional<Path> archiveCache, Duration startLimit) imp
    * Deletes the files of an earlier run in the same folder, which the node would otherwise recover.
    */
   private static void delete(Path node) {
-    if (Files.notExists(node)) {
-      return;
-    }
-    try (var files = Files.walk(node)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
+    try {
+      Tooling.deleteFolder(node);
     } catch (IOException e) {
       throw new WorldException(
           "Cannot delete the files of an earlier run in %s (%s): choose another folder"

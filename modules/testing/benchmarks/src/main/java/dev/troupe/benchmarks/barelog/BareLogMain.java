@@ -2,6 +2,7 @@ package dev.troupe.benchmarks.barelog;
 
 import dev.troupe.benchmarks.barelog.TurnsMain.Turn;
 import dev.troupe.benchmarks.load.Forks;
+import dev.troupe.benchmarks.load.Measured;
 import dev.troupe.benchmarks.results.Results;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -75,12 +76,10 @@ public final class BareLogMain {
 
   private static double median(
       List<Turn> all, Contestant contestant, int writers, ToDoubleFunction<Turn> of) {
-    double[] values =
+    var turns =
         all.stream()
             .filter(one -> one.contestant() == contestant && one.writers() == writers)
-            .mapToDouble(of)
-            .sorted()
-            .toArray();
-    return (values[(values.length - 1) / 2] + values[values.length / 2]) / 2;
+            .toList();
+    return Measured.median(turns, of);
   }
 }

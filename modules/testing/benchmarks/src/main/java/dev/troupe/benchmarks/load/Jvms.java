@@ -4,13 +4,13 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.harness.cluster.ClusterSpec;
 import dev.troupe.harness.cluster.ClusterWorld;
 import dev.troupe.harness.cluster.NodeSpec;
+import dev.troupe.harness.support.Tooling;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -166,10 +166,8 @@ public final class Jvms implements AutoCloseable {
   @Override
   public void close() {
     world.close();
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
+    try {
+      Tooling.deleteFolder(folder);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

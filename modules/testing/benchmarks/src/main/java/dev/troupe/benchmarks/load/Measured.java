@@ -41,7 +41,7 @@ public record Measured(long[] nanos, long failed, Duration took) {
   }
 
   /** Returns the median over the rounds. */
-  public static double median(List<Measured> rounds, ToDoubleFunction<Measured> of) {
+  public static <R> double median(List<R> rounds, ToDoubleFunction<R> of) {
     double[] all = rounds.stream().mapToDouble(of).sorted().toArray();
     return (all[(all.length - 1) / 2] + all[all.length / 2]) / 2;
   }

@@ -1,5 +1,7 @@
 package dev.troupe.benchmarks.log;
 
+import static dev.troupe.benchmarks.load.Measured.median;
+
 import dev.troupe.benchmarks.results.Results;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -111,11 +113,6 @@ final class LogTable extends Results {
         median(of, Round::cpuMicros),
         median(of, Round::switches),
         of.stream().mapToLong(Round::failed).sum());
-  }
-
-  private static double median(List<Round> rounds, ToDoubleFunction<Round> of) {
-    double[] all = rounds.stream().mapToDouble(of).sorted().toArray();
-    return (all[(all.length - 1) / 2] + all[all.length / 2]) / 2;
   }
 
   private static double least(List<Round> rounds, ToDoubleFunction<Round> of) {

@@ -1,12 +1,12 @@
 package dev.troupe.benchmarks.transfers;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.benchmarks.load.Api;
 import dev.troupe.benchmarks.load.ClosedLoop;
 import dev.troupe.benchmarks.load.Jvms;
 import dev.troupe.benchmarks.load.Measured;
 import dev.troupe.benchmarks.results.Results;
 import dev.troupe.harness.cluster.NodeSpec;
+import dev.troupe.harness.support.Tooling;
 import dev.troupe.node.NodeMain;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -61,8 +61,6 @@ public final class TransfersMain {
 
   /** A client that moves cents between its own two accounts. */
   private static final class Payer implements ClosedLoop.Client {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private final Api api;
     private final int number;
     private long transfers;
@@ -75,7 +73,8 @@ public final class TransfersMain {
     @Override
     public boolean ask() throws IOException, InterruptedException {
       var transfer =
-          JSON.createObjectNode()
+          Tooling.JSON
+              .createObjectNode()
               .put("id", "payer-%d/%d".formatted(number, ++transfers))
               .put("from", account(number, transfers % 2 == 0))
               .put("to", account(number, transfers % 2 != 0))

@@ -1,16 +1,14 @@
 package dev.troupe.harness.cluster;
 
+import dev.troupe.harness.support.Tooling;
 import dev.troupe.harness.world.WorldException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
 /**
  * Provides the class-data archive. If there is none, starts the cluster once to find out which
@@ -60,19 +58,7 @@ final class Training {
           "class-data archive made: %s, %d MB"
               .formatted(archive.file(), Files.size(archive.file()) >> 20));
     } finally {
-      delete(folder);
-    }
-  }
-
-  private static void delete(Path folder) throws IOException {
-    if (!Files.exists(folder)) {
-      return;
-    }
-    try (Stream<Path> files = Files.walk(folder)) {
-      List<Path> deepestFirst = files.sorted(Comparator.reverseOrder()).toList();
-      for (Path file : deepestFirst) {
-        Files.delete(file);
-      }
+      Tooling.deleteFolder(folder);
     }
   }
 

@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -69,7 +70,7 @@ final class Section {
   }
 
   Optional<String> text(String key, String wanted) {
-    return value(key, wanted).flatMap(v -> fits(key, v, wanted, Values.text(v)));
+    return read(key, wanted, v -> Values.text(v));
   }
 
   /** A text that is one of the known names. */
@@ -80,24 +81,20 @@ final class Section {
 
   Optional<Integer> count(String key) {
     String wanted = "a whole number, 1 or more";
-    return value(key, wanted)
-        .flatMap(v -> fits(key, v, wanted, Values.integer(v).filter(number -> number >= 1)));
+    return read(key, wanted, v -> Values.integer(v).filter(number -> number >= 1));
   }
 
   Optional<Duration> duration(String key, boolean zeroAllowed) {
     String wanted =
         "a duration such as 500ms or 5s, %s and at most 24h"
             .formatted(zeroAllowed ? "not negative" : "above 0");
-    return value(key, wanted)
-        .flatMap(
-            v ->
-                fits(
-                    key,
-                    v,
-                    wanted,
-                    Values.duration(v)
-                        .filter(time -> !time.isNegative() && time.compareTo(LONGEST) <= 0)
-                        .filter(time -> zeroAllowed || !time.isZero())));
+    return read(
+        key,
+        wanted,
+        v ->
+            Values.duration(v)
+                .filter(time -> !time.isNegative() && time.compareTo(LONGEST) <= 0)
+                .filter(time -> zeroAllowed || !time.isZero()));
   }
 
   /** Reads a change of the wall clock, forward or back. */
@@ -113,49 +110,37 @@ final class Section {
 
   private Optional<Duration> clockChange(String key, String form, Predicate<Duration> allowed) {
     String wanted = form + " and at most 366d";
-    return value(key, wanted)
-        .flatMap(
-            v ->
-                fits(
-                    key,
-                    v,
-                    wanted,
-                    Values.duration(v).filter(allowed).filter(t -> t.abs().compareTo(YEAR) <= 0)));
+    return read(
+        key,
+        wanted,
+        v -> Values.duration(v).filter(allowed).filter(t -> t.abs().compareTo(YEAR) <= 0));
   }
 
   /** Reads the rate of a clock. */
   Optional<Double> pace(String key) {
     String wanted = "a number from 0.1 to 10 other than 1, such as 1.05";
-    return value(key, wanted)
-        .flatMap(
-            v -> fits(key, v, wanted, Values.number(v).filter(n -> n >= 0.1 && n <= 10 && n != 1)));
+    return read(key, wanted, v -> Values.number(v).filter(n -> n >= 0.1 && n <= 10 && n != 1));
   }
 
   Optional<Section> section(String key) {
     String wanted = "an object in braces";
-    return value(key, wanted)
-        .flatMap(
-            v ->
-                fits(
-                    key,
-                    v,
-                    wanted,
-                    v instanceof ConfigObject object
-                        ? Optional.of(new Section("'" + key + "'", object, problems))
-                        : Optional.empty()));
+    return read(
+        key,
+        wanted,
+        v ->
+            v instanceof ConfigObject object
+                ? Optional.of(new Section("'" + key + "'", object, problems))
+                : Optional.empty());
   }
 
   Optional<List<ConfigValue>> list(String key, String wanted, int atLeast) {
-    return value(key, wanted)
-        .flatMap(
-            v ->
-                fits(
-                    key,
-                    v,
-                    wanted,
-                    v instanceof ConfigList list && list.size() >= atLeast
-                        ? Optional.of(List.copyOf(list))
-                        : Optional.empty()));
+    return read(
+        key,
+        wanted,
+        v ->
+            v instanceof ConfigList list && list.size() >= atLeast
+                ? Optional.of(List.copyOf(list))
+                : Optional.empty());
   }
 
   /** Reads a list of distinct names. If {@code known} is empty, any name is allowed. */
@@ -174,6 +159,11 @@ final class Section {
               });
     }
     return names;
+  }
+
+  private <T> Optional<T> read(
+      String key, String wanted, Function<ConfigValue, Optional<T>> parser) {
+    return value(key, wanted).flatMap(v -> fits(key, v, wanted, parser.apply(v)));
   }
 
   <T> Optional<T> fits(String key, ConfigValue value, String wanted, Optional<T> read) {

@@ -1,10 +1,15 @@
 package dev.troupe.harness.support;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
 import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.stream.Stream;
 
-/** How the tools read JSON and call nodes. */
+/** How the tools read JSON, call nodes and delete their folders. */
 public final class Tooling {
 
   /** A mapper with Jackson's defaults. It is shared, so never reconfigure it. */
@@ -18,5 +23,17 @@ public final class Tooling {
         .version(HttpClient.Version.HTTP_1_1)
         .connectTimeout(connectTimeout)
         .build();
+  }
+
+  /** Deletes a folder with all its content, if it exists. */
+  public static void deleteFolder(Path folder) throws IOException {
+    if (!Files.exists(folder)) {
+      return;
+    }
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    }
   }
 }

@@ -46,39 +46,20 @@ final class Legend {
                     Svg.rect("fill g1", 10, 4, 9, 12),
                     Svg.rect("fill g2", 19, 4, 9, 12)),
             "leads, a colour per generation"),
-        new Entry(shown.fault(Kind.PAUSE), Svg.rect("band pause", 1, 2, 26, 16), "paused"),
-        new Entry(
-            shown.fault(Kind.CRASH, Kind.POWER_CUT),
-            Svg.rect("band crash", 1, 2, 26, 16),
-            "crashed"),
+        shown.band("pause", "paused", Kind.PAUSE),
+        shown.band("crash", "crashed", Kind.CRASH, Kind.POWER_CUT),
         new Entry(shown.fault(Kind.LEAVE), Svg.rect("band crash", 12, 2, 2, 16), "asked to leave"),
-        new Entry(
-            shown.fault(Kind.DISK),
-            Svg.rect("band disk", 1, 2, 26, 16),
-            "disk full, slow or failing"),
-        new Entry(
-            shown.fault(Kind.RECONFIGURE),
-            Svg.rect("band crash", 1, 2, 26, 16),
-            "restarted with new settings"),
-        new Entry(
-            shown.fault(Kind.OUTAGE), Svg.rect("band crash", 1, 2, 26, 16), "outage of all nodes"),
+        shown.band("disk", "disk full, slow or failing", Kind.DISK),
+        shown.band("crash", "restarted with new settings", Kind.RECONFIGURE),
+        shown.band("crash", "outage of all nodes", Kind.OUTAGE),
         new Entry(
             shown.fault(Kind.BIT_ROT, Kind.BACKUP),
             Svg.rect("band disk", 12, 2, 2, 16),
             "bit rot, or a backup"),
-        new Entry(
-            shown.fault(Kind.EMPTY_DISK, Kind.OLD_DISK),
-            Svg.rect("band disk", 1, 2, 26, 16),
-            "down while its disk is replaced"),
-        new Entry(
-            shown.fault(Kind.USER_CODE),
-            Svg.rect("band pause", 1, 2, 26, 16),
-            "application code fails"),
-        new Entry(shown.fault(Kind.IDLE), Svg.rect("band slow", 1, 2, 26, 16), "clients idle"),
-        new Entry(
-            shown.fault(Kind.JUMP, Kind.DRIFT),
-            Svg.rect("band clock", 1, 2, 26, 16),
-            "clock jumps or drifts"),
+        shown.band("disk", "down while its disk is replaced", Kind.EMPTY_DISK, Kind.OLD_DISK),
+        shown.band("pause", "application code fails", Kind.USER_CODE),
+        shown.band("slow", "clients idle", Kind.IDLE),
+        shown.band("clock", "clock jumps or drifts", Kind.JUMP, Kind.DRIFT),
         new Entry(
             shown.fault(Kind.CUT, Kind.DROP, Kind.REFUSE),
             Svg.rect("band cut", 1, 4, 26, 12),
@@ -121,6 +102,11 @@ final class Legend {
 
     boolean any(Predicate<TraceEvent> which) {
       return recordings.stream().anyMatch(r -> r.events().stream().anyMatch(which));
+    }
+
+    /** Explains a band of full height. */
+    Entry band(String style, String text, Kind... kinds) {
+      return new Entry(fault(kinds), Svg.rect("band " + style, 1, 2, 26, 16), text);
     }
 
     boolean fault(Kind... kinds) {
