@@ -189,54 +189,12 @@ public final class LsmTree implements Closeable {
     sources.add(Entries.of(fresh, key));
     sources.add(Entries.of(now.frozen(), key));
     now.runs().stream().filter(which).forEach(run -> sources.add(run.from(key)));
-    return new Kept(new Prefixed(new Merged(sources), prefix), (any, value) -> true);
+    return new LiveEntries(new Merged(sources), prefix, (any, value) -> true);
   }
 
   static boolean startsWith(byte[] key, byte[] prefix) {
     return key.length >= prefix.length
         && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
-  }
-
-  /** Stops at the first key without the prefix, even if that is a tombstone. */
-  private record Prefixed(Entries all, byte[] prefix) implements Entries {
-    @Override
-    public boolean next() throws IOException {
-      return all.next() && startsWith(all.key(), prefix);
-    }
-
-    @Override
-    public byte[] key() {
-      return all.key();
-    }
-
-    @Override
-    public byte[] value() {
-      return all.value();
-    }
-  }
-
-  /** Skips tombstones and entries that do not survive. */
-  private record Kept(Entries all, Survivors survivors) implements Entries {
-    @Override
-    public boolean next() throws IOException {
-      while (all.next()) {
-        byte[] value = all.value();
-        if (value != null && survivors.keeps(all.key(), value)) {
-          return true;
-        }
-      }
-      return false;
-    }
-
-    @Override
-    public byte[] key() {
-      return all.key();
-    }
-
-    @Override
-    public byte[] value() {
-      return all.value();
-    }
   }
 
   /**
@@ -339,7 +297,7 @@ public final class LsmTree implements Closeable {
     }
     long live = 0;
     var all = new Merged(runs.stream().map(run -> run.from(new byte[0])).toList());
-    for (Entries at = new Kept(all, survivors.get()); at.next(); ) {
+    for (Entries at = new LiveEntries(all, survivors.get()); at.next(); ) {
       live += TableFile.entryBytes(at.key(), at.value());
     }
     if (3 * live < 2 * total) {
@@ -386,7 +344,7 @@ public final class LsmTree implements Closeable {
     var all = new Merged(some.stream().map(run -> run.from(new byte[0])).toList());
     boolean toTheOldest = view.runs().getLast() == some.getLast();
     String range = SortedRun.range(some.getLast().after(), some.getFirst().upTo());
-    Entries needed = toTheOldest ? new Kept(all, survivors.get()) : all;
+    Entries needed = toTheOldest ? new LiveEntries(all, survivors.get()) : all;
     var one = write(range, needed, files(some).mapToLong(TableFile::estimatedFamilies).sum());
     synchronized (this) {
       inProgress.remove(range);

@@ -1,7 +1,6 @@
 package dev.troupe.replication.store;
 
 import dev.troupe.core.node.NodeId;
-import dev.troupe.replication.merkle.MerkleTree;
 import dev.troupe.replication.store.Replica.Aged;
 import dev.troupe.replication.store.Replica.Began;
 import dev.troupe.replication.store.Replica.Begin;
@@ -40,9 +39,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
@@ -50,9 +47,6 @@ import java.util.function.Supplier;
  * does. Not thread-safe.
  */
 final class ReplicaState {
-
-  /** Hashing more keys than this at once would delay requests. */
-  private static final int MAX_UNHASHED = 1_000;
 
   /** For a smaller state, a digest would save nothing. */
   private static final int BRIEF_FROM_BYTES = 1024;
@@ -63,14 +57,8 @@ final class ReplicaState {
   private final NodeId self;
   private final int maxSiblingBytes;
   private final Supplier<String> newNames;
-
-  /** Sorted, so that copying can resume after any key. */
-  private final SortedMap<String, Siblings<Content>> keys = new TreeMap<>();
-
-  /** Updated lazily from {@code changed}, because hashing is expensive. */
-  private final MerkleTree tree = new MerkleTree();
-
-  private final SortedSet<String> changed = new TreeSet<>();
+  private final ReplicaKeys keys = new ReplicaKeys();
+  private final TombstoneGrace grace = new TombstoneGrace();
 
   /** The last key copied from each node that remains to be copied from. */
   private final SortedMap<NodeId, String> copying = new TreeMap<>();
@@ -81,12 +69,6 @@ final class ReplicaState {
    */
   private Optional<String> name = Optional.empty();
 
-  /** The current grace period for tombstones. */
-  private Optional<Aged> aged = Optional.empty();
-
-  /** Whether {@code aged} is from before a restart, so that its clock reading means nothing. */
-  private boolean isAgedBeforeRestart;
-
   /** The epoch of the partition in which this replica started to copy it. */
   private long beganAt;
 
@@ -95,12 +77,6 @@ final class ReplicaState {
    * was collected does not reuse dots. Only events raise it.
    */
   private long counter;
-
-  /** The approximate size of all keys. */
-  private long liveBytes;
-
-  /** The size of the states that were replaced or removed since this object was created. */
-  private long discardedBytes;
 
   /** Whether a crash may have lost one more dot, which other replicas may know. */
   private boolean mayHaveLostDot;
@@ -115,11 +91,11 @@ final class ReplicaState {
     this.self = self;
     this.maxSiblingBytes = maxSiblingBytes;
     this.newNames = newNames;
-    others.forEach(home -> copying.put(home, ""));
+    others.forEach(replica -> copying.put(replica, ""));
   }
 
   Siblings<Content> stored(String key) {
-    return keys.getOrDefault(key, Siblings.none());
+    return keys.get(key);
   }
 
   /** Returns the last key copied from each remaining source; empty if the replica is complete. */
@@ -146,7 +122,7 @@ final class ReplicaState {
   /** Called after recovery. At most one dot was announced without being persisted. */
   void recovered() {
     mayHaveLostDot = name.isPresent();
-    isAgedBeforeRestart = true;
+    grace.recovered();
   }
 
   long beganAt() {
@@ -215,7 +191,7 @@ final class ReplicaState {
     var renamed = renamed(mayHaveLostDot && !isRecalled ? Long.MAX_VALUE : heard(c.seen()));
     var dot =
         renamed
-            .map(anew -> new Dot(anew.name(), 1))
+            .map(fresh -> new Dot(fresh.name(), 1))
             .orElseGet(() -> new Dot(name.orElseThrow(), next()));
     var before = c.written().map(stored(c.key())::without).orElse(stored(c.key()));
     var next = Content.fenced(before.update(c.seen(), c.content(), dot));
@@ -287,17 +263,7 @@ final class ReplicaState {
 
   /** Returns a page even while this replica is copying, so that empty replicas cannot deadlock. */
   Page page(FetchPage c) {
-    var page = new ArrayList<Stored>();
-    int size = 0;
-    for (var entry : keys.tailMap(c.key() + '\0').entrySet()) {
-      var next = new Stored(entry.getKey(), entry.getValue());
-      size += next.size();
-      if (size > maxSiblingBytes && !page.isEmpty()) {
-        return new Page(c.request(), self, page, false);
-      }
-      page.add(next);
-    }
-    return new Page(c.request(), self, page, true);
+    return keys.page(c, self, maxSiblingBytes);
   }
 
   /**
@@ -306,29 +272,28 @@ final class ReplicaState {
    */
   Page given(FetchGiven c) {
     var highest =
-        keys.entrySet().stream()
-            .filter(it -> it.getValue().context().covers(c.dot()))
-            .max(Comparator.comparingLong(it -> it.getValue().context().counter(c.dot().replica())))
-            .map(it -> new Stored(it.getKey(), it.getValue()));
+        keys.all()
+            .filter(it -> it.state().context().covers(c.dot()))
+            .max(Comparator.comparingLong(it -> it.state().context().counter(c.dot().replica())));
     return new Page(c.request(), self, highest.stream().toList(), true);
   }
 
   Hashes hashes(FetchHashes c) {
-    return new Hashes(c.request(), self, c.paths().stream().map(tree()::below).toList());
+    return new Hashes(c.request(), self, c.paths().stream().map(keys.tree()::below).toList());
   }
 
   /** Each compared key is hashed again, in case its leaf was wrong. */
   Decision<Reply> settle(Settle c) {
-    var told = new TreeMap<String, Siblings<Content>>();
-    c.told().forEach(it -> told.put(it.key(), it.state()));
+    var received = new TreeMap<String, Siblings<Content>>();
+    c.told().forEach(it -> received.put(it.key(), it.state()));
     var beyond = new ArrayList<Stored>();
     int size = 0;
     int paths = 0;
     for (String path : c.paths()) {
       int fitting = beyond.size();
-      for (String key : tree().keys(path)) {
-        changed.add(key);
-        var known = told.getOrDefault(key, Siblings.none());
+      for (String key : keys.tree().keys(path)) {
+        keys.rehash(key);
+        var known = received.getOrDefault(key, Siblings.none());
         var all = new Stored(key, Content.fenced(stored(key).sync(known)));
         if (!all.state().equals(known)) {
           size += all.size();
@@ -346,52 +311,9 @@ final class ReplicaState {
     return new Decision<>(events, new Settled(c.request(), self, beyond, paths, learnt));
   }
 
-  /**
-   * Returns a page of the tombstones whose grace period is over. When none is left, a new period
-   * starts for all present ones. It counts only time for which this node has run, so a wrong wall
-   * clock can neither shorten nor prolong it. A tombstone with a fencing token is never collected,
-   * because it has to reject lower tokens.
-   */
+  /** Returns a page of the tombstones whose grace period is over. */
   Decision<Reply> tombstones(FetchTombstones c) {
-    var old = new ArrayList<Stored>();
-    Optional<Aged> next =
-        aged.filter(it -> it.waited() < c.kept())
-            .map(
-                it ->
-                    new Aged(
-                        c.now(),
-                        it.written(),
-                        it.waited() + (isAgedBeforeRestart ? 0 : c.now() - it.at())));
-    if (next.isEmpty() || next.get().waited() >= c.kept()) {
-      boolean hasTombstones = false;
-      int size = 0;
-      for (var entry : keys.entrySet()) {
-        if (Content.isDeleted(entry.getValue())) {
-          hasTombstones = true;
-          var tombstone = new Stored(entry.getKey(), entry.getValue());
-          if (isAged(tombstone.state().context())) {
-            old.add(tombstone);
-            size += tombstone.size();
-          }
-        }
-        if (size > maxSiblingBytes) {
-          break;
-        }
-      }
-      if (old.isEmpty() && hasTombstones) {
-        var written =
-            keys.values().stream()
-                .map(Siblings::context)
-                .reduce(VersionVector.EMPTY, VersionVector::join);
-        next = Optional.of(new Aged(c.now(), written));
-      }
-    }
-    return new Decision<>(
-        List.copyOf(next.stream().toList()), new Settled(c.request(), self, old, 0, 0));
-  }
-
-  private boolean isAged(VersionVector context) {
-    return aged.map(it -> it.written().join(context).equals(it.written())).orElse(false);
+    return grace.expired(c, keys, self, maxSiblingBytes);
   }
 
   /** Keeps a key that was written after its tombstone was listed. */
@@ -406,22 +328,10 @@ final class ReplicaState {
         new Settled(c.request(), self, List.of(), 0, gone.size()));
   }
 
-  private MerkleTree tree() {
-    for (String key : changed) {
-      if (keys.containsKey(key)) {
-        tree.put(key, Content.name(stored(key)));
-      } else {
-        tree.remove(key);
-      }
-    }
-    changed.clear();
-    return tree;
-  }
-
   ReplicaState apply(Event event) {
     switch (event) {
-      case Named(var anew) -> {
-        name = Optional.of(anew);
+      case Named(var fresh) -> {
+        name = Optional.of(fresh);
         counter = 0;
         mayHaveLostDot = false;
       }
@@ -429,12 +339,7 @@ final class ReplicaState {
         if (name.isEmpty()) {
           continueAs(self.name());
         }
-        discard(key, keys.put(key, state));
-        liveBytes += new Stored(key, state).size();
-        changed.add(key);
-        if (changed.size() > MAX_UNHASHED) {
-          tree();
-        }
+        keys.put(key, state);
         long known = state.context().counter(name.orElseThrow());
         if (known > counter) {
           counter = known;
@@ -445,27 +350,19 @@ final class ReplicaState {
         beganAt = epoch;
         copying.keySet().retainAll(from);
         if (isBlank()) {
-          from.forEach(home -> copying.putIfAbsent(home, ""));
+          from.forEach(replica -> copying.putIfAbsent(replica, ""));
         }
       }
       case Left gone -> {
-        changed.addAll(keys.keySet());
         keys.clear();
-        liveBytes = 0;
         copying.clear();
         name = Optional.empty();
-        aged = Optional.empty();
+        grace.set(Optional.empty());
         counter = 0;
         mayHaveLostDot = false;
       }
-      case Forgotten(var gone) -> {
-        changed.addAll(gone);
-        gone.forEach(key -> discard(key, keys.remove(key)));
-      }
-      case Aged now -> {
-        aged = Optional.of(now);
-        isAgedBeforeRestart = false;
-      }
+      case Forgotten(var gone) -> keys.remove(gone);
+      case Aged now -> grace.set(Optional.of(now));
       case Copied(var from, var key, var all) -> {
         if (all) {
           copying.remove(from);
@@ -477,18 +374,12 @@ final class ReplicaState {
     return this;
   }
 
-  private void discard(String key, Siblings<Content> former) {
-    int size = former == null ? 0 : new Stored(key, former).size();
-    liveBytes -= size;
-    discardedBytes += size;
-  }
-
   long liveBytes() {
-    return liveBytes;
+    return keys.liveBytes();
   }
 
   long discardedBytes() {
-    return discardedBytes;
+    return keys.discardedBytes();
   }
 
   /** Continues with data that a complete replica stored under this name. */
@@ -500,10 +391,10 @@ final class ReplicaState {
   ReplicaSnapshot snapshot() {
     return new ReplicaSnapshot(
         counter,
-        keys.entrySet().stream().map(e -> new Stored(e.getKey(), e.getValue())).toList(),
+        keys.all().toList(),
         name,
         copying.entrySet().stream().map(e -> new Copied(e.getKey(), e.getValue(), false)).toList(),
-        aged,
+        grace.period(),
         beganAt);
   }
 
@@ -516,7 +407,7 @@ final class ReplicaState {
     snapshot.keys().forEach(this::apply);
     snapshot.copying().forEach(this::apply);
     counter = snapshot.counter();
-    aged = snapshot.aged();
+    grace.set(snapshot.aged());
     beganAt = snapshot.beganAt();
     return this;
   }

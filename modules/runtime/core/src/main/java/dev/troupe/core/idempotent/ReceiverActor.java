@@ -25,7 +25,6 @@ import org.apache.pekko.actor.typed.PreRestart;
 import org.apache.pekko.actor.typed.Signal;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.persistence.typed.EventAdapter;
-import org.apache.pekko.persistence.typed.EventSeq;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.internal.Callback;
 import org.apache.pekko.persistence.typed.internal.EventSourcedBehaviorImpl;
@@ -342,27 +341,9 @@ final class ReceiverActor<C, E, S> extends EventSourcedBehavior<C, Object, S> {
   }
 
   @Override
-  @SuppressWarnings("unchecked") // every other event is the wrapped actor's
+  @SuppressWarnings("unchecked") // it sees only the wrapped actor's events
   public EventAdapter<Object, ?> eventAdapter() {
-    var own = (EventAdapter<E, Object>) receiver.eventAdapter();
-    return new EventAdapter<Object, Object>() {
-      @Override
-      public Object toJournal(Object event) {
-        return event instanceof FirstAnswer ? event : own.toJournal((E) event);
-      }
-
-      @Override
-      public String manifest(Object event) {
-        return event instanceof FirstAnswer ? "" : own.manifest((E) event);
-      }
-
-      @Override
-      public EventSeq<Object> fromJournal(Object saved, String manifest) {
-        return saved instanceof FirstAnswer
-            ? EventSeq.single(saved)
-            : (EventSeq<Object>) own.fromJournal(saved, manifest);
-      }
-    };
+    return new ReceiverEventAdapter((EventAdapter<Object, Object>) receiver.eventAdapter());
   }
 
   @Override
