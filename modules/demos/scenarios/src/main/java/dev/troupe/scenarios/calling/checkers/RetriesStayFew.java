@@ -1,17 +1,14 @@
 package dev.troupe.scenarios.calling.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import java.util.List;
 
 /** Checks that no service receives more than 1.2 requests per user call. */
-public final class RetriesStayFew implements Checker {
-  public static final String NAME = "retries-stay-few";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class RetriesStayFew extends NamedChecker {
+  public RetriesStayFew() {
+    super("retries-stay-few");
   }
 
   @Override
@@ -23,13 +20,11 @@ public final class RetriesStayFew implements Checker {
             .max()
             .orElse(0);
     if (calls == 0 || arrived == 0) {
-      return CheckResult.unknown(NAME, "no calls were made, or none arrived");
+      return unknown("no calls were made, or none arrived");
     }
     String detail =
         "%d calls caused %d requests to the busiest service; %d are allowed"
             .formatted(calls, arrived, 12L * calls / 10);
-    return 10 * arrived <= 12L * calls
-        ? CheckResult.holds(NAME, detail)
-        : CheckResult.broken(NAME, detail, List.of(detail));
+    return 10 * arrived <= 12L * calls ? holds(detail) : broken(detail, List.of(detail));
   }
 }

@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.calling.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import java.util.Comparator;
 import java.util.List;
@@ -9,24 +9,21 @@ import java.util.List;
 /**
  * Checks goodput: at least 70 % of the calls that the first service processes are answered in time.
  */
-public final class WorkIsOfUse implements Checker {
-  public static final String NAME = "work-is-of-use";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class WorkIsOfUse extends NamedChecker {
+  public WorkIsOfUse() {
+    super("work-is-of-use");
   }
 
   @Override
   public CheckResult check(History history) {
     List<Called> calls = Called.last(Called.in(history, false));
     if (calls.isEmpty()) {
-      return CheckResult.unknown(NAME, "no calls were made");
+      return unknown("no calls were made");
     }
     calls = calls.stream().sorted(Comparator.comparingLong(Called::begun)).toList();
     Called first = calls.getFirst();
     return Served.atLeast(
-        NAME,
+        name(),
         70,
         Called.answered(calls),
         Called.atEach(history, "worked", first.begun(), calls.getLast().begun())

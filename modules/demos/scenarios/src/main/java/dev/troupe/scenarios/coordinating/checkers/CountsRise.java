@@ -1,8 +1,8 @@
 package dev.troupe.scenarios.coordinating.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
 import dev.troupe.checkers.form.Fields;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
@@ -16,9 +16,7 @@ import java.util.TreeMap;
  * Checks that an increment that starts after another was acknowledged returns a higher count, so
  * that none is lost or shared. Unknown without two such increments.
  */
-public final class CountsRise implements Checker {
-  public static final String NAME = "counts-rise";
-
+public final class CountsRise extends NamedChecker {
   /** An increment, with its start and end in microseconds on the world's clock. */
   private record Addition(Call call, long begun, long done, long count) {
     static Addition of(Call call) {
@@ -28,9 +26,8 @@ public final class CountsRise implements Checker {
     }
   }
 
-  @Override
-  public String name() {
-    return NAME;
+  public CountsRise() {
+    super("counts-rise");
   }
 
   @Override
@@ -54,22 +51,20 @@ public final class CountsRise implements Checker {
           highest = highest == null || done.count() > highest.count() ? done : highest;
         }
         if (highest != null && highest.count() >= next.count()) {
-          return broken(counter.getKey(), highest, next);
+          return violation(counter.getKey(), highest, next);
         }
         compared += highest == null ? 0 : 1;
       }
     }
     return compared == 0
-        ? CheckResult.unknown(NAME, "no increment started after another was acknowledged")
-        : CheckResult.holds(
-            NAME, "%d increments, each on top of the earlier ones".formatted(compared));
+        ? unknown("no increment started after another was acknowledged")
+        : holds("%d increments, each on top of the earlier ones".formatted(compared));
   }
 
-  private static CheckResult broken(String counter, Addition before, Addition after) {
+  private CheckResult violation(String counter, Addition before, Addition after) {
     String story =
         "%s was at %d, but a later increment returned %d"
             .formatted(counter, before.count(), after.count());
-    return CheckResult.broken(NAME, story, List.of(story))
-        .shownBy(new Sketch().context(before.call()).culprit(after.call()).draw(story));
+    return broken(story, new Sketch().context(before.call()).culprit(after.call()));
   }
 }

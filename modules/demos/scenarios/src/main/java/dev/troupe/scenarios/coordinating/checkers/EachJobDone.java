@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.coordinating.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
@@ -9,12 +9,9 @@ import java.util.ArrayList;
 import java.util.TreeMap;
 
 /** Checks that each enqueued job is completed exactly once, even if workers crash. */
-public final class EachJobDone implements Checker {
-  public static final String NAME = "each-job-done";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class EachJobDone extends NamedChecker {
+  public EachJobDone() {
+    super("each-job-done");
   }
 
   @Override
@@ -39,13 +36,12 @@ public final class EachJobDone implements Checker {
       }
     }
     if (jobs.isEmpty() || Seen.ok(history, "drain").isEmpty()) {
-      return CheckResult.unknown(
-          NAME, "%d jobs were enqueued, but no worker saw the queue drain".formatted(jobs.size()));
+      return unknown(
+          "%d jobs were enqueued, but no worker saw the queue drain".formatted(jobs.size()));
     }
     return evidence.isEmpty()
-        ? CheckResult.holds(NAME, "%d jobs, each completed once".formatted(jobs.size()))
-        : CheckResult.broken(
-            NAME,
+        ? holds("%d jobs, each completed once".formatted(jobs.size()))
+        : broken(
             "%d of %d jobs were not completed exactly once: %s"
                 .formatted(evidence.size(), jobs.size(), evidence.getFirst()),
             evidence);

@@ -2,7 +2,7 @@ package dev.troupe.scenarios.coordinating.checkers;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
@@ -12,12 +12,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Checks that each watcher sees every change exactly once, in order. */
-public final class EveryChangeOnce implements Checker {
-  public static final String NAME = "every-change-once";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class EveryChangeOnce extends NamedChecker {
+  public EveryChangeOnce() {
+    super("every-change-once");
   }
 
   @Override
@@ -57,12 +54,10 @@ public final class EveryChangeOnce implements Checker {
       }
     }
     if (written.isEmpty() || seen == 0) {
-      return CheckResult.unknown(
-          NAME, "%d changes were made, and %d seen".formatted(written.size(), seen));
+      return unknown("%d changes were made, and %d seen".formatted(written.size(), seen));
     }
     return evidence.isEmpty()
-        ? CheckResult.holds(
-            NAME, "%d watchers saw all of %d changes".formatted(watchers.size(), written.size()))
-        : CheckResult.broken(NAME, evidence.getFirst(), evidence);
+        ? holds("%d watchers saw all of %d changes".formatted(watchers.size(), written.size()))
+        : broken(evidence.getFirst(), evidence);
   }
 }

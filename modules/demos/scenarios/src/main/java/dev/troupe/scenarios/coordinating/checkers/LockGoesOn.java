@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.coordinating.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
 import java.time.Duration;
@@ -11,27 +11,23 @@ import java.util.List;
  * Checks that a lock outlives its holders: while clients request it, one acquires it at least every
  * 15 s. Unknown if they requested it for less time than that.
  */
-public final class LockGoesOn implements Checker {
-  public static final String NAME = "the-lock-goes-on";
-
+public final class LockGoesOn extends NamedChecker {
   private static final Duration BOUND = Duration.ofSeconds(15);
 
-  @Override
-  public String name() {
-    return NAME;
+  public LockGoesOn() {
+    super("the-lock-goes-on");
   }
 
   @Override
   public CheckResult check(History history) {
     List<Call> asked = history.calls("acquire");
     if (asked.isEmpty()) {
-      return CheckResult.unknown(NAME, "no client requested the lock");
+      return unknown("no client requested the lock");
     }
     long since = asked.getFirst().invocation().timeNanos();
     long end = asked.getLast().invocation().timeNanos();
     if (end - since < BOUND.toNanos()) {
-      return CheckResult.unknown(
-          NAME,
+      return unknown(
           "clients requested the lock for only %d s; the check needs 15 s"
               .formatted((end - since) / 1_000_000_000));
     }
@@ -45,8 +41,6 @@ public final class LockGoesOn implements Checker {
     String detail =
         "the longest time without an acquisition was %d ms; %d ms are allowed"
             .formatted(longest / 1_000_000, BOUND.toMillis());
-    return longest > BOUND.toNanos()
-        ? CheckResult.broken(NAME, detail, List.of(detail))
-        : CheckResult.holds(NAME, detail);
+    return longest > BOUND.toNanos() ? broken(detail, List.of(detail)) : holds(detail);
   }
 }

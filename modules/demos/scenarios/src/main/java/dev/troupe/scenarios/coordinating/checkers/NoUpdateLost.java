@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.coordinating.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
@@ -12,12 +12,9 @@ import java.util.List;
  * Checks that a counter's final value includes each acknowledged increment, and none that was not
  * requested.
  */
-public final class NoUpdateLost implements Checker {
-  public static final String NAME = "no-update-lost";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class NoUpdateLost extends NamedChecker {
+  public NoUpdateLost() {
+    super("no-update-lost");
   }
 
   @Override
@@ -26,8 +23,7 @@ public final class NoUpdateLost implements Checker {
     long most = history.calls("add").stream().filter(Values::possible).count();
     List<Call> reads = Seen.ok(history, "read");
     if (least == 0 || reads.isEmpty()) {
-      return CheckResult.unknown(
-          NAME,
+      return unknown(
           "nothing to check: %d increments and %d reads succeeded".formatted(least, reads.size()));
     }
     Call last = reads.getLast();
@@ -35,8 +31,7 @@ public final class NoUpdateLost implements Checker {
     String detail =
         "the final count is %d; it must be between %d and %d".formatted(value, least, most);
     return value < least || value > most
-        ? CheckResult.broken(NAME, detail, List.of(detail))
-            .shownBy(new Sketch().culprit(last).draw(detail))
-        : CheckResult.holds(NAME, detail);
+        ? broken(detail, new Sketch().culprit(last))
+        : holds(detail);
   }
 }

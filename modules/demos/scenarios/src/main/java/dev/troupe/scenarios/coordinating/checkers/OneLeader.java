@@ -1,8 +1,8 @@
 package dev.troupe.scenarios.coordinating.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
 import dev.troupe.checkers.form.Fields;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
@@ -16,9 +16,7 @@ import java.util.Map;
  * Checks that once a leader has acted, no earlier leader acts again unless it is re-elected.
  * Actions with different {@code of} fields are checked separately. Unknown if no leader acted.
  */
-public final class OneLeader implements Checker {
-  public static final String NAME = "one-leader-at-a-time";
-
+public final class OneLeader extends NamedChecker {
   /** One term of leadership: its subject, its node and its start. */
   private record Tenure(String of, String node, long since) {
     static Tenure of(Call signed) {
@@ -28,9 +26,8 @@ public final class OneLeader implements Checker {
     }
   }
 
-  @Override
-  public String name() {
-    return NAME;
+  public OneLeader() {
+    super("one-leader-at-a-time");
   }
 
   @Override
@@ -50,13 +47,12 @@ public final class OneLeader implements Checker {
                     tenure.node(),
                     Tenure.of(before).node(),
                     tenure.node());
-        return CheckResult.broken(NAME, story, List.of(story))
-            .shownBy(new Sketch().context(last.get(tenure), before).culprit(call).draw(story));
+        return broken(story, new Sketch().context(last.get(tenure), before).culprit(call));
       }
       last.put(tenure, call);
     }
     return signed.isEmpty()
-        ? CheckResult.unknown(NAME, "no leader acted")
-        : CheckResult.holds(NAME, "%d leaders, without overlap".formatted(last.size()));
+        ? unknown("no leader acted")
+        : holds("%d leaders, without overlap".formatted(last.size()));
   }
 }

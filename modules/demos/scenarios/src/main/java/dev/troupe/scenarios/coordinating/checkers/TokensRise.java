@@ -1,19 +1,16 @@
 package dev.troupe.scenarios.coordinating.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
 import java.util.List;
 
 /** Checks that each acquisition of a lock has a higher fencing token than all earlier ones. */
-public final class TokensRise implements Checker {
-  public static final String NAME = "tokens-rise";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class TokensRise extends NamedChecker {
+  public TokensRise() {
+    super("tokens-rise");
   }
 
   @Override
@@ -23,15 +20,13 @@ public final class TokensRise implements Checker {
       for (Call before : acquired) {
         if (before.endedBefore(call) && token(before) >= token(call)) {
           String story = "token %d was issued after token %d".formatted(token(call), token(before));
-          return CheckResult.broken(NAME, story, List.of(story))
-              .shownBy(new Sketch().context(before).culprit(call).draw(story));
+          return broken(story, new Sketch().context(before).culprit(call));
         }
       }
     }
     return acquired.size() < 2
-        ? CheckResult.unknown(
-            NAME, "%d tokens were issued; the check needs 2".formatted(acquired.size()))
-        : CheckResult.holds(NAME, "%d tokens, strictly increasing".formatted(acquired.size()));
+        ? unknown("%d tokens were issued; the check needs 2".formatted(acquired.size()))
+        : holds("%d tokens, strictly increasing".formatted(acquired.size()));
   }
 
   private static long token(Call acquire) {

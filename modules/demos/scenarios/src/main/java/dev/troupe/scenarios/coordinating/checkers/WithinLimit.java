@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.coordinating.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
 import java.util.ArrayDeque;
@@ -11,15 +11,12 @@ import java.util.List;
  * In any 5 s the cluster grants at most six seconds' worth of permits; the extra second is the
  * burst allowance. Unknown if no window contains even one second's worth.
  */
-public final class WithinLimit implements Checker {
-  public static final String NAME = "within-the-limit";
-
+public final class WithinLimit extends NamedChecker {
   private static final long WINDOW = 5_000_000_000L;
   private static final int SECONDS = 6;
 
-  @Override
-  public String name() {
-    return NAME;
+  public WithinLimit() {
+    super("within-the-limit");
   }
 
   @Override
@@ -36,15 +33,12 @@ public final class WithinLimit implements Checker {
       most = Math.max(most, window.size());
     }
     if (granted.isEmpty() || most < limit) {
-      return CheckResult.unknown(
-          NAME,
+      return unknown(
           "at most %d permits were granted in 5 s: too few to test the limit".formatted(most));
     }
     String detail =
         "up to %d permits in 5 s; a limit of %d per second allows %d"
             .formatted(most, limit, limit * SECONDS);
-    return most > limit * SECONDS
-        ? CheckResult.broken(NAME, detail, List.of(detail))
-        : CheckResult.holds(NAME, detail);
+    return most > limit * SECONDS ? broken(detail, List.of(detail)) : holds(detail);
   }
 }

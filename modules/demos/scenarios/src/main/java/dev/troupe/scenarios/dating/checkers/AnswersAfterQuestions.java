@@ -1,8 +1,8 @@
 package dev.troupe.scenarios.dating.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
 import dev.troupe.checkers.form.Fields;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
@@ -11,12 +11,9 @@ import java.util.List;
 import java.util.TreeMap;
 
 /** Checks that every reply has a later timestamp than its request. Unknown without replies. */
-public final class AnswersAfterQuestions implements Checker {
-  public static final String NAME = "answers-after-questions";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class AnswersAfterQuestions extends NamedChecker {
+  public AnswersAfterQuestions() {
+    super("answers-after-questions");
   }
 
   @Override
@@ -46,16 +43,14 @@ public final class AnswersAfterQuestions implements Checker {
       }
     }
     if (!evidence.isEmpty()) {
-      return CheckResult.broken(
-              NAME,
-              "%d of %d replies are not timestamped after their request"
-                  .formatted(evidence.size(), answered),
-              evidence)
-          .shownBy(sketch.draw(evidence.getFirst()));
+      return broken(
+          "%d of %d replies are not timestamped after their request"
+              .formatted(evidence.size(), answered),
+          evidence,
+          sketch);
     }
     return answered == 0
-        ? CheckResult.unknown(NAME, "no replies were recorded")
-        : CheckResult.holds(
-            NAME, "%d replies, each timestamped after its request".formatted(answered));
+        ? unknown("no replies were recorded")
+        : holds("%d replies, each timestamped after its request".formatted(answered));
   }
 }

@@ -1,8 +1,8 @@
 package dev.troupe.scenarios.dating.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
 import dev.troupe.checkers.form.Fields;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
@@ -14,9 +14,7 @@ import java.util.List;
  * Checks external consistency: a write that begins after another has completed gets a later
  * timestamp, on any node. Unknown without two such writes.
  */
-public final class LaterIsLater implements Checker {
-  public static final String NAME = "later-is-later";
-
+public final class LaterIsLater extends NamedChecker {
   /** A write's start and end on the world's clock, and its timestamp, in microseconds. */
   private record Write(Call call, long begun, long done, long date) {
     static Write of(Call call) {
@@ -26,9 +24,8 @@ public final class LaterIsLater implements Checker {
     }
   }
 
-  @Override
-  public String name() {
-    return NAME;
+  public LaterIsLater() {
+    super("later-is-later");
   }
 
   @Override
@@ -51,14 +48,12 @@ public final class LaterIsLater implements Checker {
         String story =
             "a write began %d µs after another had completed, but its timestamp is %d µs earlier"
                 .formatted(write.begun() - latest.done(), latest.date() - write.date());
-        return CheckResult.broken(NAME, story, List.of(story))
-            .shownBy(new Sketch().context(latest.call()).culprit(write.call()).draw(story));
+        return broken(story, new Sketch().context(latest.call()).culprit(write.call()));
       }
     }
     return compared == 0
-        ? CheckResult.unknown(NAME, "no write began after another had completed")
-        : CheckResult.holds(
-            NAME, "%d writes, each timestamped after all completed ones".formatted(compared));
+        ? unknown("no write began after another had completed")
+        : holds("%d writes, each timestamped after all completed ones".formatted(compared));
   }
 
   private static List<Write> writes(History history, Comparator<Write> order) {

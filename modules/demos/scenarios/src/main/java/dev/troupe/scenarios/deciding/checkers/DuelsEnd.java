@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.deciding.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import java.util.List;
 
@@ -9,15 +9,12 @@ import java.util.List;
  * Checks that competing proposers do not livelock: for at least half of the decrees, some proposer
  * learns the chosen value. Single decrees may fail for lack of a majority.
  */
-public final class DuelsEnd implements Checker {
-  public static final String NAME = "duels-end";
-
+public final class DuelsEnd extends NamedChecker {
   /** The share of decrees that may stay undecided, because faults can remove the majority. */
   private static final double MOST = 0.5;
 
-  @Override
-  public String name() {
-    return NAME;
+  public DuelsEnd() {
+    super("duels-end");
   }
 
   @Override
@@ -36,13 +33,11 @@ public final class DuelsEnd implements Checker {
                         .formatted(decree.getValue().proposals().size(), decree.getKey()))
             .toList();
     if (decrees.isEmpty()) {
-      return CheckResult.unknown(NAME, "no values were proposed");
+      return unknown("no values were proposed");
     }
     String detail =
         "%d of %d decrees were decided; at least half must be"
             .formatted(decrees.size() - undecided.size(), decrees.size());
-    return undecided.size() > MOST * decrees.size()
-        ? CheckResult.broken(NAME, detail, undecided)
-        : CheckResult.holds(NAME, detail);
+    return undecided.size() > MOST * decrees.size() ? broken(detail, undecided) : holds(detail);
   }
 }

@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.deciding.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
@@ -11,12 +11,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Checks that all clients learn the same value for a decree, and that it was proposed. */
-public final class OneValuePerDecree implements Checker {
-  public static final String NAME = "one-value-per-decree";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class OneValuePerDecree extends NamedChecker {
+  public OneValuePerDecree() {
+    super("one-value-per-decree");
   }
 
   @Override
@@ -26,19 +23,17 @@ public final class OneValuePerDecree implements Checker {
     Sketch sketch = new Sketch();
     decrees.forEach((decree, told) -> evaluate(decree, told, evidence, sketch));
     if (!evidence.isEmpty()) {
-      return CheckResult.broken(
-              NAME,
-              "%d of %d decrees have conflicting or unproposed values"
-                  .formatted(evidence.size(), decrees.size()),
-              evidence)
-          .shownBy(sketch.draw(evidence.getFirst()));
+      return broken(
+          "%d of %d decrees have conflicting or unproposed values"
+              .formatted(evidence.size(), decrees.size()),
+          evidence,
+          sketch);
     }
     long answers =
         decrees.values().stream().flatMap(OneValuePerDecree::calls).filter(this::told).count();
     return answers == 0
-        ? CheckResult.unknown(NAME, "no client learned a chosen value")
-        : CheckResult.holds(
-            NAME, "%d answers on %d decrees agree".formatted(answers, decrees.size()));
+        ? unknown("no client learned a chosen value")
+        : holds("%d answers on %d decrees agree".formatted(answers, decrees.size()));
   }
 
   private boolean told(Call call) {

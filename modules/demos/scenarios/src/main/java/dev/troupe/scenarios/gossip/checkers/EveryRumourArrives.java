@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.gossip.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import dev.troupe.scenarios.gossip.checkers.MembershipHistory.Rumour;
 import dev.troupe.scenarios.gossip.checkers.MembershipHistory.View;
@@ -18,9 +18,7 @@ import java.util.TreeMap;
  *
  * <p>Unknown if there was no update, or a running node did not respond at the end.
  */
-public final class EveryRumourArrives implements Checker {
-  public static final String NAME = "every-rumour-arrives";
-
+public final class EveryRumourArrives extends NamedChecker {
   private record Pair(String node, String member) implements Comparable<Pair> {
     @Override
     public int compareTo(Pair other) {
@@ -29,9 +27,8 @@ public final class EveryRumourArrives implements Checker {
     }
   }
 
-  @Override
-  public String name() {
-    return NAME;
+  public EveryRumourArrives() {
+    super("every-rumour-arrives");
   }
 
   @Override
@@ -39,12 +36,11 @@ public final class EveryRumourArrives implements Checker {
     var seen = MembershipHistory.of(history);
     List<Rumour> said = seen.rumours().stream().filter(Rumour::said).toList();
     if (said.isEmpty()) {
-      return CheckResult.unknown(NAME, "nothing to check: no member published an update");
+      return unknown("nothing to check: no member published an update");
     }
     var last = seen.finalViews();
     if (last.isEmpty()) {
-      return CheckResult.unknown(
-          NAME, "a running node was not queried at the end, or did not respond");
+      return unknown("a running node was not queried at the end, or did not respond");
     }
     var sights = new TreeMap<Pair, List<Change>>();
     for (Change change : seen.changes()) {
@@ -60,11 +56,9 @@ public final class EveryRumourArrives implements Checker {
     }
     String counted = "%d updates, %d nodes".formatted(said.size(), seen.nodes().size());
     return evidence.isEmpty()
-        ? CheckResult.holds(NAME, counted + ": each reached all nodes in time")
-        : CheckResult.broken(
-            NAME,
-            "%s: %d times an update had not arrived".formatted(counted, evidence.size()),
-            evidence);
+        ? holds(counted + ": each reached all nodes in time")
+        : broken(
+            "%s: %d times an update had not arrived".formatted(counted, evidence.size()), evidence);
   }
 
   private static void inTime(

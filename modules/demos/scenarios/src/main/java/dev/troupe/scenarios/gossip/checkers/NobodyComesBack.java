@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.gossip.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,12 +14,9 @@ import java.util.TreeMap;
  *
  * <p>Unknown if no member was ever removed.
  */
-public final class NobodyComesBack implements Checker {
-  public static final String NAME = "nobody-comes-back";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class NobodyComesBack extends NamedChecker {
+  public NobodyComesBack() {
+    super("nobody-comes-back");
   }
 
   @Override
@@ -45,12 +42,11 @@ public final class NobodyComesBack implements Checker {
       }
     }
     if (removals == 0) {
-      return CheckResult.unknown(NAME, "nothing to check: no member was removed");
+      return unknown("nothing to check: no member was removed");
     }
     return evidence.isEmpty()
-        ? CheckResult.holds(NAME, "%d removals, all permanent".formatted(removals))
-        : CheckResult.broken(
-            NAME,
+        ? holds("%d removals, all permanent".formatted(removals))
+        : broken(
             "%d removals; %d times stale gossip resurrected a member"
                 .formatted(removals, evidence.size()),
             evidence);

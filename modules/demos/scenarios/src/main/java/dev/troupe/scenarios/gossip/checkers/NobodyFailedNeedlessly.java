@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.gossip.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,19 +13,16 @@ import java.util.List;
  *
  * <p>Unknown if no node was queried.
  */
-public final class NobodyFailedNeedlessly implements Checker {
-  public static final String NAME = "nobody-failed-needlessly";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class NobodyFailedNeedlessly extends NamedChecker {
+  public NobodyFailedNeedlessly() {
+    super("nobody-failed-needlessly");
   }
 
   @Override
   public CheckResult check(History history) {
     var seen = MembershipHistory.of(history);
     if (seen.nodes().isEmpty()) {
-      return CheckResult.unknown(NAME, "nothing to check: no node was asked for its view");
+      return unknown("nothing to check: no node was asked for its view");
     }
     List<Change> failures = seen.changes().stream().filter(it -> it.sight().isDown()).toList();
     List<String> evidence = new ArrayList<>();
@@ -39,11 +36,9 @@ public final class NobodyFailedNeedlessly implements Checker {
       }
     }
     return evidence.isEmpty()
-        ? CheckResult.holds(
-            NAME,
+        ? holds(
             "%d times a member was seen as failed, each with a cause".formatted(failures.size()))
-        : CheckResult.broken(
-            NAME,
+        : broken(
             "%d of %d failure verdicts were about a reachable member"
                 .formatted(evidence.size(), failures.size()),
             evidence);

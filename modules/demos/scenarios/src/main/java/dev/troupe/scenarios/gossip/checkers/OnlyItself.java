@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.gossip.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,9 +16,7 @@ import java.util.TreeMap;
  *
  * <p>Unknown if no change was seen.
  */
-public final class OnlyItself implements Checker {
-  public static final String NAME = "only-itself";
-
+public final class OnlyItself extends NamedChecker {
   private record Word(String member, long incarnation, long version) implements Comparable<Word> {
     @Override
     public int compareTo(Word other) {
@@ -26,9 +24,8 @@ public final class OnlyItself implements Checker {
     }
   }
 
-  @Override
-  public String name() {
-    return NAME;
+  public OnlyItself() {
+    super("only-itself");
   }
 
   @Override
@@ -36,7 +33,7 @@ public final class OnlyItself implements Checker {
     var seen = MembershipHistory.of(history);
     List<Change> own = seen.changes().stream().filter(it -> !it.sight().isDown()).toList();
     if (own.isEmpty()) {
-      return CheckResult.unknown(NAME, "nothing to check: no change was seen");
+      return unknown("nothing to check: no change was seen");
     }
     Map<Word, Change> words = new TreeMap<>();
     List<String> evidence = new ArrayList<>();
@@ -58,9 +55,7 @@ public final class OnlyItself implements Checker {
       }
     }
     return evidence.isEmpty()
-        ? CheckResult.holds(
-            NAME, "%d changes, each made by the member itself".formatted(own.size()))
-        : CheckResult.broken(
-            NAME, "%d of %d changes were forged".formatted(evidence.size(), own.size()), evidence);
+        ? holds("%d changes, each made by the member itself".formatted(own.size()))
+        : broken("%d of %d changes were forged".formatted(evidence.size(), own.size()), evidence);
   }
 }

@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.gossip.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import dev.troupe.scenarios.gossip.checkers.MembershipHistory.View;
 import java.util.ArrayList;
@@ -13,12 +13,9 @@ import java.util.List;
  *
  * <p>Unknown if a running node was not queried, or did not respond, after the last fault.
  */
-public final class ViewsAgree implements Checker {
-  public static final String NAME = "views-agree";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class ViewsAgree extends NamedChecker {
+  public ViewsAgree() {
+    super("views-agree");
   }
 
   @Override
@@ -26,8 +23,7 @@ public final class ViewsAgree implements Checker {
     var seen = MembershipHistory.of(history);
     var views = seen.finalViews();
     if (views.isEmpty()) {
-      return CheckResult.unknown(
-          NAME, "a running node was not queried at the end, or did not respond");
+      return unknown("a running node was not queried at the end, or did not respond");
     }
     String first = views.get().firstKey();
     View model = views.get().get(first);
@@ -58,10 +54,8 @@ public final class ViewsAgree implements Checker {
     String counted =
         "%d nodes are running, %s is the leader".formatted(views.get().size(), model.leader());
     return evidence.isEmpty()
-        ? CheckResult.holds(NAME, counted + ", and all views agree")
-        : CheckResult.broken(
-            NAME,
-            "%d nodes are running, and their views differ".formatted(views.get().size()),
-            evidence);
+        ? holds(counted + ", and all views agree")
+        : broken(
+            "%d nodes are running, and their views differ".formatted(views.get().size()), evidence);
   }
 }

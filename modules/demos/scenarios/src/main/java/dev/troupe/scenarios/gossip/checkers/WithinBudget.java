@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.gossip.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,14 +12,11 @@ import java.util.Locale;
  *
  * <p>Unknown without a report.
  */
-public final class WithinBudget implements Checker {
-  public static final String NAME = "within-budget";
-
+public final class WithinBudget extends NamedChecker {
   private static final double MOST = 50;
 
-  @Override
-  public String name() {
-    return NAME;
+  public WithinBudget() {
+    super("within-budget");
   }
 
   @Override
@@ -43,12 +40,10 @@ public final class WithinBudget implements Checker {
       }
     }
     if (accounts == 0) {
-      return CheckResult.unknown(NAME, "nothing to check: no node reported ten seconds of traffic");
+      return unknown("nothing to check: no node reported ten seconds of traffic");
     }
     String counted = "%d traffic reports, the highest %s".formatted(accounts, kilobits(most));
-    return evidence.isEmpty()
-        ? CheckResult.holds(NAME, counted)
-        : CheckResult.broken(NAME, counted, evidence);
+    return evidence.isEmpty() ? holds(counted) : broken(counted, evidence);
   }
 
   private static String kilobits(double rate) {

@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.invoicing.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -14,12 +14,9 @@ import java.util.Set;
  *
  * <p>Unknown without a read or an acknowledgement, or if no read followed some acknowledgement.
  */
-public final class NothingAcknowledgedIsLost implements Checker {
-  public static final String NAME = "nothing-acknowledged-is-lost";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class NothingAcknowledgedIsLost extends NamedChecker {
+  public NothingAcknowledgedIsLost() {
+    super("nothing-acknowledged-is-lost");
   }
 
   @Override
@@ -27,10 +24,10 @@ public final class NothingAcknowledgedIsLost implements Checker {
     InvoicingHistory invoicing = InvoicingHistory.of(history);
     List<Submission> acknowledged = invoicing.acknowledged();
     if (acknowledged.isEmpty()) {
-      return CheckResult.unknown(NAME, "nothing to check: no submission was acknowledged");
+      return unknown("nothing to check: no submission was acknowledged");
     }
     if (invoicing.reads().isEmpty()) {
-      return CheckResult.unknown(NAME, "nothing to check: the ledger was never read");
+      return unknown("nothing to check: the ledger was never read");
     }
     Set<String> lost = new LinkedHashSet<>();
     List<String> evidence = new ArrayList<>();
@@ -50,21 +47,18 @@ public final class NothingAcknowledgedIsLost implements Checker {
       }
     }
     if (!evidence.isEmpty()) {
-      return CheckResult.broken(
-          NAME,
+      return broken(
           "%d of %d acknowledged invoices were lost: neither due nor booked"
               .formatted(evidence.size(), invoices(acknowledged)),
           evidence);
     }
     int unseen = acknowledged.size() - seen.size();
     if (unseen > 0) {
-      return CheckResult.unknown(
-          NAME,
+      return unknown(
           "%d acknowledged after the last ledger read was invoked: read again at the end"
               .formatted(unseen));
     }
-    return CheckResult.holds(
-        NAME,
+    return holds(
         "%d acknowledged, all there in %d ledger %s"
             .formatted(
                 invoices(acknowledged),

@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.invoicing.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,12 +18,9 @@ import java.util.TreeMap;
  *
  * <p>Unknown if no read showed an entry.
  */
-public final class OneWriterPerGeneration implements Checker {
-  public static final String NAME = "one-writer-per-generation";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class OneWriterPerGeneration extends NamedChecker {
+  public OneWriterPerGeneration() {
+    super("one-writer-per-generation");
   }
 
   @Override
@@ -38,7 +35,7 @@ public final class OneWriterPerGeneration implements Checker {
       }
     }
     if (writers.isEmpty()) {
-      return CheckResult.unknown(NAME, "nothing to check: no read showed a booked invoice");
+      return unknown("nothing to check: no read showed a booked invoice");
     }
     List<String> evidence = new ArrayList<>();
     writers.forEach(
@@ -50,9 +47,8 @@ public final class OneWriterPerGeneration implements Checker {
           }
         });
     return evidence.isEmpty()
-        ? CheckResult.holds(NAME, held(writers))
-        : CheckResult.broken(
-            NAME,
+        ? holds(held(writers))
+        : broken(
             "%d of %d generations have more than one writer"
                 .formatted(evidence.size(), writers.size()),
             evidence);

@@ -1,8 +1,8 @@
 package dev.troupe.scenarios.mailing.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
 import dev.troupe.checkers.form.Fields;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
@@ -11,12 +11,9 @@ import java.util.List;
 import java.util.TreeMap;
 
 /** Checks that no customer gets a second letter. Unknown if no letter was sent. */
-public final class EachMailedOnce implements Checker {
-  public static final String NAME = "each-mailed-once";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class EachMailedOnce extends NamedChecker {
+  public EachMailedOnce() {
+    super("each-mailed-once");
   }
 
   @Override
@@ -37,15 +34,14 @@ public final class EachMailedOnce implements Checker {
       }
     }
     if (!evidence.isEmpty()) {
-      return CheckResult.broken(
-              NAME,
-              "%d duplicate letters to %d customers".formatted(evidence.size(), first.size()),
-              evidence)
-          .shownBy(sketch.draw(evidence.getFirst()));
+      return broken(
+          "%d duplicate letters to %d customers".formatted(evidence.size(), first.size()),
+          evidence,
+          sketch);
     }
     return first.isEmpty()
-        ? CheckResult.unknown(NAME, "no letters were sent")
-        : CheckResult.holds(NAME, "%d customers, one letter each".formatted(first.size()));
+        ? unknown("no letters were sent")
+        : holds("%d customers, one letter each".formatted(first.size()));
   }
 
   private static Fields fields(Call call) {

@@ -1,12 +1,11 @@
 package dev.troupe.scenarios.noting.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
 import java.time.Duration;
-import java.util.List;
 import java.util.TreeMap;
 
 /**
@@ -14,14 +13,11 @@ import java.util.TreeMap;
  * acknowledged at least ten seconds earlier. Unknown if it received nothing, or too few notes were
  * persisted.
  */
-public final class EveryNoteIsTold implements Checker {
-  public static final String NAME = "every-note-is-told";
-
+public final class EveryNoteIsTold extends NamedChecker {
   private static final long SOON = Duration.ofSeconds(10).toNanos() / 1000;
 
-  @Override
-  public String name() {
-    return NAME;
+  public EveryNoteIsTold() {
+    super("every-note-is-told");
   }
 
   @Override
@@ -30,7 +26,7 @@ public final class EveryNoteIsTold implements Checker {
     for (Call call : history.calls("told")) {
       var now = new NotesReport(call);
       if (now.lastPage().isEmpty()) {
-        return broken(
+        return violation(
             "from %s the reader received the pages %s".formatted(now.of(), now.pages()), call);
       }
       told.put(now.of(), now.lastPage().getAsLong());
@@ -45,22 +41,20 @@ public final class EveryNoteIsTold implements Checker {
       var there = new NotesReport(call);
       long last = NothingNotedIsLost.AT_ONCE * told.getOrDefault(there.node(), 0L);
       if (last < there.number("to")) {
-        return broken(
+        return violation(
             "%s had persisted notes 1-%d, but ten seconds later the reader had received only 1-%d"
                 .formatted(there.node(), there.number("to"), last),
             call);
       }
     }
     return told.isEmpty() || noted.isEmpty()
-        ? CheckResult.unknown(NAME, "too few notes were persisted or delivered")
-        : CheckResult.holds(
-            NAME,
+        ? unknown("too few notes were persisted or delivered")
+        : holds(
             "%d pages from %d nodes were delivered, each once and in order"
                 .formatted(told.values().stream().mapToLong(it -> it).sum(), told.size()));
   }
 
-  private static CheckResult broken(String story, Call culprit) {
-    return CheckResult.broken(NAME, story, List.of(story))
-        .shownBy(new Sketch().culprit(culprit).draw(story));
+  private CheckResult violation(String story, Call culprit) {
+    return broken(story, new Sketch().culprit(culprit));
   }
 }

@@ -1,12 +1,11 @@
 package dev.troupe.scenarios.noting.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -14,14 +13,11 @@ import java.util.function.Predicate;
  * Checks that a node with a full disk keeps running and serves reads, and accepts writes again
  * within three seconds of space being freed. Unknown unless a disk became full and was freed.
  */
-public final class FullDiskOnlyRefuses implements Checker {
-  public static final String NAME = "full-disk-only-refuses";
-
+public final class FullDiskOnlyRefuses extends NamedChecker {
   private static final long SOON = Duration.ofSeconds(3).toNanos() / 1000;
 
-  @Override
-  public String name() {
-    return NAME;
+  public FullDiskOnlyRefuses() {
+    super("full-disk-only-refuses");
   }
 
   @Override
@@ -41,24 +37,23 @@ public final class FullDiskOnlyRefuses implements Checker {
       }
     }
     return times == 0
-        ? CheckResult.unknown(NAME, "no disk became full and was freed again")
-        : CheckResult.holds(
-            NAME, "a disk was full %d times, and its node kept running".formatted(times));
+        ? unknown("no disk became full and was freed again")
+        : holds("a disk was full %d times, and its node kept running".formatted(times));
   }
 
-  private static Optional<CheckResult> evaluate(History history, Call full, Call room) {
+  private Optional<CheckResult> evaluate(History history, Call full, Call room) {
     String node = new NotesReport(full).node();
     long from = new NotesReport(full).at();
     long to = new NotesReport(room).at();
     if (between(history, "node-exited", node, from, to + SOON)) {
-      return broken("%s exited because its disk was full", node, full, room);
+      return violation("%s exited because its disk was full", node, full, room);
     }
     if (!between(history, "looked", node, Math.max(from, to - SOON), to)) {
-      return broken("%s served no reads while its disk was full", node, full, room);
+      return violation("%s served no reads while its disk was full", node, full, room);
     }
     return between(history, "noted", node, to, to + SOON)
         ? Optional.empty()
-        : broken("%s persisted nothing after its disk was freed", node, full, room);
+        : violation("%s persisted nothing after its disk was freed", node, full, room);
   }
 
   private static boolean between(
@@ -68,10 +63,8 @@ public final class FullDiskOnlyRefuses implements Checker {
     return history.calls(function).stream().map(NotesReport::new).anyMatch(fits);
   }
 
-  private static Optional<CheckResult> broken(String what, String node, Call full, Call room) {
+  private Optional<CheckResult> violation(String what, String node, Call full, Call room) {
     String story = what.formatted(node);
-    return Optional.of(
-        CheckResult.broken(NAME, story, List.of(story))
-            .shownBy(new Sketch().context(full).culprit(room).draw(story)));
+    return Optional.of(broken(story, new Sketch().context(full).culprit(room)));
   }
 }

@@ -1,11 +1,10 @@
 package dev.troupe.scenarios.noting.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
@@ -14,15 +13,12 @@ import java.util.TreeMap;
  * order. Beyond those it may have only the batch in flight, and then all of it. Unknown if no node
  * was restarted.
  */
-public final class NothingNotedIsLost implements Checker {
-  public static final String NAME = "nothing-noted-is-lost";
-
+public final class NothingNotedIsLost extends NamedChecker {
   /** The size of a batch. The next batch is sent when this one is acknowledged. */
   public static final int AT_ONCE = 10;
 
-  @Override
-  public String name() {
-    return NAME;
+  public NothingNotedIsLost() {
+    super("nothing-noted-is-lost");
   }
 
   @Override
@@ -40,8 +36,7 @@ public final class NothingNotedIsLost implements Checker {
               String story =
                   "%s had acknowledged notes 1-%d, but later had %s"
                       .formatted(told.node(), last(before), told.notes());
-              return CheckResult.broken(NAME, story, List.of(story))
-                  .shownBy(new Sketch().context(before).culprit(call).draw(story));
+              return broken(story, new Sketch().context(before).culprit(call));
             }
             starts += before != null && call.function().equals("recovered") ? 1 : 0;
           }
@@ -50,9 +45,8 @@ public final class NothingNotedIsLost implements Checker {
       }
     }
     return starts == 0
-        ? CheckResult.unknown(NAME, "no node was restarted")
-        : CheckResult.holds(
-            NAME,
+        ? unknown("no node was restarted")
+        : holds(
             "%d notes survived %d recoveries"
                 .formatted(
                     newest.values().stream().mapToLong(NothingNotedIsLost::last).sum(), starts));

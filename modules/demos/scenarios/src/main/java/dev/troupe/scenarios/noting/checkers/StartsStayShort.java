@@ -1,25 +1,21 @@
 package dev.troupe.scenarios.noting.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
-import java.util.List;
 
 /**
  * Checks that a recovery replays at most 50 events, however long the history. Unknown unless one
  * recovered ten times as many notes.
  */
-public final class StartsStayShort implements Checker {
-  public static final String NAME = "starts-stay-short";
-
+public final class StartsStayShort extends NamedChecker {
   private static final long MOST = 50;
   private static final long LONG = 10 * MOST;
 
-  @Override
-  public String name() {
-    return NAME;
+  public StartsStayShort() {
+    super("starts-stay-short");
   }
 
   @Override
@@ -33,8 +29,7 @@ public final class StartsStayShort implements Checker {
       if (replayed > MOST) {
         String story =
             "%s replayed %d events to recover its %d notes".formatted(told.node(), replayed, notes);
-        return CheckResult.broken(NAME, story, List.of(story))
-            .shownBy(new Sketch().culprit(call).draw(story));
+        return broken(story, new Sketch().culprit(call));
       }
       longest = Math.max(longest, notes);
       most = Math.max(most, replayed);
@@ -42,7 +37,7 @@ public final class StartsStayShort implements Checker {
     String detail =
         "recovery replayed at most %d events, for up to %d notes".formatted(most, longest);
     return longest < LONG
-        ? CheckResult.unknown(NAME, "%s; the check needs %d notes".formatted(detail, LONG))
-        : CheckResult.holds(NAME, detail);
+        ? unknown("%s; the check needs %d notes".formatted(detail, LONG))
+        : holds(detail);
   }
 }

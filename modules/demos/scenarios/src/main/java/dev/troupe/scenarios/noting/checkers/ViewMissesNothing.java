@@ -1,20 +1,16 @@
 package dev.troupe.scenarios.noting.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
-import java.util.List;
 import java.util.TreeMap;
 
 /** Checks that a view has processed each note once and in order, from the first to its offset. */
-public final class ViewMissesNothing implements Checker {
-  public static final String NAME = "view-misses-nothing";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class ViewMissesNothing extends NamedChecker {
+  public ViewMissesNothing() {
+    super("view-misses-nothing");
   }
 
   @Override
@@ -24,15 +20,13 @@ public final class ViewMissesNothing implements Checker {
       var told = new NotesReport(call);
       if (told.last().isEmpty()) {
         String story = "the view on %s processed the notes %s".formatted(told.node(), told.notes());
-        return CheckResult.broken(NAME, story, List.of(story))
-            .shownBy(new Sketch().culprit(call).draw(story));
+        return broken(story, new Sketch().culprit(call));
       }
       seen.put(told.node(), told.last().getAsLong());
     }
     return seen.isEmpty()
-        ? CheckResult.unknown(NAME, "no view processed a note")
-        : CheckResult.holds(
-            NAME,
+        ? unknown("no view processed a note")
+        : holds(
             "%d views processed %d notes, each once and in order"
                 .formatted(seen.size(), seen.values().stream().mapToLong(it -> it).sum()));
   }

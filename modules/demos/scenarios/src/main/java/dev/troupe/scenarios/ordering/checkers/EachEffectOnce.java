@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.ordering.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import dev.troupe.scenarios.ordering.checkers.Effect.Kind;
 import dev.troupe.scenarios.ordering.checkers.OrdersHistory.Finding;
@@ -21,18 +21,15 @@ import java.util.Optional;
  *       stock was never negative.
  * </ul>
  */
-public final class EachEffectOnce implements Checker {
-  public static final String NAME = "each-effect-once";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class EachEffectOnce extends NamedChecker {
+  public EachEffectOnce() {
+    super("each-effect-once");
   }
 
   @Override
   public CheckResult check(History history) {
     OrdersHistory seen = OrdersHistory.of(history);
-    return seen.judged(NAME, read -> look(seen, read));
+    return seen.judged(name(), read -> look(seen, read));
   }
 
   private static Finding look(OrdersHistory seen, ShopRead read) {

@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.ordering.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import dev.troupe.scenarios.ordering.checkers.OrdersHistory.Finding;
 import java.util.ArrayList;
@@ -22,17 +22,14 @@ import java.util.StringJoiner;
  *
  * <p>Orders that are missing from the read are left to {@link NothingAcknowledgedIsLost}.
  */
-public final class EveryOrderEnds implements Checker {
-  public static final String NAME = "every-order-ends";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class EveryOrderEnds extends NamedChecker {
+  public EveryOrderEnds() {
+    super("every-order-ends");
   }
 
   @Override
   public CheckResult check(History history) {
-    return OrdersHistory.of(history).judged(NAME, EveryOrderEnds::look);
+    return OrdersHistory.of(history).judged(name(), EveryOrderEnds::look);
   }
 
   private static Finding look(ShopRead read) {

@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.ordering.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import dev.troupe.scenarios.ordering.checkers.OrdersHistory.Finding;
 import java.util.ArrayList;
@@ -11,17 +11,14 @@ import java.util.Optional;
 /**
  * Checks that every shipped order has a charge that was not refunded, whatever the order's state.
  */
-public final class NoParcelWithoutPayment implements Checker {
-  public static final String NAME = "no-parcel-without-payment";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class NoParcelWithoutPayment extends NamedChecker {
+  public NoParcelWithoutPayment() {
+    super("no-parcel-without-payment");
   }
 
   @Override
   public CheckResult check(History history) {
-    return OrdersHistory.of(history).judged(NAME, NoParcelWithoutPayment::look);
+    return OrdersHistory.of(history).judged(name(), NoParcelWithoutPayment::look);
   }
 
   private static Finding look(ShopRead read) {

@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.ordering.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import dev.troupe.scenarios.ordering.checkers.OrdersHistory.Finding;
 import java.util.ArrayList;
@@ -14,17 +14,14 @@ import java.util.Optional;
  *
  * <p>Unknown while a charged order without a parcel is still running.
  */
-public final class NoPaymentWithoutParcel implements Checker {
-  public static final String NAME = "no-payment-without-parcel";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class NoPaymentWithoutParcel extends NamedChecker {
+  public NoPaymentWithoutParcel() {
+    super("no-payment-without-parcel");
   }
 
   @Override
   public CheckResult check(History history) {
-    return OrdersHistory.of(history).judged(NAME, NoPaymentWithoutParcel::look);
+    return OrdersHistory.of(history).judged(name(), NoPaymentWithoutParcel::look);
   }
 
   private static Finding look(ShopRead read) {

@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.ordering.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import dev.troupe.scenarios.ordering.checkers.OrdersHistory.Finding;
 import java.util.ArrayList;
@@ -9,18 +9,15 @@ import java.util.List;
 import java.util.Optional;
 
 /** Checks that an acknowledged order appears in every later read. */
-public final class NothingAcknowledgedIsLost implements Checker {
-  public static final String NAME = "nothing-acknowledged-is-lost";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class NothingAcknowledgedIsLost extends NamedChecker {
+  public NothingAcknowledgedIsLost() {
+    super("nothing-acknowledged-is-lost");
   }
 
   @Override
   public CheckResult check(History history) {
     OrdersHistory seen = OrdersHistory.of(history);
-    return seen.judged(NAME, last -> look(seen));
+    return seen.judged(name(), last -> look(seen));
   }
 
   private static Finding look(OrdersHistory seen) {

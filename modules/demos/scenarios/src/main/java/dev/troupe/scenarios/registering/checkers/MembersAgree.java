@@ -2,8 +2,8 @@ package dev.troupe.scenarios.registering.checkers;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
 import dev.troupe.checkers.form.Fields;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
@@ -18,12 +18,9 @@ import java.util.TreeMap;
  *
  * <p>Unknown if a member did not respond to the last read of a key, or there was no such read.
  */
-public final class MembersAgree implements Checker {
-  public static final String NAME = "members-agree";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class MembersAgree extends NamedChecker {
+  public MembersAgree() {
+    super("members-agree");
   }
 
   @Override
@@ -37,12 +34,10 @@ public final class MembersAgree implements Checker {
     Sketch sketch = new Sketch();
     last.forEach((key, looks) -> compare(key, looks, evidence, sketch));
     if (!evidence.isEmpty()) {
-      return CheckResult.broken(
-              NAME,
-              "%d of %d keys differ between members in the end"
-                  .formatted(evidence.size(), last.size()),
-              evidence)
-          .shownBy(sketch.draw(evidence.getFirst()));
+      return broken(
+          "%d of %d keys differ between members in the end".formatted(evidence.size(), last.size()),
+          evidence,
+          sketch);
     }
     long unanswered =
         last.values().stream()
@@ -50,13 +45,11 @@ public final class MembersAgree implements Checker {
             .filter(look -> !Values.ok(look))
             .count();
     if (last.isEmpty() || unanswered > 0) {
-      return CheckResult.unknown(
-          NAME,
+      return unknown(
           "%d keys were read at the end; %d reads got no response"
               .formatted(last.size(), unanswered));
     }
-    return CheckResult.holds(
-        NAME, "%d keys are the same on all members in the end".formatted(last.size()));
+    return holds("%d keys are the same on all members in the end".formatted(last.size()));
   }
 
   private static void compare(

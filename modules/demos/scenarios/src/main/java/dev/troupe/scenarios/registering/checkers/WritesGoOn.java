@@ -2,8 +2,8 @@ package dev.troupe.scenarios.registering.checkers;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
 import dev.troupe.checkers.form.Fields;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
@@ -30,17 +30,14 @@ import java.util.stream.Stream;
  * <p>Other writes do not count: those through a faulty node, those within an election's time of a
  * change, and those while the leader is slow. Unknown with fewer than 20 writes that count.
  */
-public final class WritesGoOn implements Checker {
-  public static final String NAME = "writes-go-on";
-
+public final class WritesGoOn extends NamedChecker {
   private static final Duration GRACE = Duration.ofSeconds(4);
   private static final Duration BOUND = Duration.ofMillis(250);
   private static final int FEWEST = 20;
   private static final int LATE_ONE_IN = 20;
 
-  @Override
-  public String name() {
-    return NAME;
+  public WritesGoOn() {
+    super("writes-go-on");
   }
 
   @Override
@@ -48,7 +45,7 @@ public final class WritesGoOn implements Checker {
     return new Judging(history).result();
   }
 
-  private static final class Judging {
+  private final class Judging {
     private final History history;
     private final FaultTimeline faults;
     private final List<String> nodes;
@@ -108,17 +105,16 @@ public final class WritesGoOn implements Checker {
           "%d of %d writes through the healthy majority missed the %d ms deadline; 1 in %d may"
               .formatted(late.size(), counted, boundNanos / 1_000_000, LATE_ONE_IN);
       if (counted < FEWEST) {
-        return CheckResult.unknown(
-            NAME,
+        return unknown(
             "%d writes while a minority was faulty; the check needs %d".formatted(counted, FEWEST));
       }
       if (late.size() * LATE_ONE_IN <= counted) {
-        return CheckResult.holds(NAME, detail);
+        return holds(detail);
       }
       var sketch = new Sketch();
       late.stream().limit(3).forEach(sketch::culprit);
       var evidence = late.stream().map(Values::text).toList();
-      return CheckResult.broken(NAME, detail, evidence).shownBy(sketch.draw(detail));
+      return broken(detail, evidence).shownBy(sketch.draw(detail));
     }
 
     private List<Call> writes() {

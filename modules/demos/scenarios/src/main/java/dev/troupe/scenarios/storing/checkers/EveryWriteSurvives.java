@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.storing.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.History;
 import java.util.ArrayList;
@@ -13,12 +13,9 @@ import java.util.List;
  *
  * <p>Unknown if nothing was acknowledged, or a key was not read afterwards.
  */
-public final class EveryWriteSurvives implements Checker {
-  public static final String NAME = "every-write-survives";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class EveryWriteSurvives extends NamedChecker {
+  public EveryWriteSurvives() {
+    super("every-write-survives");
   }
 
   @Override
@@ -46,20 +43,17 @@ public final class EveryWriteSurvives implements Checker {
       }
     }
     if (!evidence.isEmpty()) {
-      return CheckResult.broken(
-              NAME,
-              "%d of %d acknowledged writes were lost"
-                  .formatted(evidence.size(), acknowledged.size()),
-              evidence)
-          .shownBy(sketch.draw(evidence.getFirst()));
+      return broken(
+          "%d of %d acknowledged writes were lost".formatted(evidence.size(), acknowledged.size()),
+          evidence,
+          sketch);
     }
     if (acknowledged.isEmpty() || unseen > 0) {
-      return CheckResult.unknown(
-          NAME,
+      return unknown(
           "%d writes were acknowledged; %d of them were not read at the end"
               .formatted(acknowledged.size(), unseen));
     }
-    return CheckResult.holds(
-        NAME, "%d acknowledged writes, all present or overwritten".formatted(acknowledged.size()));
+    return holds(
+        "%d acknowledged writes, all present or overwritten".formatted(acknowledged.size()));
   }
 }

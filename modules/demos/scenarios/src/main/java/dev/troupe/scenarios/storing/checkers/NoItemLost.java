@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.storing.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.History;
 import java.util.ArrayList;
@@ -12,12 +12,9 @@ import java.util.List;
  *
  * <p>Unknown if none was added, or a cart was not read afterwards.
  */
-public final class NoItemLost implements Checker {
-  public static final String NAME = "no-item-lost";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class NoItemLost extends NamedChecker {
+  public NoItemLost() {
+    super("no-item-lost");
   }
 
   @Override
@@ -48,14 +45,11 @@ public final class NoItemLost implements Checker {
       }
     }
     if (!evidence.isEmpty()) {
-      return CheckResult.broken(
-              NAME, "%d of %d items were lost".formatted(evidence.size(), added), evidence)
-          .shownBy(sketch.draw(evidence.getFirst()));
+      return broken("%d of %d items were lost".formatted(evidence.size(), added), evidence, sketch);
     }
     return added == 0 || unseen > 0
-        ? CheckResult.unknown(
-            NAME,
+        ? unknown(
             "%d items were added; %d of them were not read at the end".formatted(added, unseen))
-        : CheckResult.holds(NAME, "%d items added, all present".formatted(added));
+        : holds("%d items added, all present".formatted(added));
   }
 }

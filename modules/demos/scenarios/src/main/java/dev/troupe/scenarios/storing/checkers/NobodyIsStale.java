@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.storing.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.History;
 import java.util.ArrayList;
@@ -14,12 +14,9 @@ import java.util.Optional;
  *
  * <p>Unknown if nothing was acknowledged, or a node did not respond.
  */
-public final class NobodyIsStale implements Checker {
-  public static final String NAME = "nobody-is-stale";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class NobodyIsStale extends NamedChecker {
+  public NobodyIsStale() {
+    super("nobody-is-stale");
   }
 
   @Override
@@ -42,21 +39,19 @@ public final class NobodyIsStale implements Checker {
       }
     }
     if (!evidence.isEmpty()) {
-      return CheckResult.broken(
-              NAME, "%d times a replica was stale at the end".formatted(evidence.size()), evidence)
-          .shownBy(sketch.draw(evidence.getFirst()));
+      return broken(
+          "%d times a replica was stale at the end".formatted(evidence.size()), evidence, sketch);
     }
     if (store.acknowledged().isEmpty()
         || store.looks().isEmpty()
         || !store.unanswered().isEmpty()) {
-      return CheckResult.unknown(
-          NAME,
+      return unknown(
           "%d writes were acknowledged; %d final reads got a response and %d did not"
               .formatted(
                   store.acknowledged().size(), store.looks().size(), store.unanswered().size()));
     }
-    return CheckResult.holds(
-        NAME, "%d final reads, each with all acknowledged writes".formatted(store.looks().size()));
+    return holds(
+        "%d final reads, each with all acknowledged writes".formatted(store.looks().size()));
   }
 
   private static Optional<String> stale(Replacements key, ReadResult look, Written write) {

@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.storing.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.History;
 import java.util.ArrayList;
@@ -13,12 +13,9 @@ import java.util.List;
  *
  * <p>Unknown if nothing was read.
  */
-public final class NothingInvented implements Checker {
-  public static final String NAME = "nothing-invented";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class NothingInvented extends NamedChecker {
+  public NothingInvented() {
+    super("nothing-invented");
   }
 
   @Override
@@ -42,13 +39,12 @@ public final class NothingInvented implements Checker {
       }
     }
     if (!evidence.isEmpty()) {
-      return CheckResult.broken(
-          NAME,
+      return broken(
           "%d of %d values read were never validly written".formatted(evidence.size(), values),
           evidence);
     }
     return values == 0
-        ? CheckResult.unknown(NAME, "nothing to check: no value was read")
-        : CheckResult.holds(NAME, "%d values read, all written".formatted(values));
+        ? unknown("nothing to check: no value was read")
+        : holds("%d values read, all written".formatted(values));
   }
 }

@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.storing.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.History;
 import java.util.ArrayList;
@@ -13,12 +13,9 @@ import java.util.List;
  *
  * <p>Unknown if nothing was read.
  */
-public final class OnlyConcurrentSiblings implements Checker {
-  public static final String NAME = "only-concurrent-siblings";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class OnlyConcurrentSiblings extends NamedChecker {
+  public OnlyConcurrentSiblings() {
+    super("only-concurrent-siblings");
   }
 
   @Override
@@ -37,16 +34,14 @@ public final class OnlyConcurrentSiblings implements Checker {
       }
     }
     if (!evidence.isEmpty()) {
-      return CheckResult.broken(
-              NAME,
-              "%d siblings are duplicates or were overwritten".formatted(evidence.size()),
-              evidence)
-          .shownBy(sketch.draw(evidence.getFirst()));
+      return broken(
+          "%d siblings are duplicates or were overwritten".formatted(evidence.size()),
+          evidence,
+          sketch);
     }
     return store.reads().isEmpty()
-        ? CheckResult.unknown(NAME, "nothing to check: nothing was read")
-        : CheckResult.holds(
-            NAME,
+        ? unknown("nothing to check: nothing was read")
+        : holds(
             "%d reads, %d of them with siblings, all concurrent"
                 .formatted(store.reads().size(), beside));
   }

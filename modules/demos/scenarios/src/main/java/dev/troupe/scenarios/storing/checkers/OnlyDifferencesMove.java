@@ -1,8 +1,8 @@
 package dev.troupe.scenarios.storing.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
 import dev.troupe.checkers.form.Fields;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import java.util.List;
 
@@ -11,14 +11,11 @@ import java.util.List;
  *
  * <p>Unknown if no keys differed.
  */
-public final class OnlyDifferencesMove implements Checker {
-  public static final String NAME = "only-differences-move";
-
+public final class OnlyDifferencesMove extends NamedChecker {
   private static final int WAYS = 3;
 
-  @Override
-  public String name() {
-    return NAME;
+  public OnlyDifferencesMove() {
+    super("only-differences-move");
   }
 
   @Override
@@ -34,10 +31,8 @@ public final class OnlyDifferencesMove implements Checker {
         "%d keys differed between replicas and %d were transferred; %d are allowed"
             .formatted(differing, moved, WAYS * differing);
     if (differing == 0) {
-      return CheckResult.unknown(NAME, detail);
+      return unknown(detail);
     }
-    return moved <= WAYS * differing
-        ? CheckResult.holds(NAME, detail)
-        : CheckResult.broken(NAME, detail, List.of(detail));
+    return moved <= WAYS * differing ? holds(detail) : broken(detail, List.of(detail));
   }
 }

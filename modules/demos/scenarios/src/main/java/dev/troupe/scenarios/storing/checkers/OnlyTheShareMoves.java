@@ -1,8 +1,8 @@
 package dev.troupe.scenarios.storing.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
 import dev.troupe.checkers.form.Fields;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import java.util.List;
 
@@ -11,21 +11,18 @@ import java.util.List;
  *
  * <p>Unknown if nothing moved.
  */
-public final class OnlyTheShareMoves implements Checker {
-  public static final String NAME = "only-the-share-moves";
-
+public final class OnlyTheShareMoves extends NamedChecker {
   private static final int COPIES = 3;
 
-  @Override
-  public String name() {
-    return NAME;
+  public OnlyTheShareMoves() {
+    super("only-the-share-moves");
   }
 
   @Override
   public CheckResult check(History history) {
     var taken = history.calls("partition-taken");
     if (taken.isEmpty()) {
-      return CheckResult.unknown(NAME, "nothing moved");
+      return unknown("nothing moved");
     }
     var first = taken.getFirst();
     var fields = new Fields(first.invocation().index(), first.argument(), "moves of partitions");
@@ -33,8 +30,6 @@ public final class OnlyTheShareMoves implements Checker {
     String detail =
         "%d of %d partition replicas moved (%d %%); 25 %% are allowed"
             .formatted(taken.size(), all, 100 * taken.size() / all);
-    return 4L * taken.size() <= all
-        ? CheckResult.holds(NAME, detail)
-        : CheckResult.broken(NAME, detail, List.of(detail));
+    return 4L * taken.size() <= all ? holds(detail) : broken(detail, List.of(detail));
   }
 }

@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.storing.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.History;
 import java.util.ArrayList;
@@ -12,12 +12,9 @@ import java.util.List;
  *
  * <p>Unknown if no quorum read followed such a write.
  */
-public final class QuorumReadsSeeWrites implements Checker {
-  public static final String NAME = "quorum-reads-see-writes";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class QuorumReadsSeeWrites extends NamedChecker {
+  public QuorumReadsSeeWrites() {
+    super("quorum-reads-see-writes");
   }
 
   @Override
@@ -46,14 +43,13 @@ public final class QuorumReadsSeeWrites implements Checker {
       }
     }
     if (!evidence.isEmpty()) {
-      return CheckResult.broken(
-              NAME,
-              "%d times a quorum read missed an acknowledged write".formatted(evidence.size()),
-              evidence)
-          .shownBy(sketch.draw(evidence.getFirst()));
+      return broken(
+          "%d times a quorum read missed an acknowledged write".formatted(evidence.size()),
+          evidence,
+          sketch);
     }
     return judged == 0
-        ? CheckResult.unknown(NAME, "nothing to check: no quorum read followed a quorum write")
-        : CheckResult.holds(NAME, "%d pairs of a write and a later read".formatted(judged));
+        ? unknown("nothing to check: no quorum read followed a quorum write")
+        : holds("%d pairs of a write and a later read".formatted(judged));
   }
 }

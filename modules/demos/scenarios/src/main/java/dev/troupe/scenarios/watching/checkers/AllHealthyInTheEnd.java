@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.watching.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import dev.troupe.scenarios.watching.checkers.WatchHistory.View;
 import java.util.ArrayList;
@@ -13,12 +13,9 @@ import java.util.Optional;
  *
  * <p>Unknown if a running node did not respond after the last fault.
  */
-public final class AllHealthyInTheEnd implements Checker {
-  public static final String NAME = "all-healthy-in-the-end";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class AllHealthyInTheEnd extends NamedChecker {
+  public AllHealthyInTheEnd() {
+    super("all-healthy-in-the-end");
   }
 
   @Override
@@ -26,7 +23,7 @@ public final class AllHealthyInTheEnd implements Checker {
     var watched = WatchHistory.of(history);
     List<String> up = watched.nodes().stream().filter(watched.faults()::isUpInTheEnd).toList();
     if (up.isEmpty()) {
-      return CheckResult.unknown(NAME, "nothing to check: no running node was queried");
+      return unknown("nothing to check: no running node was queried");
     }
     List<String> evidence = new ArrayList<>();
     for (String node : up) {
@@ -35,7 +32,7 @@ public final class AllHealthyInTheEnd implements Checker {
               .filter(it -> it.node().equals(node) && watched.faults().isOver(it.call()))
               .reduce((first, second) -> second);
       if (last.isEmpty()) {
-        return CheckResult.unknown(NAME, node + " was not queried at the end, or did not respond");
+        return unknown(node + " was not queried at the end, or did not respond");
       }
       for (String peer : up) {
         Level level = last.get().levels().getOrDefault(peer, Level.UNKNOWN);
@@ -46,8 +43,7 @@ public final class AllHealthyInTheEnd implements Checker {
     }
     String counted = "%d nodes are running".formatted(up.size());
     return evidence.isEmpty()
-        ? CheckResult.holds(NAME, counted + ", and see each other as healthy")
-        : CheckResult.broken(
-            NAME, counted + ", %d verdicts are not healthy".formatted(evidence.size()), evidence);
+        ? holds(counted + ", and see each other as healthy")
+        : broken(counted + ", %d verdicts are not healthy".formatted(evidence.size()), evidence);
   }
 }

@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.watching.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,19 +14,16 @@ import java.util.List;
  *
  * <p>Unknown if no node was queried.
  */
-public final class EvictionsAreCapped implements Checker {
-  public static final String NAME = "evictions-are-capped";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class EvictionsAreCapped extends NamedChecker {
+  public EvictionsAreCapped() {
+    super("evictions-are-capped");
   }
 
   @Override
   public CheckResult check(History history) {
     var watched = WatchHistory.of(history);
     if (watched.nodes().isEmpty()) {
-      return CheckResult.unknown(NAME, "nothing to check: no node was asked for its peers");
+      return unknown("nothing to check: no node was asked for its peers");
     }
     int cap = DetectorBounds.mostFailures(watched.nodes().size() - 1);
     var levels = new Levels(watched);
@@ -42,9 +39,8 @@ public final class EvictionsAreCapped implements Checker {
     String counted =
         "%d failure verdicts; one observer may give %d within 60 s".formatted(failures, cap);
     return evidence.isEmpty()
-        ? CheckResult.holds(NAME, counted)
-        : CheckResult.broken(
-            NAME, counted + "; %d exceeded the cap".formatted(evidence.size()), evidence);
+        ? holds(counted)
+        : broken(counted + "; %d exceeded the cap".formatted(evidence.size()), evidence);
   }
 
   private static void evaluate(

@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.watching.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,21 +15,18 @@ import java.util.TreeMap;
  * <p>A verdict counts if both nodes have been running, and no message was lost or held, for 5 s.
  * Unknown if no node was queried.
  */
-public final class NoFlapping implements Checker {
-  public static final String NAME = "no-flapping";
-
+public final class NoFlapping extends NamedChecker {
   private static final int MOST = 1;
 
-  @Override
-  public String name() {
-    return NAME;
+  public NoFlapping() {
+    super("no-flapping");
   }
 
   @Override
   public CheckResult check(History history) {
     var watched = WatchHistory.of(history);
     if (watched.nodes().isEmpty()) {
-      return CheckResult.unknown(NAME, "nothing to check: no node was asked for its peers");
+      return unknown("nothing to check: no node was asked for its peers");
     }
     Map<String, Integer> flaps = new TreeMap<>();
     for (Change change : watched.changes()) {
@@ -48,9 +45,7 @@ public final class NoFlapping implements Checker {
     String counted =
         "a slow but live peer was marked unhealthy up to %d times by one observer; %d is allowed"
             .formatted(most, MOST);
-    return evidence.isEmpty()
-        ? CheckResult.holds(NAME, counted)
-        : CheckResult.broken(NAME, counted, evidence);
+    return evidence.isEmpty() ? holds(counted) : broken(counted, evidence);
   }
 
   private static boolean isOnlyLate(WatchHistory watched, Change change) {

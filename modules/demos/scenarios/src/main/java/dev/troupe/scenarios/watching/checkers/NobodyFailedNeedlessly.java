@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.watching.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 
 /**
@@ -11,17 +11,14 @@ import dev.troupe.checkers.history.History;
  *
  * <p>Unknown if no node was queried.
  */
-public final class NobodyFailedNeedlessly implements Checker {
-  public static final String NAME = "nobody-failed-needlessly";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class NobodyFailedNeedlessly extends NamedChecker {
+  public NobodyFailedNeedlessly() {
+    super("nobody-failed-needlessly");
   }
 
   @Override
   public CheckResult check(History history) {
-    return new UnjustifiedVerdicts(NAME, Change::isFailure, DetectorBounds.TOLERATED)
+    return new UnjustifiedVerdicts(name(), Change::isFailure, DetectorBounds.TOLERATED)
         .check(history);
   }
 }

@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.watching.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 
 /**
@@ -10,17 +10,14 @@ import dev.troupe.checkers.history.History;
  *
  * <p>Unknown if no node was queried.
  */
-public final class NobodySuspectedNeedlessly implements Checker {
-  public static final String NAME = "nobody-suspected-needlessly";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class NobodySuspectedNeedlessly extends NamedChecker {
+  public NobodySuspectedNeedlessly() {
+    super("nobody-suspected-needlessly");
   }
 
   @Override
   public CheckResult check(History history) {
-    return new UnjustifiedVerdicts(NAME, Change::isSuspicion, DetectorBounds.ACCEPTABLE)
+    return new UnjustifiedVerdicts(name(), Change::isSuspicion, DetectorBounds.ACCEPTABLE)
         .check(history);
   }
 }

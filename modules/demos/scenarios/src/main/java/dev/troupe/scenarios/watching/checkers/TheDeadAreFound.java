@@ -1,7 +1,7 @@
 package dev.troupe.scenarios.watching.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import dev.troupe.scenarios.timeline.FaultTimeline.Condition;
 import java.util.ArrayList;
@@ -21,12 +21,9 @@ import java.util.OptionalLong;
  * <p>Unknown if no node was down for that long. If all crashes coincided with other faults, the
  * check holds and says so.
  */
-public final class TheDeadAreFound implements Checker {
-  public static final String NAME = "the-dead-are-found";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class TheDeadAreFound extends NamedChecker {
+  public TheDeadAreFound() {
+    super("the-dead-are-found");
   }
 
   @Override
@@ -71,14 +68,14 @@ public final class TheDeadAreFound implements Checker {
       }
     }
     if (deaths == 0) {
-      return CheckResult.unknown(NAME, "nothing to check: no node was down for 6 s");
+      return unknown("nothing to check: no node was down for 6 s");
     }
     String counted =
         "%d crashes, %d detections checked, the slowest after %s"
             .formatted(deaths, judged, DetectorBounds.seconds(slowest));
     return evidence.isEmpty()
-        ? CheckResult.holds(NAME, counted)
-        : CheckResult.broken(NAME, counted + ", %d late".formatted(evidence.size()), evidence);
+        ? holds(counted)
+        : broken(counted + ", %d late".formatted(evidence.size()), evidence);
   }
 
   private static boolean lasts(WatchHistory watched, String dead, long death) {

@@ -29,11 +29,11 @@ class OrderLawsTest {
 
   private static final int SHOPS = 300;
 
-  private static final String PARCEL = NoParcelWithoutPayment.NAME;
-  private static final String PAYMENT = NoPaymentWithoutParcel.NAME;
-  private static final String ENDS = EveryOrderEnds.NAME;
-  private static final String ONCE = EachEffectOnce.NAME;
-  private static final String LOST = NothingAcknowledgedIsLost.NAME;
+  private static final String PARCEL = new NoParcelWithoutPayment().name();
+  private static final String PAYMENT = new NoPaymentWithoutParcel().name();
+  private static final String ENDS = new EveryOrderEnds().name();
+  private static final String ONCE = new EachEffectOnce().name();
+  private static final String LOST = new NothingAcknowledgedIsLost().name();
 
   private static final List<Checker> JUDGES =
       List.of(

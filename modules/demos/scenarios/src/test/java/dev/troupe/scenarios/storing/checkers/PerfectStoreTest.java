@@ -124,13 +124,13 @@ class PerfectStoreTest {
       String[] less = present.toArray(String[]::new);
       assertThat(broken(perfect(seed).story.look(1, less).look(2, less)))
           .as("seed %d", seed)
-          .containsExactly(EveryWriteSurvives.NAME, NobodyIsStale.NAME);
+          .containsExactly(new EveryWriteSurvives().name(), new NobodyIsStale().name());
       assertThat(broken(perfect(seed).story.look(1, all).look(2, less)))
           .as("seed %d", seed)
-          .containsExactly(NobodyIsStale.NAME);
+          .containsExactly(new NobodyIsStale().name());
       assertThat(broken(perfect(seed).story.get("quorum", less).look(1, all)))
           .as("seed %d", seed)
-          .containsExactly(QuorumReadsSeeWrites.NAME);
+          .containsExactly(new QuorumReadsSeeWrites().name());
       assertThat(broken(perfect(seed).story.get("one", less).look(1, all))).isEmpty();
     }
     assertThat(tried).isGreaterThan(HISTORIES / 2);
@@ -156,10 +156,10 @@ class PerfectStoreTest {
       String[] tooMany = more.toArray(String[]::new);
       assertThat(broken(perfect(seed).story.look(1, tooMany)))
           .as("seed %d", seed)
-          .containsExactly(NobodyIsStale.NAME, OnlyConcurrentSiblings.NAME);
+          .containsExactly(new NobodyIsStale().name(), new OnlyConcurrentSiblings().name());
       assertThat(broken(perfect(seed).story.get("one", tooMany).look(1, present)))
           .as("seed %d", seed)
-          .containsExactly(OnlyConcurrentSiblings.NAME);
+          .containsExactly(new OnlyConcurrentSiblings().name());
     }
     assertThat(tried).isGreaterThan(HISTORIES / 10);
   }
@@ -172,7 +172,7 @@ class PerfectStoreTest {
       String[] present = store.present.toArray(String[]::new);
       assertThat(broken(store.story.look(1, present)))
           .as("seed %d", seed)
-          .containsExactly(NothingInvented.NAME);
+          .containsExactly(new NothingInvented().name());
     }
   }
 }

@@ -1,8 +1,8 @@
 package dev.troupe.scenarios.ordering.checkers.views;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
 import dev.troupe.checkers.form.Fields;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
@@ -12,9 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Checks that at the end the view of payments has each payment and each refund exactly once. */
-public final class ViewEqualsEvents implements Checker {
-  public static final String NAME = "view-equals-events";
-
+public final class ViewEqualsEvents extends NamedChecker {
   /** The totals of one customer on one day. */
   private record Sums(long payments, long charged, long refunds, long refunded) {
     static final Sums NONE = new Sums(0, 0, 0, 0);
@@ -32,16 +30,15 @@ public final class ViewEqualsEvents implements Checker {
     }
   }
 
-  @Override
-  public String name() {
-    return NAME;
+  public ViewEqualsEvents() {
+    super("view-equals-events");
   }
 
   @Override
   public CheckResult check(History history) {
     var reads = history.calls("read-payments").stream().filter(Values::ok).toList();
     if (reads.isEmpty()) {
-      return CheckResult.unknown(NAME, "the payments were not read at the end");
+      return unknown("the payments were not read at the end");
     }
     Call last = reads.getLast();
     var read = new Fields(Values.result(last).index(), Values.result(last).value(), "views");
@@ -58,12 +55,12 @@ public final class ViewEqualsEvents implements Checker {
       }
     }
     if (!evidence.isEmpty()) {
-      return CheckResult.broken(NAME, evidence.getFirst(), evidence);
+      return broken(evidence.getFirst(), evidence);
     }
     long entries = due.values().stream().mapToLong(it -> it.payments() + it.refunds()).sum();
     return entries == 0
-        ? CheckResult.unknown(NAME, "no payments were made")
-        : CheckResult.holds(NAME, "%d payments and refunds, each once".formatted(entries));
+        ? unknown("no payments were made")
+        : holds("%d payments and refunds, each once".formatted(entries));
   }
 
   private static SortedMap<String, Sums> due(Fields read) {

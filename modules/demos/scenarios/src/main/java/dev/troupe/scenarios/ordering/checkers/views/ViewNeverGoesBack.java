@@ -1,8 +1,8 @@
 package dev.troupe.scenarios.ordering.checkers.views;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
 import dev.troupe.checkers.form.Fields;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
@@ -11,12 +11,9 @@ import java.util.List;
 import java.util.TreeMap;
 
 /** Checks that a read of the view includes everything that any earlier read showed. */
-public final class ViewNeverGoesBack implements Checker {
-  public static final String NAME = "view-never-goes-back";
-
-  @Override
-  public String name() {
-    return NAME;
+public final class ViewNeverGoesBack extends NamedChecker {
+  public ViewNeverGoesBack() {
+    super("view-never-goes-back");
   }
 
   @Override
@@ -37,14 +34,12 @@ public final class ViewNeverGoesBack implements Checker {
         String story =
             "a read showed %d events, but a later one only %d"
                 .formatted(events(before.getValue()), events(read));
-        return CheckResult.broken(NAME, story, List.of(story))
-            .shownBy(new Sketch().context(before.getValue()).culprit(read).draw(story));
+        return broken(story, new Sketch().context(before.getValue()).culprit(read));
       }
     }
     return most.size() < 2
-        ? CheckResult.unknown(NAME, "no read showed progress of the view")
-        : CheckResult.holds(
-            NAME,
+        ? unknown("no read showed progress of the view")
+        : holds(
             "%d reads, up to %d events"
                 .formatted(reads.size(), events(most.lastEntry().getValue())));
   }
