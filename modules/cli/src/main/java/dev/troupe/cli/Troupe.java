@@ -15,6 +15,7 @@ import dev.troupe.cli.node.NodeCommand;
 import dev.troupe.cli.run.RunCommand;
 import dev.troupe.cli.saga.SagaCommand;
 import dev.troupe.cli.store.StoreCommand;
+import dev.troupe.cli.support.CommandGroup;
 import dev.troupe.cli.support.Home;
 import dev.troupe.cli.support.Memory;
 import dev.troupe.cli.up.UpCommand;
@@ -33,11 +34,9 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The entry point of the command line. */
@@ -79,7 +78,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
           + "half of the machine's. A sweep divides it among its processes; cluster nodes "
           + "have their own small heaps"
     })
-public final class Troupe implements Runnable {
+public final class Troupe extends CommandGroup {
 
   static final String NAME = "troupe";
 
@@ -87,8 +86,6 @@ public final class Troupe implements Runnable {
    * EX_SOFTWARE from BSD's sysexits. Java's code for an uncaught exception, 1, has another meaning.
    */
   static final int DEFECT = 70;
-
-  @Spec CommandSpec spec;
 
   @Option(
       names = {"-h", "--help"},
@@ -158,11 +155,6 @@ public final class Troupe implements Runnable {
       }
     }
     return true;
-  }
-
-  @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
   }
 
   private static int badParameter(ParameterException e, String[] args) {

@@ -1,19 +1,10 @@
 package dev.troupe.cli.detector;
 
+import dev.troupe.cli.support.CommandGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 @Command(
     name = "detector",
     description = "Compares failure detectors by detection time and false positives.",
     subcommands = DetectorReplayCommand.class)
-public final class DetectorCommand implements Runnable {
-
-  @Spec CommandSpec spec;
-
-  @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
-  }
-}
+public final class DetectorCommand extends CommandGroup {}

@@ -2,6 +2,7 @@ package dev.troupe.cli.lock;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.cli.remote.NodeOption;
+import dev.troupe.cli.support.CommandGroup;
 import dev.troupe.cli.support.DurationConverter;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -10,11 +11,9 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /** The distributed equivalent of {@code flock}. */
 @Command(
@@ -23,9 +22,7 @@ import picocli.CommandLine.Spec;
         "Runs a command while holding a distributed lock, or shows the holders of a lock.",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {NodeOption.DONE, NodeOption.REFUSED, NodeOption.BAD})
-public final class LockCommand implements Runnable {
-
-  @Spec CommandSpec spec;
+public final class LockCommand extends CommandGroup {
 
   @Option(
       names = "--node",
@@ -36,11 +33,6 @@ public final class LockCommand implements Runnable {
       description =
           "a node's address, such as http://127.0.0.1:8080. Repeat the option or separate addresses with commas to fail over. Default: the variable TROUPE_NODE")
   List<URI> nodes;
-
-  @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
-  }
 
   @Command(
       name = "acquire",

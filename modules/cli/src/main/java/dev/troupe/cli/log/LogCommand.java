@@ -1,5 +1,6 @@
 package dev.troupe.cli.log;
 
+import dev.troupe.cli.support.CommandGroup;
 import dev.troupe.cli.support.Home;
 import dev.troupe.cli.support.TextFormat;
 import dev.troupe.journal.tools.JournalView;
@@ -10,11 +11,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Offline tools for a journal's files. */
 @Command(
@@ -30,16 +29,9 @@ import picocli.CommandLine.Spec;
       "1:the log is damaged, or a repair is needed and --yes was not given",
       "2:invalid input, or a node is using the folder; nothing was changed"
     })
-public final class LogCommand implements Runnable {
+public final class LogCommand extends CommandGroup {
 
   static final String FOLDER = "the log's folder, such as data/journal, or a node's data folder";
-
-  @Spec CommandSpec spec;
-
-  @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
-  }
 
   /** Opens the journal with the same code as a node, but truncates nothing. */
   @Command(name = "verify", description = "Reads the whole log and reports all damage.")

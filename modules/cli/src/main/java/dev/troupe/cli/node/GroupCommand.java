@@ -4,15 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.troupe.cli.remote.NodeClient;
 import dev.troupe.cli.remote.NodeOption;
+import dev.troupe.cli.support.CommandGroup;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Disaster recovery for a Raft group that has permanently lost its quorum. */
 @Command(
@@ -20,14 +19,7 @@ import picocli.CommandLine.Spec;
     description = "Forces a new cluster for a Raft group that has permanently lost its quorum.",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {NodeOption.DONE, NodeOption.REFUSED, NodeOption.BAD})
-public final class GroupCommand implements Runnable {
-
-  @Spec CommandSpec spec;
-
-  @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
-  }
+public final class GroupCommand extends CommandGroup {
 
   private record Left(URI at, NodeClient client, JsonNode status) {
 

@@ -2,14 +2,13 @@ package dev.troupe.cli.saga;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.troupe.cli.remote.NodeOption;
+import dev.troupe.cli.support.CommandGroup;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Each subcommand calls one node, which forwards the request to the saga's owner node. */
 @Command(
@@ -18,18 +17,11 @@ import picocli.CommandLine.Spec;
         "Lists and shows the sagas of a running cluster; resumes or abandons parked ones.",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {NodeOption.DONE, NodeOption.REFUSED, NodeOption.BAD})
-public final class SagaCommand implements Runnable {
+public final class SagaCommand extends CommandGroup {
 
   private static final String ID = "CLIENT/SEQUENCE";
 
-  @Spec CommandSpec spec;
-
   @Mixin NodeOption node;
-
-  @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
-  }
 
   /** Lists all sagas, or those with one status. */
   @Command(name = "list", description = "Lists them, by their ids.")

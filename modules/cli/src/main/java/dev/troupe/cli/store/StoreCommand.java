@@ -3,16 +3,15 @@ package dev.troupe.cli.store;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.troupe.cli.remote.NodeOption;
+import dev.troupe.cli.support.CommandGroup;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The {@code store} commands. Each sends its request to one node, which coordinates it. */
 @Command(
@@ -21,19 +20,13 @@ import picocli.CommandLine.Spec;
     subcommands = RingCommand.class,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {NodeOption.DONE, NodeOption.REFUSED, NodeOption.BAD})
-public final class StoreCommand implements Runnable {
+public final class StoreCommand extends CommandGroup {
 
   private static final List<String> LEVELS = List.of("one", "zone", "sloppy", "quorum", "all");
   private static final String CONTEXT =
       "the context that get printed; the value replaces what it covers, and is otherwise added as a sibling";
 
-  @Spec CommandSpec spec;
   @Mixin NodeOption node;
-
-  @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
-  }
 
   @Command(name = "get", description = "Shows a key's values and their context.")
   int get(

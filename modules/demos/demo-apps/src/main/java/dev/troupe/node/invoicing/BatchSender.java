@@ -50,7 +50,6 @@ final class BatchSender extends AbstractBehavior<BatchSender.Command> {
   private final InvoicingSettings settings;
   private final Batch batch;
   private final ActorRef<? super BatchDone> job;
-  private final TimerScheduler<Command> timers;
   private final Peers<StateClient.Message> ledger;
   private final ActorRef<Outcome<BookReply>> answers;
   private final SortedMap<Long, Ledger.Book> unanswered = new TreeMap<>();
@@ -80,7 +79,6 @@ final class BatchSender extends AbstractBehavior<BatchSender.Command> {
     this.batch = batch;
     this.highest = batch.token();
     this.job = job;
-    this.timers = timers;
     this.ledger = node.discovery().peers(StateGroup.key(Ledger.GROUP));
     this.answers = StateGroup.answers(context, Heard::new);
     trace("batch-started", "size", batch.invoices().size());

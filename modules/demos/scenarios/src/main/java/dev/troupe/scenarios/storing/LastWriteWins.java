@@ -28,30 +28,14 @@ final class LastWriteWins {
 
   private final NodeContext node;
   private final ActorContext<Store.Command> context;
-  private final ActorRef<Store.Command> behind;
 
-  private LastWriteWins(
-      NodeContext node, ActorContext<Store.Command> context, ActorRef<Store.Command> behind) {
+  private LastWriteWins(NodeContext node, ActorContext<Store.Command> context) {
     this.node = node;
     this.context = context;
-    this.behind = behind;
   }
 
   static Behavior<Store.Command> create(Parts parts) {
-    var node = parts.node();
-    return Behaviors.setup(
-        context -> {
-          var hidden = new Hidden<>(node, Store.KEY);
-          var behind = context.spawn(parts.on(hidden).store(), "behind");
-          context.watch(behind);
-          node.discovery().announce(Store.KEY, context.getSelf());
-          var twin = new LastWriteWins(node, context, behind);
-          return Behaviors.receiveMessage(
-              command -> {
-                behind.tell(twin.changed(command));
-                return Behaviors.same();
-              });
-        });
+    return StoreProxies.before(parts, context -> new LastWriteWins(parts.node(), context)::changed);
   }
 
   private Store.Command changed(Store.Command command) {

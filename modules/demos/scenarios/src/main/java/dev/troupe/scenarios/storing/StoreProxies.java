@@ -115,7 +115,7 @@ final class StoreProxies {
   /**
    * @param change creates the function that rewrites a command, or returns null after answering it
    */
-  private static Behavior<Store.Command> before(
+  static Behavior<Store.Command> before(
       Parts parts,
       Function<ActorContext<Store.Command>, Function<Store.Command, Store.Command>> change) {
     return Behaviors.setup(

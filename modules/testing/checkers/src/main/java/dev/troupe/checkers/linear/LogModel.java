@@ -35,16 +35,11 @@ record LogModel() implements Model<Sequence> {
     }
   }
 
-  record ReadOne(int offset, int value) implements Step {
+  record ReadOne(int offset, int value) implements Step, ReadOnlyAction<Sequence> {
     @Override
     public Optional<Sequence> apply(Sequence state) {
       int there = offset < state.size() ? state.get(offset) : Numbering.NOTHING;
       return there == value ? Optional.of(state) : Optional.empty();
-    }
-
-    @Override
-    public boolean eager() {
-      return true;
     }
 
     @Override
@@ -53,7 +48,7 @@ record LogModel() implements Model<Sequence> {
     }
   }
 
-  record ReadAll(List<Integer> values) implements Step {
+  record ReadAll(List<Integer> values) implements Step, ReadOnlyAction<Sequence> {
     @Override
     public Optional<Sequence> apply(Sequence state) {
       boolean same = state.size() == values.size();
@@ -61,11 +56,6 @@ record LogModel() implements Model<Sequence> {
         same = state.get(i) == values.get(i);
       }
       return same ? Optional.of(state) : Optional.empty();
-    }
-
-    @Override
-    public boolean eager() {
-      return true;
     }
 
     @Override

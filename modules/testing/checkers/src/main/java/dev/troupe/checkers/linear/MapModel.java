@@ -49,15 +49,10 @@ record MapModel(JsonNode first) implements Model<Sequence> {
     }
   }
 
-  record GetParts(List<Integer> parts) implements Step {
+  record GetParts(List<Integer> parts) implements Step, ReadOnlyAction<Sequence> {
     @Override
     public Optional<Sequence> apply(Sequence state) {
       return state.equals(sequence(parts)) ? Optional.of(state) : Optional.empty();
-    }
-
-    @Override
-    public boolean eager() {
-      return true;
     }
 
     @Override
@@ -72,7 +67,7 @@ record MapModel(JsonNode first) implements Model<Sequence> {
    *
    * @param joined the response as JSON, without its quotation marks
    */
-  record GetJoined(String joined, Numbering values) implements Step {
+  record GetJoined(String joined, Numbering values) implements Step, ReadOnlyAction<Sequence> {
     @Override
     public Optional<Sequence> apply(Sequence state) {
       int end = joined.length();
@@ -84,11 +79,6 @@ record MapModel(JsonNode first) implements Model<Sequence> {
         end -= length(part);
       }
       return end == 0 ? Optional.of(state) : Optional.empty();
-    }
-
-    @Override
-    public boolean eager() {
-      return true;
     }
 
     /**

@@ -46,15 +46,10 @@ record QueueModel() implements Model<Sequence> {
     }
   }
 
-  record FoundEmpty() implements Step {
+  record FoundEmpty() implements Step, ReadOnlyAction<Sequence> {
     @Override
     public Optional<Sequence> apply(Sequence state) {
       return state.size() == 0 ? Optional.of(state) : Optional.empty();
-    }
-
-    @Override
-    public boolean eager() {
-      return true;
     }
   }
 

@@ -37,15 +37,10 @@ record RegisterModel(String name, boolean swaps, JsonNode first) implements Mode
   }
 
   /** The initial value needs no writer, so reading it observes no value. */
-  record Read(int value, int observed) implements Step {
+  record Read(int value, int observed) implements Step, ReadOnlyAction<Integer> {
     @Override
     public Optional<Integer> apply(Integer state) {
       return state == value ? Optional.of(state) : Optional.empty();
-    }
-
-    @Override
-    public boolean eager() {
-      return true;
     }
 
     @Override
@@ -72,15 +67,10 @@ record RegisterModel(String name, boolean swaps, JsonNode first) implements Mode
   }
 
   /** A cas that reported a mismatch. */
-  record Differs(int old) implements Step {
+  record Differs(int old) implements Step, ReadOnlyAction<Integer> {
     @Override
     public Optional<Integer> apply(Integer state) {
       return state == old ? Optional.empty() : Optional.of(state);
-    }
-
-    @Override
-    public boolean eager() {
-      return true;
     }
   }
 

@@ -25,15 +25,10 @@ record SetModel() implements Model<PersistentArray> {
     }
   }
 
-  record Contains(int value, boolean in) implements Step {
+  record Contains(int value, boolean in) implements Step, ReadOnlyAction<PersistentArray> {
     @Override
     public Optional<PersistentArray> apply(PersistentArray state) {
       return (state.get(value) == 1) == in ? Optional.of(state) : Optional.empty();
-    }
-
-    @Override
-    public boolean eager() {
-      return true;
     }
 
     @Override
@@ -42,15 +37,10 @@ record SetModel() implements Model<PersistentArray> {
     }
   }
 
-  record Elements(PersistentArray values) implements Step {
+  record Elements(PersistentArray values) implements Step, ReadOnlyAction<PersistentArray> {
     @Override
     public Optional<PersistentArray> apply(PersistentArray state) {
       return state.equals(values) ? Optional.of(state) : Optional.empty();
-    }
-
-    @Override
-    public boolean eager() {
-      return true;
     }
 
     @Override

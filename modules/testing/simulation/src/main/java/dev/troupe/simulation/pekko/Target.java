@@ -10,13 +10,11 @@ import org.apache.pekko.actor.InternalActorRef;
 final class Target {
 
   private final ActorPath path;
-  private final String text;
   private Incarnation incarnation;
   private InternalActorRef resolved;
 
-  Target(ActorPath path, String text) {
+  Target(ActorPath path) {
     this.path = path;
-    this.text = text;
   }
 
   /** Returns the path, including its node's address. */

@@ -52,7 +52,7 @@ public final class Targets {
     if (known != null) {
       return known;
     }
-    Target target = new Target(parse(text), text);
+    Target target = new Target(parse(text));
     if (!isTemporary(target.path())) {
       if (targets.size() >= MOST) {
         targets.clear();
