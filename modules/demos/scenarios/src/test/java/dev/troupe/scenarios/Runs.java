@@ -4,10 +4,12 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.checkers.history.History;
 import dev.troupe.checkers.history.Operation;
 import dev.troupe.core.trace.TraceEvent;
+import dev.troupe.harness.recording.Marks;
 import dev.troupe.harness.recording.Recording;
 import dev.troupe.harness.run.Run;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.Workload;
+import dev.troupe.harness.world.Traffic;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -34,12 +36,15 @@ public final class Runs {
     return new Recording(
         "a run",
         List.of("node-1", "node-2", "ledger"),
+        Optional.empty(),
+        Marks.GENERAL,
         Duration.ofSeconds(20),
         BEGIN_MICROS * 1000,
         BEGIN_MICROS,
         List.of(events),
         new History(history),
         List.of(),
+        Traffic.none(),
         Map.of());
   }
 

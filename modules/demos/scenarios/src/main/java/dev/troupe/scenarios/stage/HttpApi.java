@@ -5,6 +5,7 @@ import static dev.troupe.harness.support.Tooling.JSON;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.troupe.harness.support.Tooling;
 import dev.troupe.harness.world.World;
+import dev.troupe.resilience.Guard;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,7 +15,6 @@ import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -53,7 +53,7 @@ final class HttpApi implements NodeApi {
 
   private static Reply reply(HttpResponse<String> response, Throwable failure) {
     if (failure != null) {
-      Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+      Throwable cause = Guard.cause(failure);
       String why = cause.getClass().getSimpleName() + ": " + cause.getMessage();
       boolean unsent =
           cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException;

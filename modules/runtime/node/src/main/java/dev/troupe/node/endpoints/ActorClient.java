@@ -5,6 +5,7 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.ProtocolKey;
 import dev.troupe.node.api.Answer;
+import dev.troupe.resilience.Guard;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -97,7 +98,7 @@ public record ActorClient(ActorSystem<?> system, NodeContext node, Duration time
     return reply.handle(
         (answer, failure) -> {
           if (failure != null) {
-            throw new NoAnswer(noAnswer(what, cause(failure), silence));
+            throw new NoAnswer(noAnswer(what, Guard.cause(failure), silence));
           }
           return answer;
         });
@@ -120,16 +121,10 @@ public record ActorClient(ActorSystem<?> system, NodeContext node, Duration time
           if (failure == null) {
             return answer.apply(found);
           }
-          if (cause(failure) instanceof NoAnswer none) {
+          if (Guard.cause(failure) instanceof NoAnswer none) {
             return none.answer;
           }
           throw new CompletionException(failure);
         });
-  }
-
-  private static Throwable cause(Throwable failure) {
-    return failure instanceof CompletionException && failure.getCause() != null
-        ? failure.getCause()
-        : failure;
   }
 }

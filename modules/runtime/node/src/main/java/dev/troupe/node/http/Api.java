@@ -11,11 +11,11 @@ import dev.troupe.node.api.Json;
 import dev.troupe.node.endpoints.EndpointSettings;
 import dev.troupe.node.endpoints.NodeEndpoints;
 import dev.troupe.node.metrics.Metrics;
+import dev.troupe.resilience.Guard;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -159,10 +159,7 @@ public final class Api {
   }
 
   private Answer failed(Call call, String method, String target, Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
+    Throwable cause = Guard.cause(failure);
     if (cause instanceof EntityStreamSizeException) {
       var limit = call.limit();
       return Answer.error(

@@ -91,11 +91,6 @@ final class Contestants {
     return all;
   }
 
-  /** Returns the contestant with the profile's default settings. */
-  static Contestant shipped(Profile profile) {
-    return of(profile).stream().filter(Contestant::shipped).findFirst().orElseThrow();
-  }
-
   private void ours(
       Family family, String threshold, PhiSettings phi, Duration failAfter, Duration ownPause) {
     var settings =

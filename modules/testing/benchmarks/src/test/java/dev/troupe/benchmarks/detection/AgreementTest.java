@@ -78,7 +78,12 @@ class AgreementTest {
   private static SortedMap<String, List<Said>> light(long seed) {
     var said = new TreeMap<String, List<Said>>();
     List<NodeId> ids = Profile.DEFAULT.ids();
-    var ours = Contestants.shipped(Profile.DEFAULT).maker();
+    var ours =
+        Contestants.of(Profile.DEFAULT).stream()
+            .filter(Contestant::shipped)
+            .findFirst()
+            .orElseThrow()
+            .maker();
     for (Incarnation incarnation : HistoryLoop.play(STORY, Profile.DEFAULT, seed).incarnations()) {
       Observer observer =
           new Observer() {

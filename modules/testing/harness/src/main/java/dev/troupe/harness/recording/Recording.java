@@ -55,32 +55,6 @@ public record Recording(
     }
   }
 
-  /** Creates a recording without messages. */
-  public Recording(
-      String title,
-      List<String> nodes,
-      Duration duration,
-      long zeroNanos,
-      long zeroMicros,
-      List<TraceEvent> events,
-      History history,
-      List<AppliedFault> faults,
-      Map<String, String> files) {
-    this(
-        title,
-        nodes,
-        Optional.empty(),
-        Marks.GENERAL,
-        duration,
-        zeroNanos,
-        zeroMicros,
-        events,
-        history,
-        faults,
-        Traffic.none(),
-        files);
-  }
-
   /** Returns a copy with other marks. */
   public Recording drawn(Marks other) {
     return new Recording(

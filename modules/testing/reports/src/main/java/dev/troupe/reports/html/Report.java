@@ -18,8 +18,4 @@ public final class Report {
   public static void write(ReportInput input, Path file) {
     Html.write(Page.of(input), file);
   }
-
-  static String html(ReportInput input) {
-    return Html.text(Page.of(input));
-  }
 }

@@ -22,7 +22,7 @@ class CausalOrderTest {
 
   private static Recording recorded(List<TraceEvent> events, List<Message> messages) {
     return SampleTraffic.with(
-        new Recording(
+        Recordings.withoutMessages(
             "sample",
             List.of("a", "b", "c"),
             Duration.ofSeconds(10),

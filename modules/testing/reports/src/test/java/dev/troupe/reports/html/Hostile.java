@@ -73,7 +73,7 @@ public final class Hostile {
         events.add(new TraceEvent(at, "ledger", what, details));
       }
     }
-    return new Recording(
+    return Recordings.withoutMessages(
         "restless",
         List.of("node-1", "ledger"),
         Duration.ofSeconds(10),
@@ -86,7 +86,7 @@ public final class Hostile {
   }
 
   static Recording empty() {
-    return new Recording(
+    return Recordings.withoutMessages(
         "nothing",
         List.of("node-1", "ledger"),
         Duration.ofMillis(1),

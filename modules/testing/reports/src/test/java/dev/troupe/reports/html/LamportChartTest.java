@@ -193,7 +193,7 @@ class LamportChartTest {
 
   static Recording recording(List<Message> messages, TraceEvent... events) {
     return SampleTraffic.with(
-        new Recording(
+        Recordings.withoutMessages(
             "run",
             List.of("a", "b", "c"),
             Duration.ofSeconds(10),

@@ -21,7 +21,7 @@ class MarksTest {
           .unlisted("lock-asked");
 
   private static Recording recording(Marks marks, String... events) {
-    return new Recording(
+    return Recordings.withoutMessages(
             "t",
             List.of("n1"),
             Duration.ofSeconds(10),

@@ -14,6 +14,10 @@ import org.xml.sax.InputSource;
 final class Pages {
   private Pages() {}
 
+  static String html(ReportInput input) {
+    return Html.text(Page.of(input));
+  }
+
   /**
    * @throws org.xml.sax.SAXException when it is not well-formed
    */

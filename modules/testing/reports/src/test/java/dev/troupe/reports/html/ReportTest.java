@@ -28,7 +28,7 @@ class ReportTest {
 
   @Test
   void sampleIsWellFormed() throws Exception {
-    Document page = Pages.parsed(Report.html(SampleRun.input()));
+    Document page = Pages.parsed(Pages.html(SampleRun.input()));
     assertThat(page.getDocumentElement().getTagName()).isEqualTo("html");
     // Lanes, messages and latency for each of two sides; the rest are signs of the legend.
     assertThat(charts(page)).hasSize(8);
@@ -36,7 +36,7 @@ class ReportTest {
 
   @Test
   void bothSidesAndTheirVerdictsAreThere() {
-    String html = Report.html(SampleRun.input());
+    String html = Pages.html(SampleRun.input());
     assertThat(html)
         .contains("The pattern holds where the naive twin breaks.")
         .contains("18 stale writes accepted")
@@ -51,7 +51,7 @@ class ReportTest {
     ReportInput both = SampleRun.input();
     Outcome alone = new Outcome("x", "cluster", 1, both.outcome().pattern(), Optional.empty(), "");
     String html =
-        Report.html(new ReportInput(alone, "s", List.of(), "r", both.pattern(), Optional.empty()));
+        Pages.html(new ReportInput(alone, "s", List.of(), "r", both.pattern(), Optional.empty()));
     assertThat(charts(Pages.parsed(html))).hasSize(4);
     assertThat(html).contains("The pattern holds.").doesNotContain("Twin");
   }
@@ -67,7 +67,7 @@ class ReportTest {
             HOSTILE,
             Hostile.all(sample.pattern(), HOSTILE),
             Optional.of(Hostile.all(sample.twin().orElseThrow(), HOSTILE)));
-    String html = Report.html(hostile);
+    String html = Pages.html(hostile);
     assertThat(html).contains("never received");
     Document page = Pages.parsed(html);
     assertThat(page.getElementsByTagName("script").getLength()).isZero();
@@ -79,7 +79,7 @@ class ReportTest {
 
   @Test
   void nothingIsFetchedAndNothingRuns() throws Exception {
-    String html = Report.html(SampleRun.input());
+    String html = Pages.html(SampleRun.input());
     Document page = Pages.parsed(html);
     for (String tag : List.of("script", "link", "img", "iframe", "object", "image", "use")) {
       assertThat(page.getElementsByTagName(tag).getLength()).as(tag).isZero();
@@ -106,7 +106,7 @@ class ReportTest {
   void twoMinutesOfFiveNodesAndTheirMessagesStayUnderTwoMegabytes() throws Exception {
     ReportInput sample = SampleRun.input(120, "Ada", "Long.");
     String html =
-        Report.html(
+        Pages.html(
             new ReportInput(
                 sample.outcome(),
                 "Long.",
@@ -122,7 +122,7 @@ class ReportTest {
   private static Recording fiveNodes(Recording run) {
     Recording five =
         SampleTraffic.with(
-            new Recording(
+            Recordings.withoutMessages(
                 run.title(),
                 List.of("node-1", "node-2", "node-3", "node-4", "node-5", "ledger"),
                 run.duration(),
@@ -146,7 +146,7 @@ class ReportTest {
             new LinkedHashMap<>());
     Outcome outcome = new Outcome("x", "sim", 1, judged, Optional.empty(), "");
     String html =
-        Report.html(
+        Pages.html(
             new ReportInput(outcome, "s", List.of(), "r", sample.pattern(), Optional.empty()));
     Document page = Pages.parsed(html);
     assertThat(Pages.styled(page.getDocumentElement(), "call", "culprit")).isNotEmpty();
@@ -178,7 +178,7 @@ class ReportTest {
             RunResult.pattern(List.of(), new LinkedHashMap<>(), new LinkedHashMap<>()),
             Optional.empty(),
             "");
-    assertThat(Report.html(new ReportInput(outcome, "s", List.of(), "r", full, Optional.empty())))
+    assertThat(Pages.html(new ReportInput(outcome, "s", List.of(), "r", full, Optional.empty())))
         .contains("too long to keep the messages");
   }
 
@@ -195,7 +195,7 @@ class ReportTest {
             List.of(broken), sample.outcome().pattern().reached(), new LinkedHashMap<>());
     Outcome outcome = new Outcome("x", "cluster", 1, judged, Optional.empty(), "");
     String html =
-        Report.html(
+        Pages.html(
             new ReportInput(
                 outcome, "s", List.of(), "r", Hostile.restless(20_000), Optional.empty()));
     assertThat(html.length()).isLessThan(2_000_000);
@@ -204,7 +204,7 @@ class ReportTest {
 
   @Test
   void sameInputGivesTheSameBytes() throws Exception {
-    assertThat(Report.html(SampleRun.input())).isEqualTo(Report.html(SampleRun.input()));
+    assertThat(Pages.html(SampleRun.input())).isEqualTo(Pages.html(SampleRun.input()));
   }
 
   @Test
@@ -218,7 +218,7 @@ class ReportTest {
             Optional.empty(),
             "");
     String html =
-        Report.html(
+        Pages.html(
             new ReportInput(nothing, "s", List.of(), "r", Hostile.empty(), Optional.empty()));
     Pages.parsed(html);
     assertThat(html).contains("Inconclusive").doesNotContain("NaN").doesNotContain("Infinity");
@@ -226,7 +226,7 @@ class ReportTest {
 
   @Test
   void coordinatesAreNumbersInsideTheChart() throws Exception {
-    Document page = Pages.parsed(Report.html(SampleRun.input()));
+    Document page = Pages.parsed(Pages.html(SampleRun.input()));
     for (Element chart : charts(page)) {
       String[] box = chart.getAttribute("viewBox").split(" ");
       NodeList rects = chart.getElementsByTagName("rect");

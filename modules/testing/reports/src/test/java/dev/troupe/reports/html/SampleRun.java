@@ -179,7 +179,7 @@ public final class SampleRun {
                 "node-2",
                 "ledger",
                 "slow by 5ms ± 2ms leader → ledger"));
-    return new Recording(
+    return Recordings.withoutMessages(
             fenced
                 ? "The ledger checks the fencing token of every write"
                 : "The ledger takes whatever a leader sends",

@@ -81,7 +81,7 @@ class SceneTest {
   private static Scene faulty(TraceEvent... events) {
     Recording run = LamportChartTest.recording(List.of(), events);
     Recording recording =
-        new Recording(
+        Recordings.withoutMessages(
             run.title(),
             run.nodes(),
             run.duration(),

@@ -9,7 +9,6 @@ import dev.troupe.log.storage.AppendFile;
 import dev.troupe.log.storage.FileStorage;
 import dev.troupe.log.storage.Storage;
 import dev.troupe.simulation.SimulatedNode;
-import dev.troupe.simulation.disk.DiskSettings;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
@@ -19,7 +18,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Does what the {@code troupe log} commands do, on the disk of a node that is down. */
+/**
+ * Does what the {@code troupe log} commands do, on the disk of a node that is down. The simulation
+ * needs {@code instantTestDiskAccess()}, so that this takes no time.
+ */
 final class Operator {
 
   static final String JOURNAL = "journal";
@@ -38,12 +40,9 @@ final class Operator {
   /** Returns why the journal or the state store cannot be opened, if that is so. */
   Optional<String> openFailure() {
     try {
-      inNoTime(
-          () -> {
-            for (String folder : List.of(JOURNAL, STATES)) {
-              JournalView.open(node.disk().folder(folder)).close();
-            }
-          });
+      for (String folder : List.of(JOURNAL, STATES)) {
+        JournalView.open(node.disk().folder(folder)).close();
+      }
       return Optional.empty();
     } catch (IOException failure) {
       return Optional.of(failure.getMessage());
@@ -70,12 +69,9 @@ final class Operator {
   /** Replaces the journal by an import of its export. */
   void exportAndImport() throws IOException {
     var lines = new StringBuilder();
-    inNoTime(
-        () -> {
-          try (var journal = JournalView.open(node.disk().folder(JOURNAL))) {
-            journal.export(line -> lines.append(line.toJson()).append('\n') != null);
-          }
-        });
+    try (var journal = JournalView.open(node.disk().folder(JOURNAL))) {
+      journal.export(line -> lines.append(line.toJson()).append('\n') != null);
+    }
 
     Path imported = Files.createTempDirectory("imported-journal");
     try {
@@ -104,19 +100,8 @@ final class Operator {
 
   private void onHealthyDisk(DiskWork work) throws IOException {
     node.disk().repair();
-    inNoTime(work);
+    work.run();
     node.disk().restore(node.disk().backup()); // makes everything durable
-  }
-
-  /** The operator works between the steps of the simulation, where no time may pass. */
-  private void inNoTime(DiskWork work) throws IOException {
-    DiskSettings settings = node.disk().settings();
-    node.disk().settings(DiskSettings.INSTANT);
-    try {
-      work.run();
-    } finally {
-      node.disk().settings(settings);
-    }
   }
 
   long usedBytes(String name) throws IOException {

@@ -5,11 +5,11 @@ import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.ProtocolKey;
 import dev.troupe.core.settings.Keys;
+import dev.troupe.resilience.Guard;
 import dev.troupe.transactions.cqrs.ReadModel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import javax.sql.DataSource;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -158,7 +158,7 @@ public final class PaymentsReport {
   }
 
   private static String reason(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = Guard.cause(failure);
     return String.valueOf(cause.getMessage());
   }
 }

@@ -1,8 +1,8 @@
 package dev.troupe.scenarios.storing.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
 import dev.troupe.checkers.form.Fields;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
@@ -19,9 +19,7 @@ import java.util.TreeMap;
  *
  * <p>Unknown without requests.
  */
-public final class EverybodyIsServed implements Checker {
-  public static final String NAME = "everybody-is-served";
-
+public final class EverybodyIsServed extends NamedChecker {
   private final String function;
   private final String field;
   private final Duration timeout;
@@ -37,14 +35,10 @@ public final class EverybodyIsServed implements Checker {
    * @param timeout the limit
    */
   public EverybodyIsServed(String function, String field, Duration timeout) {
+    super("everybody-is-served");
     this.function = function;
     this.field = field;
     this.timeout = timeout;
-  }
-
-  @Override
-  public String name() {
-    return NAME;
   }
 
   @Override
@@ -73,13 +67,11 @@ public final class EverybodyIsServed implements Checker {
       }
     }
     if (!evidence.isEmpty()) {
-      return CheckResult.broken(
-              NAME, "a client was not served for %d s".formatted(longest.toSeconds()), evidence)
+      return broken("a client was not served for %d s".formatted(longest.toSeconds()), evidence)
           .shownBy(sketch.draw(evidence.getFirst()));
     }
     return servedAt.isEmpty()
-        ? CheckResult.unknown(NAME, "no requests were made")
-        : CheckResult.holds(
-            NAME, "no client retried for longer than %.1f s".formatted(longest.toMillis() / 1e3));
+        ? unknown("no requests were made")
+        : holds("no client retried for longer than %.1f s".formatted(longest.toMillis() / 1e3));
   }
 }

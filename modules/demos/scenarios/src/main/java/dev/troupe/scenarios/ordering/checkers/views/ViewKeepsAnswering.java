@@ -1,32 +1,25 @@
 package dev.troupe.scenarios.ordering.checkers.views;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * Checks that a view that has responded stays available, during a rebuild and soon after a crash.
  */
-public final class ViewKeepsAnswering implements Checker {
-  public static final String NAME = "view-keeps-answering";
-
+public final class ViewKeepsAnswering extends NamedChecker {
   private final Duration limit;
 
   /**
    * @param limit the longest allowed time without a response while clients are reading
    */
   public ViewKeepsAnswering(Duration limit) {
+    super("view-keeps-answering");
     this.limit = limit;
-  }
-
-  @Override
-  public String name() {
-    return NAME;
   }
 
   @Override
@@ -41,8 +34,7 @@ public final class ViewKeepsAnswering implements Checker {
           String story =
               "no answer for %d ms, %d are allowed"
                   .formatted((ended - answered) / 1_000_000, limit.toMillis());
-          return CheckResult.broken(NAME, story, List.of(story))
-              .shownBy(new Sketch().culprit(read).draw(story));
+          return broken(story, new Sketch().culprit(read));
         }
       }
       if (Values.ok(read)) {
@@ -50,8 +42,7 @@ public final class ViewKeepsAnswering implements Checker {
       }
     }
     return answered < 0
-        ? CheckResult.unknown(NAME, "the view has never answered")
-        : CheckResult.holds(
-            NAME, "never longer than %d ms without an answer".formatted(longest / 1_000_000));
+        ? unknown("the view has never answered")
+        : holds("never longer than %d ms without an answer".formatted(longest / 1_000_000));
   }
 }
