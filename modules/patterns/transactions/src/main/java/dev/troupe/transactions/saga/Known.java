@@ -17,6 +17,11 @@ public record Known(String saga, Facts facts, SortedMap<String, Facts> results) 
     results = Collections.unmodifiableSortedMap(new TreeMap<>(results));
   }
 
+  /** Returns the data with which the saga was started; the same as {@link #facts}. */
+  public Facts data() {
+    return facts;
+  }
+
   /** Returns the results of a step; empty unless it is known to have succeeded. */
   public Facts of(String step) {
     return results.getOrDefault(step, Facts.NONE);

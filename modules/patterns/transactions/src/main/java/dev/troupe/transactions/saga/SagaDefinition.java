@@ -20,9 +20,9 @@ import java.util.stream.IntStream;
  * <pre>{@code
  * SagaDefinition.named("order", 1)
  *     .deadline(Duration.ofMinutes(5))
- *     .step(Step.of("reserve", "stock", "reserve", Known::facts).undoneBy("release", Known::facts))
- *     .step(Step.of("charge", "payments", "charge", Known::facts).undoneBy("refund", Known::facts))
- *     .pivot(Step.of("ship", "shipping", "ship", Known::facts))
+ *     .step(Step.of("reserve", "stock", "reserve", Known::data).undoneBy("release", Known::data))
+ *     .step(Step.of("charge", "payments", "charge", Known::data).undoneBy("refund", Known::data))
+ *     .pivot(Step.of("ship", "shipping", "ship", Known::data))
  *     .build();
  * }</pre>
  *

@@ -25,12 +25,10 @@ final class Orders {
       SagaDefinition.named("order", 1)
           .deadline(Duration.ofMinutes(5))
           .step(
-              Step.of("reserve", "stock", "reserve", Known::facts)
-                  .undoneBy("release", Known::facts))
+              Step.of("reserve", "stock", "reserve", Known::data).undoneBy("release", Known::data))
           .step(
-              Step.of("charge", "payments", "charge", Known::facts)
-                  .undoneBy("refund", Known::facts))
-          .pivot(Step.of("ship", "shipping", "ship", Known::facts)) // cannot be compensated
+              Step.of("charge", "payments", "charge", Known::data).undoneBy("refund", Known::data))
+          .pivot(Step.of("ship", "shipping", "ship", Known::data)) // cannot be compensated
           .build();
 
   private static final Facts ANVIL = Facts.of("item", "anvil");

@@ -26,8 +26,8 @@ final class Account extends EventSourcedBehavior<Account.Charge, Account.Charged
     }
 
     @Override
-    public String refusal(Refusal why) {
-      return "not charged now: " + why;
+    public String refusal(Refusal reason) {
+      return "not charged now: " + reason;
     }
   }
 

@@ -62,7 +62,7 @@ final class Billing {
             .nodes(5, node -> application(sent::add))
             .config(settings)
             .virtualise("dev.troupe.simulation.example") // this code reads the system clock
-            .onExit((node, why) -> node.restart()); // as Kubernetes would
+            .onExit((node, reason) -> node.restart()); // as Kubernetes would
     try (var sim = world.start()) {
       sim.always("no invoice is sent twice", () -> Set.copyOf(sent).size() == sent.size());
       sim.nemesis(
