@@ -17,20 +17,9 @@ import java.util.function.Supplier;
  * @param store how events are kept
  * @param commitDispatcher the dispatcher of the committer
  * @param replayDispatcher the dispatcher on which events are read
- * @param failsWhenDiskIsFull whether a full disk fails a write instead of rejecting it
  */
 public record JournalSettings(
-    String folder,
-    StoreSettings store,
-    String commitDispatcher,
-    String replayDispatcher,
-    boolean failsWhenDiskIsFull) {
-
-  /** Creates settings under which a full disk rejects writes. */
-  public JournalSettings(
-      String folder, StoreSettings store, String commitDispatcher, String replayDispatcher) {
-    this(folder, store, commitDispatcher, replayDispatcher, false);
-  }
+    String folder, StoreSettings store, String commitDispatcher, String replayDispatcher) {
 
   private static final List<String> KEYS =
       List.of(
@@ -86,13 +75,18 @@ public record JournalSettings(
                     section.config().getDouble("cleaner-threshold")));
     long reserve = section.read("reserve", () -> section.config().getBytes("reserve"));
     long lag = section.read("consumer-lag", () -> section.config().getBytes("consumer-lag"));
-    Section shared = new Section(all.getConfig("troupe.persistence"), "troupe.persistence");
+    failsWhenDiskIsFull(all); // An invalid value is rejected with the other settings.
     return new JournalSettings(
         section.text("folder"),
         store.withReserve(reserve).withConsumerLag(lag),
         section.text("commit-dispatcher"),
-        section.text("replay-dispatcher"),
-        shared.read("on-disk-full", () -> failsWhenDiskIsFull(shared)));
+        section.text("replay-dispatcher"));
+  }
+
+  /** Returns whether a full disk fails a write instead of rejecting it. */
+  static boolean failsWhenDiskIsFull(Config all) {
+    Section shared = new Section(all.getConfig("troupe.persistence"), "troupe.persistence");
+    return shared.read("on-disk-full", () -> failsWhenDiskIsFull(shared));
   }
 
   private static boolean failsWhenDiskIsFull(Section section) {

@@ -52,7 +52,7 @@ public final class LogJournal extends AsyncWriteJournal {
     ExtendedActorSystem system = (ExtendedActorSystem) context().system();
     JournalSettings settings = readSettings(system, config, path, "journal-plugin-fallback");
     codec = new EventCodec(system);
-    failsWhenDiskIsFull = settings.failsWhenDiskIsFull();
+    failsWhenDiskIsFull = JournalSettings.failsWhenDiskIsFull(system.settings().config());
     committer =
         context()
             .actorOf(
