@@ -35,15 +35,7 @@ class VoteHandoverTest {
   @Test
   @Tag("slow")
   void ringStillChangesAfterItsOnlyInitialVoterHasLeftAndStopped() {
-    var world =
-        Simulation.seeded(1)
-            .config(
-                """
-                troupe.store { nodes = [n1, n2, n3], replication-factor = 1, partitions = 3, ring = agreed }
-                troupe.replicated-log.groups.coordination.voters = [n1]
-                """);
-    NODES.forEach(name -> world.node(name, VoteHandoverTest::storeNode));
-    try (var started = world.start()) {
+    try (var started = start()) {
       sim = started.runFor(SETTLE);
 
       leave("n3", "n1");
@@ -62,6 +54,37 @@ class VoteHandoverTest {
       assertThat(ring(client).kept())
           .contains(new Partitioning.Kept(new NodeId(client), Part.LEAVING, 0));
     }
+  }
+
+  /** The nodes that do not vote may be watching the ring through the first voter that leaves. */
+  @Test
+  @Tag("slow")
+  void votersThatLeaveOneAfterAnotherAreEachReplacedWithinSeconds() {
+    try (var started = start()) {
+      sim = started.runFor(SETTLE);
+      requestLeave("n1", "n1");
+      sim.runFor(Duration.ofSeconds(4));
+      String second = members("n2").voters().getFirst().name();
+      String last = second.equals("n2") ? "n3" : "n2";
+      assertThat(second).isNotEqualTo("n1");
+
+      requestLeave(second, second);
+      sim.runFor(Duration.ofSeconds(4));
+
+      assertThat(members(last).voters()).containsExactly(new NodeId(last));
+    }
+  }
+
+  private static Simulation start() {
+    var world =
+        Simulation.seeded(1)
+            .config(
+                """
+                troupe.store { nodes = [n1, n2, n3], replication-factor = 1, partitions = 3, ring = agreed }
+                troupe.replicated-log.groups.coordination.voters = [n1]
+                """);
+    NODES.forEach(name -> world.node(name, VoteHandoverTest::storeNode));
+    return world.start();
   }
 
   private static Behavior<Void> storeNode(NodeContext node) {
@@ -85,9 +108,13 @@ class VoteHandoverTest {
   }
 
   private void leave(String through, String node) {
+    requestLeave(through, node);
+    sim.runFor(SETTLE.multipliedBy(2));
+  }
+
+  private void requestLeave(String through, String node) {
     this.<Partitioning.Command, Partitioning.Ring>ask(
         through, Partitioning.KEY, to -> new Partitioning.Leave(new NodeId(node), false, to));
-    sim.runFor(SETTLE.multipliedBy(2));
   }
 
   private Partitioning.Ring ring(String node) {

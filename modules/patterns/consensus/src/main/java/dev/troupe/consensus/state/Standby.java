@@ -55,6 +55,10 @@ final class Standby {
     this.leaderSeenAt = node.monotonic().nanos();
   }
 
+  private List<NodeId> contactNodes() {
+    return isMember ? List.of(node.id()) : known;
+  }
+
   /** Returns a supplier that cycles through the actors to contact. Use it in one actor only. */
   <M> Supplier<Optional<ActorRef<M>>> contacts(Peers<M> peers) {
     known.forEach(peers::find); // Start the lookups before the first request.
@@ -63,8 +67,7 @@ final class Standby {
 
       @Override
       public Optional<ActorRef<M>> get() {
-        var nodes = isMember ? List.of(node.id()) : known;
-        var found = nodes.stream().flatMap(id -> peers.find(id).stream()).toList();
+        var found = contactNodes().stream().flatMap(id -> peers.find(id).stream()).toList();
         return found.isEmpty()
             ? Optional.empty()
             : Optional.of(found.get(Math.floorMod(turn++, found.size())));
@@ -82,8 +85,12 @@ final class Standby {
         });
   }
 
-  /** Creates the actor that keeps the contacts up to date. */
-  Behavior<?> poller(ActorRef<Command> own) {
+  /**
+   * Creates the actor that keeps the contacts up to date.
+   *
+   * @param onLoss runs when a node is no longer a contact
+   */
+  Behavior<?> poller(ActorRef<Command> own, Runnable onLoss) {
     var contacts = contacts(members);
     var others = members.inTurn(candidates);
     return Behaviors.<Message>setup(
@@ -95,7 +102,11 @@ final class Standby {
                   return Behaviors.receiveMessage(
                       message -> {
                         if (message instanceof Replied(Status status)) {
+                          List<NodeId> before = contactNodes();
                           learn(status);
+                          if (!contactNodes().containsAll(before)) {
+                            onLoss.run();
+                          }
                         } else if (message instanceof Poll) {
                           own.tell(request);
                           if (!isMember) {

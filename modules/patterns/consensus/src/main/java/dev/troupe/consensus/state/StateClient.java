@@ -76,6 +76,9 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
 
   private record WaiterStopped(ActorRef<StateKeeper.Message> waiter) implements Message {}
 
+  /** A member may have left the group. Its state would never answer the queries that it holds. */
+  record ContactLost() implements Message {}
+
   /** A request that has no outcome yet. */
   private static final class Pending {
     final Asked<?> asked;
@@ -190,6 +193,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       case Retry(long id) -> again(id);
       case TimedOut(long id) -> late(id);
       case WaiterStopped gone -> List.copyOf(questions.keySet()).forEach(this::again);
+      case ContactLost lost -> List.copyOf(questions.keySet()).forEach(this::again);
     }
     return this;
   }

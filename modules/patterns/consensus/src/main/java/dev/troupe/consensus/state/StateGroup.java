@@ -77,7 +77,11 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
         context -> {
           var standby = new Standby(node, name, settings.founders().all(), candidates);
           var member = member(context, node, settings);
-          spawn(context, standby.poller(member), "poller");
+          ActorRef<StateClient.Message> client = context.getSelf();
+          spawn(
+              context,
+              standby.poller(member, () -> client.tell(new StateClient.ContactLost())),
+              "poller");
           var router = spawn(context, standby.router(member), "router");
           var keepers = standby.contacts(node.discovery().peers(StateKeeper.key(name)));
           node.discovery().announce(key(name), context.getSelf());
