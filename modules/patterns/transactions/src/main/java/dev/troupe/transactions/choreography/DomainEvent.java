@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.saga.Facts;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -20,6 +21,8 @@ import java.util.Optional;
  * @param at in milliseconds since 1970
  * @param version of the saga's choreography; 0 in events from before choreographies had versions
  * @param checksum of that version's reactions
+ * @param participants of that version, for a publisher that is rolled back to an earlier one; empty
+ *     in version 1
  */
 record DomainEvent(
     RequestKey saga,
@@ -28,7 +31,12 @@ record DomainEvent(
     String why,
     long at,
     @JsonInclude(Include.NON_DEFAULT) int version,
-    @JsonInclude(Include.NON_DEFAULT) int checksum) {
+    @JsonInclude(Include.NON_DEFAULT) int checksum,
+    @JsonInclude(Include.NON_EMPTY) List<String> participants) {
+
+  DomainEvent {
+    participants = participants == null ? List.of() : List.copyOf(participants);
+  }
 
   /** A journal event that contains a domain event. The outbox publishes those with a tag. */
   interface Publishable extends Wire {
@@ -61,8 +69,10 @@ record DomainEvent(
 
   static DomainEvent in(
       Choreography choreography, RequestKey saga, String what, Facts facts, String why, long at) {
+    int version = choreography.version();
+    List<String> participants = version > 1 ? choreography.participants() : List.of();
     return new DomainEvent(
-        saga, what, facts, why, at, choreography.version(), choreography.checksum());
+        saga, what, facts, why, at, version, choreography.checksum(), participants);
   }
 
   String json() {

@@ -231,18 +231,25 @@ public final class Ensemble {
 
   /**
    * Returns a sink that sends each event to the saga's owner and to the participants of its
-   * version, except the publisher. A retry skips the recipients that have acknowledged it.
+   * version, except the publisher. A retry skips the recipients that have acknowledged it. An event
+   * for an unknown participant becomes a dead letter, which the next start redrives.
    */
   private Sink broadcast(ActorSystem<?> system, NodeContext node, String publisher) {
     SortedMap<String, Peers<Delivery>> others = new TreeMap<>();
-    versions.participants().forEach(it -> others.put(it, node.discovery().peers(key(it))));
+    List<String> known = versions.participants();
+    known.forEach(it -> others.put(it, node.discovery().peers(key(it))));
     others.put(OWNER, node.discovery().peers(key(OWNER)));
     others.remove(publisher);
     SortedMap<String, Long> acknowledged = new ConcurrentSkipListMap<>();
     return (message, deadline) -> {
       DomainEvent event = DomainEvent.parse(message.payload()).orElseThrow();
-      List<String> participants =
-          versions.of(event).map(Choreography::participants).orElseGet(versions::participants);
+      List<String> participants = versions.recipients(event);
+      if (!known.containsAll(participants)) {
+        return CompletableFuture.completedStage(
+            new Refused(
+                "version %d has the participants %s, but this node knows only %s: restart it with that version"
+                    .formatted(event.version(), participants, known)));
+      }
       var receipts = new ArrayList<CompletableFuture<Receipt>>();
       others.forEach(
           (other, peers) -> {

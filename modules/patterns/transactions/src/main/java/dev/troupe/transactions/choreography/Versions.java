@@ -53,6 +53,15 @@ record Versions(Choreography current, List<Choreography> all) {
     return saga.events().stream().max(Comparator.comparing(DomainEvent::version)).flatMap(this::of);
   }
 
+  /**
+   * Returns the participants that must receive an event, including any that no version here has.
+   */
+  List<String> recipients(DomainEvent event) {
+    return of(event)
+        .map(Choreography::participants)
+        .orElseGet(() -> event.participants().isEmpty() ? participants() : event.participants());
+  }
+
   /** Returns the participants of any version. */
   List<String> participants() {
     return all.stream().flatMap(it -> it.participants().stream()).distinct().toList();

@@ -17,7 +17,7 @@ class ChoreographyFormTest {
 
   private static final RequestKey SAGA = new RequestKey("ada", 7);
   private static final DomainEvent EVENT =
-      new DomainEvent(SAGA, "declined", Facts.of("cents", 300), "no money", 1_000, 0, 0);
+      new DomainEvent(SAGA, "declined", Facts.of("cents", 300), "no money", 1_000, 0, 0, List.of());
 
   @Test
   void readsVersion1() {
@@ -43,7 +43,7 @@ class ChoreographyFormTest {
 
   @Test
   void readsVersion3() {
-    var event = new DomainEvent(SAGA, "declined", Facts.NONE, "no money", 1_000, 2, -77);
+    var event = new DomainEvent(SAGA, "declined", Facts.NONE, "no money", 1_000, 2, -77, List.of());
     var begun = new PendingRequest(5, SAGA, "charge", Facts.NONE, "00ff", "no card");
     var end = new SagaView.Finished(SAGA, SagaStatus.ABANDONED, "ann: refunded by hand");
     List<Object> expected =

@@ -25,7 +25,7 @@ class LanesTest {
   private static final List<Long> ORDERS = LongStream.rangeClosed(1, 20).boxed().toList();
 
   private static int lane(long order) {
-    return new DomainEvent(ChoreographedShop.id(order), "", null, "", 0, 0, 0).lane();
+    return new DomainEvent(ChoreographedShop.id(order), "", null, "", 0, 0, 0, List.of()).lane();
   }
 
   @Tag("slow")

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.transactions.choreography.Choreography;
 import dev.troupe.transactions.saga.Definitions;
+import dev.troupe.transactions.saga.Known;
 import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.Step;
 import java.util.List;
@@ -62,6 +63,30 @@ class ChangedCodeTest {
       assertThat(app.get(OWNER, "old").version()).isEqualTo(1);
       assertThat(app.get(OWNER, "new").version()).isEqualTo(2);
       assertThat(app.sagasOf("mail")).containsExactly("new/1");
+    }
+  }
+
+  @Test
+  void rolledBackNodeKeepsEventsForAParticipantThatItDoesNotKnow() {
+    var withoutPayments =
+        Choreography.named("order", "placed")
+            .when("placed")
+            .then("stock", "reserve", Known::facts, "reserved", "sold-out");
+    var both = List.of(CHOREOGRAPHY.version(2), withoutPayments);
+    try (var app = new Application("")) {
+      app.choreographies = both;
+      app.restartAll();
+      app.sim.node("payments").kill();
+      app.start(OWNER, "new", 1);
+      app.choreographies = List.of(withoutPayments);
+      app.restart("stock");
+
+      app.choreographies = both;
+      app.sim.node("payments").restart();
+      app.restart("stock", OWNER);
+
+      assertThat(app.sagasOf("charge")).containsExactly("new/1");
+      assertThat(app.counts(OWNER)).isEqualTo(Map.of(COMPLETED, 1L));
     }
   }
 
