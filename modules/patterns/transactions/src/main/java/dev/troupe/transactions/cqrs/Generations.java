@@ -346,6 +346,24 @@ final class Generations {
     return quote + name + quote;
   }
 
+  /** On PostgreSQL, {@code setSchema} replaces a list of which {@code getSchema} returns one. */
+  private static Optional<String> searchPath(Connection connection) throws SQLException {
+    return connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")
+        ? Optional.of(select(connection, "SELECT current_setting(?)", "search_path"))
+        : Optional.empty();
+  }
+
+  private static String select(Connection connection, String sql, String value)
+      throws SQLException {
+    try (PreparedStatement select = connection.prepareStatement(sql)) {
+      select.setString(1, value);
+      try (ResultSet row = select.executeQuery()) {
+        row.next();
+        return row.getString(1);
+      }
+    }
+  }
+
   private <T> T transact(Work<T> work) throws SQLException {
     return transact(Optional.empty(), Connection.TRANSACTION_READ_COMMITTED, work);
   }
@@ -362,6 +380,7 @@ final class Generations {
       boolean autoCommit = connection.getAutoCommit();
       connection.setAutoCommit(true);
       String defaultSchema = connection.getSchema();
+      Optional<String> searchPath = of.isPresent() ? searchPath(connection) : Optional.empty();
       int defaultIsolation = connection.getTransactionIsolation();
       connection.setTransactionIsolation(isolation);
       if (of.isPresent()) {
@@ -375,7 +394,12 @@ final class Generations {
       } finally {
         connection.rollback(); // does nothing after a commit
         connection.setAutoCommit(true);
-        connection.setSchema(defaultSchema);
+        if (of.isPresent()) {
+          connection.setSchema(defaultSchema);
+        }
+        if (searchPath.isPresent()) {
+          select(connection, "SELECT set_config('search_path', ?, false)", searchPath.get());
+        }
         connection.setTransactionIsolation(defaultIsolation);
         connection.setAutoCommit(autoCommit);
       }

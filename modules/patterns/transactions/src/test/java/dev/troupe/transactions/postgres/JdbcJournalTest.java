@@ -262,6 +262,26 @@ class JdbcJournalTest {
   }
 
   @Test
+  void viewRestoresASearchPathOfSeveralSchemas() throws SQLException {
+    var listing = new Listing("paths", Events.tagged("paths"), ConcurrentHashMap.newKeySet());
+    write("paths", "a");
+    try (var pool = pool(false)) {
+      pool.setMaximumPoolSize(1);
+      pool.addDataSourceProperty("currentSchema", "public,information_schema");
+      var view = run((context, node) -> ReadModel.start(context, node, pool, listing));
+      awaitRows(view.value(), 1, "a");
+      kit.stop(view.parent());
+
+      try (var connection = pool.getConnection();
+          var show = connection.createStatement();
+          var path = show.executeQuery("SHOW search_path")) {
+        path.next();
+        assertThat(path.getString(1)).isEqualTo("public,information_schema");
+      }
+    }
+  }
+
+  @Test
   void viewOfOneActorResumesBySequenceNumber() throws SQLException {
     var events = Events.of(PersistenceId.ofUniqueId("single"));
     var listing = new Listing("single", events, ConcurrentHashMap.newKeySet());
