@@ -22,9 +22,10 @@
  * <p><b>Not guaranteed.</b> Anything across keys, or for two concurrent writes of one session to
  * one key. A read fails while every replica that has what the session saw is unavailable. A write
  * waits for such a replica for half of the timeout. It then proceeds if the others can meet its
- * level, and the session's previous write stays as a sibling. That cannot happen if both writes are
- * at {@code QUORUM}, or one is at {@code ALL}. A write that was lost with its only disk is not
- * waited for. A session covers as many recently used keys as fit into 2 KiB.
+ * level, and the session's previous write stays as a sibling, until the session reads the key and
+ * writes it again. That cannot happen if both writes are at {@code QUORUM}, or one is at {@code
+ * ALL}. A write that was lost with its only disk is not waited for. A session covers as many
+ * recently used keys as fit into 2 KiB.
  *
  * <p><b>Protocol.</b> {@code Store.GetAfter} and {@code Store.PutAfter}. The nodes persist nothing
  * about sessions.

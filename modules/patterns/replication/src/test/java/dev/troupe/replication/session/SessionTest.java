@@ -184,6 +184,21 @@ class SessionTest {
   }
 
   @Test
+  void siblingOfAnUnavailableWriteStaysUntilTheSessionHasReadIt() {
+    cluster.sim.network().partition(homes.subList(0, 1), homes.subList(1, 3));
+    put(homes.get(0), "first");
+    put(homes.get(1), "second");
+    cluster.sim.network().healAll();
+    cluster.sim.runFor(Duration.ofSeconds(10));
+
+    put(homes.get(0), "third");
+    assertThat(values(get(homes.get(0)))).containsExactlyInAnyOrder(value("first"), value("third"));
+
+    put(homes.get(0), "fourth");
+    assertThat(values(get(homes.get(0)))).containsExactly(value("fourth"));
+  }
+
+  @Test
   void writeWaitsForASlowReplicaThatHasThePreviousOne() {
     cluster.sim.network().partition(homes.subList(0, 1), homes.subList(1, 3));
     put(homes.get(0), "secret");

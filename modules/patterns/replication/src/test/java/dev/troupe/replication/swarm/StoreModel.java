@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Records the requests and replies of clients, and checks each read against the store's guarantees.
@@ -149,13 +150,21 @@ final class StoreModel {
           throw new AssertionError(
               "a replaced value came back: %s of %s, after %s".formatted(value, value.key, write));
         }
-        if (sessionsHold && write.own.contains(value) && overlap(value, write)) {
+        if (sessionsHold && write.own.contains(value) && isReplacedBy(value, write)) {
           throw new AssertionError(
               "a session's write outlived its next one: %s of %s, after %s"
                   .formatted(value, value.key, write));
         }
       }
     }
+  }
+
+  /** A write replaces only the session's previous one, so each pair in between must overlap. */
+  private static boolean isReplacedBy(Write earlier, Write later) {
+    var chain = new ArrayList<>(later.own);
+    chain.add(later);
+    return IntStream.range(chain.indexOf(earlier), chain.size() - 1)
+        .allMatch(i -> overlap(chain.get(i), chain.get(i + 1)));
   }
 
   /** Otherwise the later write may succeed while the earlier one's replicas are unavailable. */
