@@ -16,7 +16,7 @@ final class Backlog {
 
   /** A queued message. */
   static final class Item {
-    Message message;
+    QueuedMessage message;
 
     /** Where to find the message after a crash; empty if it is part of the outbox's own state. */
     final Optional<Checkpoint> checkpoint;
@@ -29,7 +29,7 @@ final class Backlog {
 
     int attempts;
 
-    Item(Message message, Optional<Checkpoint> checkpoint) {
+    Item(QueuedMessage message, Optional<Checkpoint> checkpoint) {
       this.message = message;
       this.checkpoint = checkpoint;
     }
@@ -46,7 +46,7 @@ final class Backlog {
   private int size;
 
   /** Adds a message that was redriven from the outbox's own state. */
-  void addRedriven(Message message) {
+  void addRedriven(QueuedMessage message) {
     add(new Item(message, Optional.empty()));
   }
 

@@ -50,11 +50,15 @@ final class JournalReader {
   void start(String offset) {
     cursor = Cursor.parse(offset);
     problem = Optional.empty();
-    restart();
+    restart(offset);
   }
 
-  /** Starts a new stream after the last envelope read. */
-  void restart() {
+  /**
+   * Starts a new stream after the last envelope read.
+   *
+   * @param settledTo the stored offset. Events after it may be read but not yet sent
+   */
+  void restart(String settledTo) {
     demand.ifPresent(JournalReader::cancel);
     demand = Optional.empty();
     Object current = new Object();
@@ -62,6 +66,7 @@ final class JournalReader {
     events
         .read(
             materializer,
+            settledTo,
             cursor,
             batch -> {
               var more = new CompletableFuture<Done>();

@@ -1,7 +1,5 @@
 package dev.troupe.transactions.outbox;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.text.Texts;
@@ -12,19 +10,14 @@ import java.time.Instant;
  * each time the message is sent.
  *
  * @param key the persistence id of the event, followed by its lane if it has one, as in {@code
- *     order|17:express}. Messages with the same key are delivered in order
+ *     order|17:express}. Messages with the same key are delivered in order. If an event adapter
+ *     splits the event, each part after the first has a suffix, as in {@code order|17#part-1}, and
+ *     is delivered in order with the messages of the key without it
  * @param sequence the sequence number of the event
  * @param payload in a format that sender and receiver agree on
  * @param at the event's timestamp in the journal
- * @param part 0, unless an event adapter splits the event: its parts are then numbered from 0
  */
-public record Message(
-    String key,
-    long sequence,
-    String payload,
-    Instant at,
-    @JsonInclude(Include.NON_DEFAULT) int part)
-    implements Wire {
+public record Message(String key, long sequence, String payload, Instant at) implements Wire {
 
   /**
    * @throws IllegalArgumentException if key or payload contains an unpaired surrogate
@@ -34,23 +27,12 @@ public record Message(
     Texts.whole("payload", payload);
   }
 
-  /** Creates the message for an event that is not split. */
-  public Message(String key, long sequence, String payload, Instant at) {
-    this(key, sequence, payload, at, 0);
-  }
-
   /**
-   * Returns key and sequence number, which identify the message within one journal. For a part
-   * after the first, the key has a suffix, as in {@code order|17#part-1}. So sequence numbers
-   * ascend for each {@link RequestKey#client}. If the sender's journal is lost or restored from a
-   * backup, new events reuse them; see {@link #uniqueId}.
+   * Returns key and sequence number, which identify the message within one journal. If the sender's
+   * journal is lost or restored from a backup, new events reuse them; see {@link #uniqueId}.
    */
   public RequestKey id() {
-    return id(key, sequence, part);
-  }
-
-  static RequestKey id(String key, long sequence, int part) {
-    return new RequestKey(part == 0 ? key : key + "#part-" + part, sequence);
+    return new RequestKey(key, sequence);
   }
 
   /**
@@ -60,9 +42,5 @@ public record Message(
    */
   public String uniqueId() {
     return id() + "/" + at.toEpochMilli();
-  }
-
-  Message withPayload(String other) {
-    return new Message(key, sequence, other, at, part);
   }
 }

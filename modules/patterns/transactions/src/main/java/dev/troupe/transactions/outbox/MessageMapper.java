@@ -21,7 +21,7 @@ record MessageMapper(
   /** The outcome of mapping one event. */
   sealed interface Result {}
 
-  record Mapped(Message message) implements Result {}
+  record Mapped(QueuedMessage message) implements Result {}
 
   /** The application sends nothing for this event. */
   record Skipped() implements Result {}
@@ -31,10 +31,10 @@ record MessageMapper(
    *
    * @param placeholder the message with an empty payload; it is never sent
    */
-  record Failed(Message placeholder, String reason) implements Result {}
+  record Failed(QueuedMessage placeholder, String reason) implements Result {}
 
   /**
-   * @param part see {@link Message#part}
+   * @param part see {@link QueuedMessage#part}
    */
   Result map(EventEnvelope event, int part) {
     try {
@@ -49,8 +49,8 @@ record MessageMapper(
     }
   }
 
-  private Message message(EventEnvelope event, int part, String text) {
-    return new Message(
+  private QueuedMessage message(EventEnvelope event, int part, String text) {
+    return new QueuedMessage(
         key(event), event.sequenceNr(), text, Instant.ofEpochMilli(event.timestamp()), part);
   }
 
@@ -65,7 +65,7 @@ record MessageMapper(
   }
 
   /** Copies an event that could not be mapped, because the journal may delete the original. */
-  Unmapped store(Message placeholder, EventEnvelope event) {
+  Unmapped store(QueuedMessage placeholder, EventEnvelope event) {
     int serializerId = 0;
     String manifest = "";
     String bytes = "";
@@ -83,7 +83,7 @@ record MessageMapper(
 
   /** Maps a stored copy of an event again. */
   Result retry(Unmapped stored) {
-    Message placeholder = stored.placeholder();
+    QueuedMessage placeholder = stored.placeholder();
     byte[] bytes = Base64.getDecoder().decode(stored.bytes());
     var event = serialization.deserialize(bytes, stored.serializerId(), stored.manifest());
     if (event.isFailure()) {

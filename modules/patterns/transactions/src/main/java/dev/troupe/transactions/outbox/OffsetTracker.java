@@ -72,7 +72,7 @@ final class OffsetTracker {
    * Returns whether a message that was read at this offset was settled before the recovery. One
    * after {@link #recoveredReadTo} never was, whatever its sequence number.
    */
-  boolean isSettled(Message message, Offset offset, OutboxState state) {
+  boolean isSettled(QueuedMessage message, Offset offset, OutboxState state) {
     return recoveredReadTo.filter(to -> Offsets.isBefore(to, offset)).isEmpty()
         && state.isSettled(message);
   }
@@ -81,7 +81,7 @@ final class OffsetTracker {
     return state.settlements() + unsaved.size();
   }
 
-  void acknowledged(Message message) {
+  void acknowledged(QueuedMessage message) {
     unsaved.add(new Sent(message.key(), message.sequence(), message.part()));
   }
 

@@ -207,9 +207,9 @@ public final class Outbox {
 
   private static DeadLetter deadLetter(DeadLetterQueue queue) {
     var failure = queue.failure().orElseThrow();
-    List<Message> messages = queue.messages();
+    List<QueuedMessage> messages = queue.messages();
     return new DeadLetter(
-        messages.getFirst(),
+        messages.getFirst().published(),
         failure.reason(),
         failure.attempts(),
         failure.at(),

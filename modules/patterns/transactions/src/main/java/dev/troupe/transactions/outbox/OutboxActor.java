@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -156,6 +157,9 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
     inFlight = 0;
     state.redriven().forEach(backlog::addRedriven);
     timers.startTimerWithFixedDelay(Tick.RELEASE, Cursor.RELEASE_INTERVAL);
+    if (state.needsUpgrade()) {
+      context.getSelf().tell(Tick.UPGRADE);
+    }
     reader.start(state.offset());
     pump(state);
   }
@@ -168,7 +172,8 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
         backlog.retry(item);
         yield Effect().none().thenRun(this::pump);
       }
-      case Tick.RESTART_READER -> Effect().none().thenRun(now -> reader.restart());
+      case Tick.UPGRADE -> Effect().persist(state.upgrade(node.wall().now())).thenRun(this::pump);
+      case Tick.RESTART_READER -> Effect().none().thenRun(now -> reader.restart(now.offset()));
       case Tick.SAVE_PROGRESS -> {
         Advanced progress = takeProgress();
         yield progress.sent().isEmpty() && progress.offset().equals(state.offset())
@@ -178,9 +183,10 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
       case Tick.RELEASE -> Effect().none().thenRun(now -> releaseIfIdle());
       case GetMetrics(var replyTo) -> Effect().reply(replyTo, metrics(state));
       case ListDeadLetters(var replyTo) -> Effect().reply(replyTo, state.blockedQueues());
-      case Redrive(var key, var replyTo) -> unblock(state, Revived.redriven(key), replyTo);
+      case Redrive(var key, var replyTo) -> unblock(state, key, Revived::redriven, replyTo);
       case Drop(var key, var reason, var replyTo) ->
-          unblock(state, Revived.dropped(key, Texts.cut(reason, MAX_REASON_LENGTH)), replyTo);
+          unblock(
+              state, key, it -> Revived.dropped(it, Texts.cut(reason, MAX_REASON_LENGTH)), replyTo);
       case RedriveAll(var replyTo) -> redriveAll(state, replyTo);
       case ResetOffset(var replyTo) ->
           Effect()
@@ -245,7 +251,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
 
   /** Sends and reads as much as the limits allow. */
   private void pump(OutboxState state) {
-    while (inFlight < settings.maxInFlight()) {
+    while (inFlight < settings.maxInFlight() && !state.needsUpgrade()) {
       Optional<Item> next = backlog.next();
       if (next.isEmpty()) {
         break;
@@ -314,7 +320,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
   // Dead letters
 
   private Effect<Event, OutboxState> deadLetter(Item item, String reason) {
-    Message message = item.message;
+    QueuedMessage message = item.message;
     node.trace().emit("outbox-dead-letter", "outbox", name, "message", message.id(), "why", reason);
     var events = new ArrayList<Event>();
     events.add(new Died(message, reason, item.attempts, node.wall().now()));
@@ -333,10 +339,12 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
   }
 
   private Effect<Event, OutboxState> unblock(
-      OutboxState state, Revived event, ActorRef<Boolean> replyTo) {
-    if (!state.isBlocked(event.key())) {
+      OutboxState state, String key, Function<String, Revived> how, ActorRef<Boolean> replyTo) {
+    Optional<String> blocked = state.blockedKey(key);
+    if (blocked.isEmpty()) {
       return Effect().reply(replyTo, false);
     }
+    Revived event = how.apply(blocked.get());
     return Effect()
         .persist(event)
         .thenRun(

@@ -47,6 +47,7 @@ final class OutboxProtocol {
   record RetryDue(Backlog.Item item) implements Command {}
 
   enum Tick implements Command {
+    UPGRADE,
     RESTART_READER,
     SAVE_PROGRESS,
     /**

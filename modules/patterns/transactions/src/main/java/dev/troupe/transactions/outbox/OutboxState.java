@@ -1,5 +1,7 @@
 package dev.troupe.transactions.outbox;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
@@ -36,15 +38,22 @@ final class OutboxState {
    * @param evictTo the settlements up to this number concern messages up to the offset
    * @param sent the messages acknowledged since the last such event, in order
    * @param readTo no message after this offset is settled; absent before version 3
+   * @param upgradedAt present once, when a state from before version 3 is first recovered
    */
   record Advanced(
       String offset,
       @JsonProperty("unneeded") long evictTo,
       List<Sent> sent,
-      Optional<String> readTo)
+      Optional<String> readTo,
+      @JsonInclude(Include.NON_ABSENT) Optional<Instant> upgradedAt)
       implements Event {
     Advanced {
       readTo = Objects.requireNonNullElse(readTo, Optional.empty());
+      upgradedAt = Objects.requireNonNullElse(upgradedAt, Optional.empty());
+    }
+
+    Advanced(String offset, long evictTo, List<Sent> sent, Optional<String> readTo) {
+      this(offset, evictTo, sent, readTo, Optional.empty());
     }
   }
 
@@ -52,11 +61,11 @@ final class OutboxState {
   record Sent(String key, long sequence, int part) {}
 
   /** The message was dead-lettered, and blocks its key. */
-  record Died(Message message, @JsonProperty("why") String reason, int attempts, Instant at)
+  record Died(QueuedMessage message, @JsonProperty("why") String reason, int attempts, Instant at)
       implements Event {}
 
   /** These messages were queued behind the dead letters of their keys. */
-  record Followed(List<Message> messages) implements Event {}
+  record Followed(List<QueuedMessage> messages) implements Event {}
 
   /**
    * A queued message has no payload, because the payload function failed. Holds the serialized
@@ -65,7 +74,7 @@ final class OutboxState {
    * @param bytes in Base64
    */
   record Unmapped(
-      Message placeholder,
+      QueuedMessage placeholder,
       String persistenceId,
       String offset,
       int serializerId,
@@ -111,9 +120,11 @@ final class OutboxState {
       List<Settlement> settled,
       @JsonProperty("lanes") SortedMap<String, DeadLetterQueue> queues,
       List<Unmapped> unmapped,
-      Optional<String> readTo)
+      Optional<String> readTo,
+      @JsonInclude(Include.NON_ABSENT) Optional<Instant> upgradedAt)
       implements Wire {
     Snapshot {
+      upgradedAt = Objects.requireNonNullElse(upgradedAt, Optional.empty());
       unmapped = Objects.requireNonNullElse(unmapped, List.of());
       readTo = Objects.requireNonNullElse(readTo, Optional.empty());
     }
@@ -122,7 +133,7 @@ final class OutboxState {
   /**
    * Records that the messages of a key are settled up to a sequence number.
    *
-   * @param key as in {@link Message#id}, so each part of split events has its own
+   * @param key as in {@link QueuedMessage#id}, so each part of split events has its own
    */
   record Settlement(String key, long sequence, long number) {}
 
@@ -131,7 +142,8 @@ final class OutboxState {
    *
    * @param failure of the first message; empty while the queue is being redriven
    */
-  record DeadLetterQueue(List<Message> messages, @JsonProperty("death") Optional<Failure> failure) {
+  record DeadLetterQueue(
+      List<QueuedMessage> messages, @JsonProperty("death") Optional<Failure> failure) {
     DeadLetterQueue copy() {
       return new DeadLetterQueue(new ArrayList<>(messages), failure);
     }
@@ -142,6 +154,7 @@ final class OutboxState {
 
   private String offset = "";
   private Optional<String> readTo = Optional.of("");
+  private Optional<Instant> upgradedAt = Optional.empty();
   private long settlements;
   private long sent;
   private final SequencedMap<String, Settlement> settled = new LinkedHashMap<>();
@@ -154,15 +167,16 @@ final class OutboxState {
         progress.sent().forEach(this::acknowledge);
         offset = progress.offset();
         readTo = progress.readTo();
+        upgradedAt = upgradedAt.or(progress::upgradedAt);
         while (!settled.isEmpty()
             && settled.firstEntry().getValue().number() <= progress.evictTo()) {
           settled.pollFirstEntry();
         }
       }
-      case Died(Message message, String reason, int attempts, Instant at) -> {
+      case Died(QueuedMessage message, String reason, int attempts, Instant at) -> {
         DeadLetterQueue redriven = queues.get(message.key());
         // A redriven message that fails again is already the head of its queue, and settled.
-        List<Message> messages = redriven == null ? new ArrayList<>() : redriven.messages();
+        List<QueuedMessage> messages = redriven == null ? new ArrayList<>() : redriven.messages();
         if (redriven == null) {
           messages.add(message);
           settle(message.id());
@@ -170,7 +184,7 @@ final class OutboxState {
         var failure = new Failure(reason, attempts, at);
         queues.put(message.key(), new DeadLetterQueue(messages, Optional.of(failure)));
       }
-      case Followed(List<Message> messages) ->
+      case Followed(List<QueuedMessage> messages) ->
           messages.forEach(
               message -> {
                 queues.get(message.key()).messages().add(message);
@@ -190,7 +204,7 @@ final class OutboxState {
 
   private void acknowledge(Sent message) {
     sent++;
-    RequestKey id = Message.id(message.key(), message.sequence(), message.part());
+    RequestKey id = QueuedMessage.id(message.key(), message.sequence(), message.part());
     DeadLetterQueue redriven = queues.get(message.key());
     if (redriven != null && redriven.messages().getFirst().id().equals(id)) {
       // It was settled when it joined the queue, but OffsetTracker numbers every acknowledgement.
@@ -204,7 +218,7 @@ final class OutboxState {
 
   /** After a reset of the offset, a queue can contain a message twice. */
   private void removeHead(String key) {
-    List<Message> messages = queues.get(key).messages();
+    List<QueuedMessage> messages = queues.get(key).messages();
     RequestKey id = messages.removeFirst().id();
     if (unmapped.containsKey(id) && messages.stream().noneMatch(it -> it.id().equals(id))) {
       unmapped.remove(id);
@@ -212,7 +226,7 @@ final class OutboxState {
   }
 
   private void unblock(String key) {
-    List<Message> messages = queues.remove(key).messages();
+    List<QueuedMessage> messages = queues.remove(key).messages();
     if (!messages.isEmpty()) {
       queues.put(key, new DeadLetterQueue(messages, Optional.empty()));
     }
@@ -231,6 +245,21 @@ final class OutboxState {
     return readTo;
   }
 
+  /** Returns whether this state is from before version 3, and {@link #upgrade} is still due. */
+  boolean needsUpgrade() {
+    return readTo.isEmpty() && upgradedAt.isEmpty();
+  }
+
+  /** Returns the event that records the time of the upgrade, and changes nothing else. */
+  Advanced upgrade(Instant now) {
+    return new Advanced(offset, 0, List.of(), readTo, Optional.of(now));
+  }
+
+  /** Returns whether the first release may have sent this message. */
+  boolean predatesUpgrade(QueuedMessage message) {
+    return upgradedAt.filter(message.at()::isBefore).isPresent();
+  }
+
   /** Returns the number of the last settlement. */
   long settlements() {
     return settlements;
@@ -241,7 +270,7 @@ final class OutboxState {
     return sent;
   }
 
-  boolean isSettled(Message message) {
+  boolean isSettled(QueuedMessage message) {
     Settlement last = settled.get(message.id().client());
     return last != null && message.sequence() <= last.sequence();
   }
@@ -249,6 +278,15 @@ final class OutboxState {
   /** Returns whether the key has a dead letter. */
   boolean isBlocked(String key) {
     return queues.containsKey(key) && queues.get(key).failure().isPresent();
+  }
+
+  /** Returns the blocked key, given itself or the key under which its dead letter is published. */
+  Optional<String> blockedKey(String key) {
+    return isBlocked(key)
+        ? Optional.of(key)
+        : blockedKeys().stream()
+            .filter(it -> queues.get(it).messages().getFirst().id().client().equals(key))
+            .findFirst();
   }
 
   /** Returns the keys that have a dead letter, sorted. */
@@ -270,12 +308,12 @@ final class OutboxState {
   }
 
   /** Returns the dead-letter queue of a key. */
-  List<Message> messages(String key) {
+  List<QueuedMessage> messages(String key) {
     return queues.containsKey(key) ? List.copyOf(queues.get(key).messages()) : List.of();
   }
 
   /** Returns the messages that were redriven and are not acknowledged yet. */
-  List<Message> redriven() {
+  List<QueuedMessage> redriven() {
     return queues.values().stream()
         .filter(queue -> queue.failure().isEmpty())
         .flatMap(queue -> queue.messages().stream())
@@ -283,7 +321,7 @@ final class OutboxState {
   }
 
   /** Returns the stored event of a message that has no payload. */
-  Optional<Unmapped> unmapped(Message message) {
+  Optional<Unmapped> unmapped(QueuedMessage message) {
     return Optional.ofNullable(unmapped.get(message.id()));
   }
 
@@ -299,7 +337,8 @@ final class OutboxState {
           List.copyOf(state.settled.values()),
           copy(state.queues),
           List.copyOf(state.unmapped.values()),
-          state.readTo);
+          state.readTo,
+          state.upgradedAt);
     }
 
     @Override
@@ -308,6 +347,7 @@ final class OutboxState {
       var state = new OutboxState();
       state.offset = snapshot.offset();
       state.readTo = snapshot.readTo();
+      state.upgradedAt = snapshot.upgradedAt();
       state.settlements = snapshot.settlements();
       state.sent = snapshot.sent();
       snapshot.settled().forEach(it -> state.settled.put(it.key(), it));

@@ -79,7 +79,12 @@ final class Sender {
       case Mapped(var message) -> {
         item.message = item.message.withPayload(message.payload());
         item.unmapped = Optional.empty();
-        yield send(item.message, item.attempts >= settings.maxAttempts(), backoff);
+        Sink target =
+            sink instanceof UpgradeAwareSink aware && state.predatesUpgrade(item.message)
+                ? aware.former()
+                : sink;
+        yield send(
+            target, item.message.published(), item.attempts >= settings.maxAttempts(), backoff);
       }
       // The payload function failed earlier and now skips the event, which counts as sent.
       case Skipped() -> CompletableFuture.completedStage(new Acknowledged());
@@ -91,11 +96,12 @@ final class Sender {
     };
   }
 
-  private CompletionStage<Outcome> send(Message message, boolean isLast, Duration backoff) {
+  private CompletionStage<Outcome> send(
+      Sink target, Message message, boolean isLast, Duration backoff) {
     return limiter
         .call(
             Deadline.in(node.monotonic(), settings.timeout()),
-            deadline -> sink.send(message, deadline))
+            deadline -> target.send(message, deadline))
         .handle(
             (receipt, failure) ->
                 switch (receipt) {

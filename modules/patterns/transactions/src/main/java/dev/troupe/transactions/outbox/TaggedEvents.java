@@ -58,16 +58,18 @@ final class TaggedEvents {
   /**
    * Streams events, including future ones.
    *
+   * @param settledTo the stored offset; the journal retains the events after it
    * @param cursor reading starts after it
    * @param handler receives one batch at a time, in order
    * @return completes only when the stream has failed
    */
   CompletionStage<Done> read(
       Materializer materializer,
+      String settledTo,
       Cursor cursor,
       Function<List<EventEnvelope>, CompletionStage<Done>> handler) {
     // Releasing also registers the outbox as a consumer, so that the journal retains later events.
-    return release(Offsets.text(cursor.resumeAfter()))
+    return release(settledTo)
         .thenCompose(
             released ->
                 journal

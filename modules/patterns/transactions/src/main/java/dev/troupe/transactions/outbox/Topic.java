@@ -158,10 +158,9 @@ public final class Topic {
         Message message = delivery.message();
         Position position =
             pending.getOrDefault(
-                message.id().client(),
-                positions.getOrDefault(message.id().client(), Position.START));
+                message.key(), positions.getOrDefault(message.key(), Position.START));
         if (position.isBefore(message)) {
-          pending.put(message.id().client(), position.after(message));
+          pending.put(message.key(), position.after(message));
           messages.add(message);
         }
       }
@@ -171,8 +170,8 @@ public final class Topic {
     @Override
     protected EventHandler<SortedMap<String, Position>, Message> applyEvent() {
       return (positions, message) -> {
-        Position before = positions.getOrDefault(message.id().client(), Position.START);
-        positions.put(message.id().client(), before.after(message));
+        Position before = positions.getOrDefault(message.key(), Position.START);
+        positions.put(message.key(), before.after(message));
         return positions;
       };
     }

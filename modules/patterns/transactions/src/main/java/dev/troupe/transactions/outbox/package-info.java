@@ -9,8 +9,7 @@
  * <p><b>Guarantees.</b> The message for every tagged event is delivered at least once, whatever
  * crashes. Messages with the same key, by default the persistence id, are delivered in order. A
  * receiver that deduplicates by {@link dev.troupe.transactions.outbox.Message#id()} applies each
- * exactly once, and needs only the last sequence number for each {@code id().client()}: the
- * message's key, with a suffix for the later parts of a split event.
+ * exactly once, and needs only the last sequence number per key.
  *
  * <p><b>How it works.</b> The application tags the events to publish. The outbox reads them from
  * the journal, sends different keys in parallel, and persists its offset after the

@@ -62,6 +62,9 @@ final class Books implements AutoCloseable {
   /** Decorates or replaces the sink that delivers to the topic. */
   UnaryOperator<Sink> sink = world -> world;
 
+  /** From the next start on, this is the outbox's sink, without any wrapper. */
+  Optional<Sink> directSink = Optional.empty();
+
   Books(long seed, String config, Consumer<TraceEvent> onEvent) {
     sim =
         Simulation.seeded(seed)
@@ -91,10 +94,11 @@ final class Books implements AutoCloseable {
                   "shop",
                   "entries",
                   event -> payload(((Entry) event.event()).number()),
-                  traced(
-                      node,
-                      Sink.actors(
-                          context.getSystem(), message -> world.find(new NodeId("world")))));
+                  directSink.orElse(
+                      traced(
+                          node,
+                          Sink.actors(
+                              context.getSystem(), message -> world.find(new NodeId("world"))))));
           var books = new TreeMap<String, ActorRef<Integer>>();
           NAMES.forEach(name -> books.put(name, context.spawn(book(name), name)));
           books.put(UNTAGGED, context.spawn(book(UNTAGGED), UNTAGGED));
@@ -186,7 +190,7 @@ final class Books implements AutoCloseable {
     }
   }
 
-  /** Returns the topic's payloads by key, in order; empty while the topic cannot be read. */
+  /** Returns the topic's payloads by book, in order; empty while the topic cannot be read. */
   SortedMap<String, List<String>> delivered() {
     var delivered = new TreeMap<String, List<String>>();
     var done = new ArrayList<Boolean>();
@@ -201,7 +205,8 @@ final class Books implements AutoCloseable {
                         event -> {
                           var message = (Message) event.event();
                           delivered
-                              .computeIfAbsent(message.key(), key -> new ArrayList<>())
+                              .computeIfAbsent(
+                                  message.key().split("#")[0], key -> new ArrayList<>())
                               .add(message.payload());
                         },
                         system)

@@ -24,11 +24,18 @@ class OutboxFormTest {
 
   @Test
   void readsVersion3() {
+    Instant at = Instant.parse("2026-12-24T10:00:00.123Z");
+    var sent = List.of(new Sent("order|17", 3, 1));
+    var readTo = Optional.of("15");
     List<Object> expected =
         List.of(
-            new Message("order|17", 3, "{}", Instant.parse("2026-12-24T10:00:00.123Z"), 1),
-            new Advanced("12", 7, List.of(new Sent("order|17", 3, 1)), Optional.of("15")),
-            new Snapshot("12", 9, 8, List.of(), new TreeMap<>(), List.of(), Optional.of("15")));
+            new Followed(List.of(new QueuedMessage("order|17", 3, "{}", at, 1))),
+            new Advanced("12", 7, sent, readTo),
+            new Snapshot(
+                "12", 9, 8, List.of(), new TreeMap<>(), List.of(), readTo, Optional.empty()),
+            new Advanced("12", 7, sent, readTo, Optional.of(at)),
+            new Snapshot(
+                "12", 9, 8, List.of(), new TreeMap<>(), List.of(), readTo, Optional.of(at)));
     assertThat(StoredForms.read(getClass(), "version-3.txt", expected)).isEqualTo(expected);
   }
 
@@ -37,13 +44,20 @@ class OutboxFormTest {
     Instant at = Instant.parse("2026-12-24T10:00:00.123Z");
     var unmapped =
         new OutboxState.Unmapped(
-            new Message("order|17:a", 3, "", at), "order|17", "12", 33, "Paid", "oA==");
+            new QueuedMessage("order|17:a", 3, "", at, 0), "order|17", "12", 33, "Paid", "oA==");
     List<Object> expected =
         List.of(
             unmapped,
             new OutboxState.AllRedriven(),
             new Snapshot(
-                "12", 9, 8, List.of(), new TreeMap<>(), List.of(unmapped), Optional.empty()),
+                "12",
+                9,
+                8,
+                List.of(),
+                new TreeMap<>(),
+                List.of(unmapped),
+                Optional.empty(),
+                Optional.empty()),
             new Topic.Last(
                 new TreeMap<>(Map.of("order|17", 3L)), new TreeMap<>(Map.of("order|17", at))));
     assertThat(StoredForms.read(getClass(), "version-2.txt", expected)).isEqualTo(expected);
@@ -52,10 +66,10 @@ class OutboxFormTest {
   @Test
   void readsVersion1() {
     Instant at = Instant.parse("2026-12-24T10:00:00.123Z");
-    var message = new Message("order|17", 3, "{}", at);
+    var message = new QueuedMessage("order|17", 3, "{}", at, 0);
     List<Object> expected =
         List.of(
-            message,
+            new Message("order|17", 3, "{}", at),
             new Advanced("12", 7, List.of(new Sent("order|17", 2, 0)), Optional.empty()),
             new Died(message, "refused", 2, at),
             new Followed(List.of(message)),
@@ -73,6 +87,7 @@ class OutboxFormTest {
                         "order|18",
                         new DeadLetterQueue(List.of(message), Optional.empty()))),
                 List.of(),
+                Optional.empty(),
                 Optional.empty()),
             new Topic.Last(new TreeMap<>(Map.of("order|17", 3L)), new TreeMap<>()));
     assertThat(StoredForms.read(getClass(), "version-1.txt", expected)).isEqualTo(expected);

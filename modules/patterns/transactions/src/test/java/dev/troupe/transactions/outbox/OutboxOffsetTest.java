@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.persistence.journal.EventSeq;
 import org.apache.pekko.persistence.journal.ReadEventAdapter;
@@ -20,6 +22,7 @@ import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Where an outbox resumes after a restart. */
@@ -119,19 +122,107 @@ class OutboxOffsetTest {
     }
   }
 
+  private static void storeOffsetOfFirstRelease(Books books, String offset) {
+    var event = new Advanced(offset, 0, List.of(), Optional.empty());
+    books
+        .sim
+        .runFor(Duration.ofSeconds(1))
+        .node("shop")
+        .call(
+            "forge",
+            system -> system.systemActorOf(new Forger(), "forger", Props.empty()).tell(event));
+  }
+
+  @Test
+  void onlyEventsFromBeforeAnUpgradeAreSentInTheFormerWayAcrossRestarts() {
+    try (var books = new Books(5, "", event -> {})) {
+      var sent = new TreeSet<String>();
+      Function<String, Sink> unresponsive =
+          way ->
+              (message, deadline) -> {
+                sent.add(message.key() + " " + way);
+                return new CompletableFuture<>();
+              };
+      books.sink = topic -> (message, deadline) -> new CompletableFuture<>();
+      books.fill("ada", 1);
+      storeOffsetOfFirstRelease(books, "");
+      books.directSink =
+          Optional.of(
+              new UpgradeAwareSink(unresponsive.apply("current"), unresponsive.apply("former")));
+      restart(books);
+      books.fill("bob", 1);
+      restart(books);
+
+      assertThat(sent).containsExactly("book|ada former", "book|bob current");
+    }
+  }
+
+  @Test
+  void deadLetterOfALaterPartBlocksItsBookAndIsRedrivenByItsOwnKey() {
+    try (var books = new Books(6, SPLIT, event -> {})) {
+      books.sink =
+          topic ->
+              (message, deadline) ->
+                  message.payload().equals("1")
+                      ? CompletableFuture.completedStage(new Refused("no"))
+                      : topic.send(message, deadline);
+      books.fill("ada", 2);
+      restart(books);
+      assertThat(books.delivered().get("book|ada")).containsExactly("-1");
+      Message dead = books.await(() -> books.outbox.deadLetters()).getFirst().message();
+      assertThat(dead.key()).isEqualTo("book|ada#part-1");
+
+      books.sink = topic -> topic;
+      assertThat(books.await(() -> books.outbox.retry(dead.key()))).isTrue();
+      books.sim.runFor(Duration.ofSeconds(2));
+
+      assertThat(books.delivered().get("book|ada")).containsExactly("-1", "1", "-2", "2");
+    }
+  }
+
+  /** Fails the first time that it reads entry 12. */
+  public static final class FailsOnce implements ReadEventAdapter {
+    private boolean hasFailed;
+
+    @Override
+    public EventSeq fromJournal(Object event, String manifest) {
+      if (((Entry) event).number() == 12 && !hasFailed) {
+        hasFailed = true;
+        throw new IllegalStateException("a transient failure");
+      }
+      return EventSeq.single(event);
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void readFailureDoesNotLetTheJournalDiscardUnsentEvents() {
+    String config =
+        SPLIT.replace(Splitter.class.getName(), FailsOnce.class.getName())
+            + "troupe.journal { segment-size = 4KiB, checkpoint-interval = 4KiB }";
+    try (var books = new Books(7, config, event -> {})) {
+      books.sink = topic -> (message, deadline) -> new CompletableFuture<>();
+      for (int entries : List.of(11, 12, 100)) {
+        books.fill("ada", entries);
+        books.sim.runFor(Duration.ofSeconds(3));
+      }
+      books.fill(Books.UNTAGGED, 200);
+      books.sim.runFor(Duration.ofSeconds(3));
+      assertThat(books.sim.timesReached("outbox-reads-nothing")).isPositive();
+      books.sim.node("shop").kill();
+      books.sink = topic -> topic;
+      books.sim.node("shop").restart();
+
+      books.check(new TreeMap<>(Map.of("ada", 100)));
+    }
+  }
+
   @Test
   void resetReplacesAnOffsetThatTheJournalRejects() {
     try (var books = new Books(3, "", event -> {})) {
       books.fill("ada", 2);
       books.check(new TreeMap<>(Map.of("ada", 2)));
-      var foreign = new Advanced("123456789", 0, List.of(), Optional.empty());
-      books
-          .sim
-          .runFor(Duration.ofSeconds(1))
-          .node("shop")
-          .call(
-              "forge",
-              system -> system.systemActorOf(new Forger(), "forger", Props.empty()).tell(foreign));
+      storeOffsetOfFirstRelease(books, "123456789");
       restart(books);
       books.fill("ada", 3);
       books.sim.runFor(Duration.ofSeconds(2));

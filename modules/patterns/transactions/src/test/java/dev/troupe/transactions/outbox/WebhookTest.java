@@ -120,12 +120,27 @@ class WebhookTest {
   void eventsOfALostJournalAndPartsOfASplitEventHaveDifferentKeys() {
     REQUESTS.clear();
     send(new Message("order|17", 3, "", Instant.ofEpochMilli(1_234)), 200).join();
-    send(new Message("order|17", 3, "", Instant.ofEpochMilli(1_234), 1), 200).join();
+    send(new QueuedMessage("order|17", 3, "", Instant.ofEpochMilli(1_234), 1).published(), 200)
+        .join();
     send(new Message("order|17", 3, "", Instant.ofEpochMilli(5_678)), 200).join();
 
     assertThat(REQUESTS)
         .extracting(request -> request.split("\"")[1])
         .containsExactly("order|17/3/1234", "order|17#part-1/3/1234", "order|17/3/5678");
+  }
+
+  @Test
+  void messageFromBeforeTheUpgradeHasTheKeyOfTheFirstRelease() {
+    REQUESTS.clear();
+    var uri = URI.create("http://127.0.0.1:%d/200".formatted(server.getAddress().getPort()));
+    var webhook = Sink.webhook(kit.system(), CLIENT, HttpRequest.newBuilder(uri).build());
+    ((UpgradeAwareSink) webhook)
+        .former()
+        .send(MESSAGE, Deadline.in(kit.system(), Duration.ofSeconds(10)))
+        .toCompletableFuture()
+        .join();
+
+    assertThat(REQUESTS).singleElement().asString().startsWith("POST \"order|17/3\"");
   }
 
   @Test
