@@ -16,7 +16,7 @@ import dev.troupe.cli.run.RunCommand;
 import dev.troupe.cli.saga.SagaCommand;
 import dev.troupe.cli.store.StoreCommand;
 import dev.troupe.cli.support.CommandGroup;
-import dev.troupe.cli.support.Home;
+import dev.troupe.cli.support.Installation;
 import dev.troupe.cli.support.Memory;
 import dev.troupe.cli.up.UpCommand;
 import dev.troupe.core.settings.SettingsException;
@@ -167,7 +167,8 @@ public final class Troupe extends CommandGroup {
 
   /** Returns the command as the user types it: {@code scripts/troupe saga list}. */
   private static String called(CommandLine command) {
-    return Home.command() + command.getCommandSpec().qualifiedName().substring(NAME.length());
+    return Installation.command()
+        + command.getCommandSpec().qualifiedName().substring(NAME.length());
   }
 
   /** Reports an error that the user can fix in one sentence. Anything else is an internal error. */

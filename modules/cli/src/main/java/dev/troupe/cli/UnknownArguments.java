@@ -1,6 +1,6 @@
 package dev.troupe.cli;
 
-import dev.troupe.harness.script.Nearest;
+import dev.troupe.harness.script.SpellingSuggestion;
 import java.util.Arrays;
 import java.util.List;
 import picocli.CommandLine;
@@ -27,7 +27,7 @@ final class UnknownArguments {
         .formatted(
             what,
             word,
-            Nearest.to(word, known).map("; did you mean '%s'?"::formatted).orElse(""),
+            SpellingSuggestion.to(word, known).map("; did you mean '%s'?"::formatted).orElse(""),
             String.join(", ", known));
   }
 

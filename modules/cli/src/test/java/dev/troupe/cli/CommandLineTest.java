@@ -2,7 +2,7 @@ package dev.troupe.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.cli.support.Home;
+import dev.troupe.cli.support.Installation;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -44,7 +44,7 @@ class CommandLineTest {
   @BeforeEach
   void projectWithOneScenario() throws IOException {
     System.setProperty("troupe.home", home.toString());
-    Files.createDirectories(Home.scenarios());
+    Files.createDirectories(Installation.scenarios());
     scenario("zombie-leader", GOOD);
   }
 
@@ -63,7 +63,7 @@ class CommandLineTest {
     assertThat(err.toString().lines())
         .containsExactly(
             "troupe: there is no scenario 'zombie-ledger' in "
-                + Home.scenarios()
+                + Installation.scenarios()
                 + "; did you mean 'zombie-leader'?; there are: zombie-leader");
     assertThat(out.toString()).isEmpty();
   }
@@ -268,7 +268,7 @@ class CommandLineTest {
             Run one:   scripts/troupe run NAME
             They are in %s
             """
-                .formatted(Home.scenarios()));
+                .formatted(Installation.scenarios()));
   }
 
   @Test
@@ -331,6 +331,6 @@ class CommandLineTest {
   }
 
   private static Path scenario(String name, String text) throws IOException {
-    return Files.writeString(Home.scenarios().resolve(name + ".conf"), text);
+    return Files.writeString(Installation.scenarios().resolve(name + ".conf"), text);
   }
 }

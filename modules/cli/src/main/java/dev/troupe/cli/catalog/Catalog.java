@@ -1,6 +1,6 @@
 package dev.troupe.cli.catalog;
 
-import dev.troupe.cli.support.Home;
+import dev.troupe.cli.support.Installation;
 import dev.troupe.reports.live.Pattern;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -76,7 +76,7 @@ public final class Catalog {
                     row.failure(),
                     row.remedy(),
                     row.question(),
-                    Home.command() + " run " + row.scenario()))
+                    Installation.command() + " run " + row.scenario()))
         .toList();
   }
 }

@@ -1,6 +1,6 @@
 package dev.troupe.cli.catalog;
 
-import dev.troupe.cli.support.Home;
+import dev.troupe.cli.support.Installation;
 import dev.troupe.cli.support.TextFormat;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.ScriptException;
@@ -25,16 +25,16 @@ public final class ListCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
     int code = ExitCode.OK;
-    for (String name : Scripts.names(Home.scenarios())) {
+    for (String name : Scripts.names(Installation.scenarios())) {
       try {
-        show(out, name, Scripts.named(name, Home.scenarios()));
+        show(out, name, Scripts.named(name, Installation.scenarios()));
       } catch (ScriptException bad) {
         bad.problems().forEach(problem -> err.println("troupe: " + problem));
         code = ExitCode.USAGE;
       }
     }
-    out.println("Run one:   " + Home.command() + " run NAME");
-    out.println("They are in " + Home.scenarios().toAbsolutePath().normalize());
+    out.println("Run one:   " + Installation.command() + " run NAME");
+    out.println("They are in " + Installation.scenarios().toAbsolutePath().normalize());
     out.flush();
     return code;
   }

@@ -12,7 +12,7 @@ import dev.troupe.cli.support.Memory;
 import dev.troupe.cli.support.OutputPaths;
 import dev.troupe.cli.support.SizeConverter;
 import dev.troupe.cli.support.TextFormat;
-import dev.troupe.harness.script.Nearest;
+import dev.troupe.harness.script.SpellingSuggestion;
 import dev.troupe.reports.html.CounterexamplePage;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -217,7 +217,7 @@ public final class CheckCommand implements Callable<Integer> {
             : "there is no model '%s'%s; there are:"
                 .formatted(
                     model,
-                    Nearest.to(model, Models.names())
+                    SpellingSuggestion.to(model, Models.names())
                         .map("; did you mean '%s'?"::formatted)
                         .orElse(""));
     return new ParameterException(

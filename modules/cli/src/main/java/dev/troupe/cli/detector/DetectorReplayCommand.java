@@ -2,7 +2,7 @@ package dev.troupe.cli.detector;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.cli.support.DurationConverter;
-import dev.troupe.cli.support.Home;
+import dev.troupe.cli.support.Installation;
 import dev.troupe.cli.support.OutputPaths;
 import dev.troupe.cli.support.TextFormat;
 import dev.troupe.membership.phi.PhiSettings;
@@ -80,7 +80,7 @@ final class DetectorReplayCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    Path page = html == null ? Home.newRun("detector").resolve("detector.html") : html;
+    Path page = html == null ? Installation.newRun("detector").resolve("detector.html") : html;
     OutputPaths.file(spec, "--html", page);
     List<Long> arrivals;
     try {

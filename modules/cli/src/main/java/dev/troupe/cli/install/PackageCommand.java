@@ -1,6 +1,6 @@
 package dev.troupe.cli.install;
 
-import dev.troupe.cli.support.Home;
+import dev.troupe.cli.support.Installation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,12 +23,12 @@ public final class PackageCommand implements Runnable {
 
   @Override
   public void run() {
-    Path target = Home.folder().resolve("modules/cli/target").toAbsolutePath().normalize();
+    Path target = Installation.folder().resolve("modules/cli/target").toAbsolutePath().normalize();
     if (!Files.isDirectory(target)) {
       throw new ParameterException(
           spec.commandLine(),
           "an archive is built from the project's sources, which %s does not contain: copy this folder instead"
-              .formatted(Home.folder()));
+              .formatted(Installation.folder()));
     }
     try (Stream<Path> files = Files.list(target)) {
       files

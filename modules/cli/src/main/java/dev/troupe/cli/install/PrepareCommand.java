@@ -1,6 +1,6 @@
 package dev.troupe.cli.install;
 
-import dev.troupe.cli.support.Home;
+import dev.troupe.cli.support.Installation;
 import dev.troupe.cli.support.Progress;
 import dev.troupe.harness.cluster.ClusterWorld;
 import dev.troupe.scenarios.invoicing.Invoicing;
@@ -25,7 +25,9 @@ public final class PrepareCommand implements Runnable {
 
   @Override
   public void run() {
-    var cluster = Clusters.spec(Home.newRun("prepare"), JOB, 1).withArchiveCache(Home.archives());
+    var cluster =
+        Clusters.spec(Installation.newRun("prepare"), JOB, 1)
+            .withArchiveCache(Installation.archives());
     var progress = new Progress(spec.commandLine().getErr());
     ClusterWorld.prepare(cluster, progress, new SplittableRandom());
   }

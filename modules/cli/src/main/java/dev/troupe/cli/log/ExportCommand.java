@@ -1,6 +1,6 @@
 package dev.troupe.cli.log;
 
-import dev.troupe.cli.support.Home;
+import dev.troupe.cli.support.Installation;
 import dev.troupe.cli.support.OutputPaths;
 import dev.troupe.journal.tools.EventLine;
 import dev.troupe.journal.tools.JournalView;
@@ -57,7 +57,7 @@ final class ExportCommand implements Callable<Integer> {
       err.println(
           "troupe: nothing was exported, because %d persistence ids have corrupt events"
               .formatted(damaged.size()));
-      err.println("See: %s log verify %s".formatted(Home.command(), folder.path()));
+      err.println("See: %s log verify %s".formatted(Installation.command(), folder.path()));
       return 1;
     }
     if (file == null) {

@@ -66,7 +66,7 @@ final class ImportCommand implements Callable<Integer> {
         : List.of(JournalImport.UNFINISHED).containsAll(List.of(names));
   }
 
-  private ParameterException refused(String why) {
-    return new ParameterException(spec.commandLine(), why);
+  private ParameterException refused(String reason) {
+    return new ParameterException(spec.commandLine(), reason);
   }
 }

@@ -1,7 +1,7 @@
 package dev.troupe.cli.log;
 
 import dev.troupe.cli.support.CommandGroup;
-import dev.troupe.cli.support.Home;
+import dev.troupe.cli.support.Installation;
 import dev.troupe.cli.support.TextFormat;
 import dev.troupe.journal.tools.JournalView;
 import dev.troupe.log.segment.Damage;
@@ -58,7 +58,9 @@ public final class LogCommand extends CommandGroup {
                     : "The log can be opened, which truncates the torn write.");
             return 0;
           }
-          say("To see the possible repairs, run: %s log repair %s", Home.command(), folder.path());
+          say(
+              "To see the possible repairs, run: %s log repair %s",
+              Installation.command(), folder.path());
           return 1;
         });
   }

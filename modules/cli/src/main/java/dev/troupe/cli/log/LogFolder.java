@@ -138,7 +138,7 @@ record LogFolder(Path path, FileStorage storage, boolean isJournal) {
     }
   }
 
-  private static ParameterException refused(CommandSpec spec, Path folder, String why) {
-    return new ParameterException(spec.commandLine(), folder + ": " + why);
+  private static ParameterException refused(CommandSpec spec, Path folder, String reason) {
+    return new ParameterException(spec.commandLine(), folder + ": " + reason);
   }
 }

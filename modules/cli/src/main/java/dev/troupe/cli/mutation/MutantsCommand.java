@@ -1,8 +1,8 @@
 package dev.troupe.cli.mutation;
 
-import dev.troupe.cli.support.Home;
+import dev.troupe.cli.support.Installation;
 import dev.troupe.cli.support.OutputPaths;
-import dev.troupe.harness.script.Nearest;
+import dev.troupe.harness.script.SpellingSuggestion;
 import dev.troupe.mutants.Mutant;
 import dev.troupe.mutants.MutantCatalog;
 import dev.troupe.mutants.MutantRunner;
@@ -65,7 +65,7 @@ public final class MutantsCommand implements Callable<Integer> {
       OutputPaths.file(spec, "--json", json);
     }
     out = spec.commandLine().getOut();
-    List<Mutant> mutants = chosen(MutantCatalog.of(Home.folder()));
+    List<Mutant> mutants = chosen(MutantCatalog.of(Installation.folder()));
     int code = list ? listed(mutants) : runAndReport(mutants);
     out.flush();
     return code;
@@ -97,7 +97,7 @@ public final class MutantsCommand implements Callable<Integer> {
     return "there is no pattern or mutant '%s'%s; there are: %s"
         .formatted(
             name,
-            Nearest.to(name, known).map("; did you mean '%s'?"::formatted).orElse(""),
+            SpellingSuggestion.to(name, known).map("; did you mean '%s'?"::formatted).orElse(""),
             String.join(", ", known));
   }
 
@@ -112,10 +112,10 @@ public final class MutantsCommand implements Callable<Integer> {
   }
 
   private int runAndReport(List<Mutant> mutants) {
-    Path folder = Home.newRun("mutants");
+    Path folder = Installation.newRun("mutants");
     out.print(Table.head());
     long begin = System.nanoTime();
-    List<Result> results = runAll(mutants, new MutantRunner(Home.folder(), folder));
+    List<Result> results = runAll(mutants, new MutantRunner(Installation.folder(), folder));
     Duration took = Duration.ofNanos(System.nanoTime() - begin);
     Path markdown = folder.resolve("mutants.md");
     Table.writeMarkdown(results, markdown);

@@ -2,7 +2,7 @@ package dev.troupe.cli.run;
 
 import dev.troupe.cli.catalog.Catalog;
 import dev.troupe.cli.support.DurationConverter;
-import dev.troupe.cli.support.Home;
+import dev.troupe.cli.support.Installation;
 import dev.troupe.cli.support.OutputPaths;
 import dev.troupe.cli.support.Progress;
 import dev.troupe.cli.support.StartLimit;
@@ -167,14 +167,15 @@ public final class RunCommand implements Callable<Integer> {
               .formatted(keepSeeds ? "--keep-seeds" : "--time-budget"));
     }
     checkNodes();
-    Script named = Scripts.named(name, Home.scenarios());
+    Script named = Scripts.named(name, Installation.scenarios());
     if (json != null) {
       OutputPaths.file(spec, "--json", json);
     }
     if (raftTrace != null) {
       checkRaftTrace(named);
     }
-    Path folder = out == null ? Home.newRun(named.name()) : OutputPaths.folder(spec, "--out", out);
+    Path folder =
+        out == null ? Installation.newRun(named.name()) : OutputPaths.folder(spec, "--out", out);
     Script script = nodes == null ? named : resized(named, folder);
     PrintWriter terminal = spec.commandLine().getOut();
     terminal.println(script.name());
@@ -247,7 +248,7 @@ public final class RunCommand implements Callable<Integer> {
   private Outcome playSeen(Script script, long drawn, Path folder, PrintWriter terminal) {
     try (var page = LivePage.open(Catalog.told())) {
       terminal.println("see it: " + page.address().resolve("/"));
-      var cluster = new ClusterStage(Home.archives(), startLimit.limit);
+      var cluster = new ClusterStage(Installation.archives(), startLimit.limit);
       Consumer<String> progress = new Progress(terminal);
       Outcome outcome =
           play(
@@ -290,7 +291,7 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private String replay() {
-    var command = new StringBuilder(Home.command()).append(" run ").append(typed());
+    var command = new StringBuilder(Installation.command()).append(" run ").append(typed());
     command.append(world == World.sim ? " --world sim" : "");
     command.append(seed == null ? "" : " --seed " + seed);
     command.append(swarm == null ? "" : swarm ? " --swarm" : " --no-swarm");

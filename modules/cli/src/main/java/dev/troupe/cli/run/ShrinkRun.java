@@ -1,6 +1,6 @@
 package dev.troupe.cli.run;
 
-import dev.troupe.cli.support.Home;
+import dev.troupe.cli.support.Installation;
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.ScriptWriter;
@@ -68,7 +68,7 @@ final class ShrinkRun {
             folder.resolve(script.name() + "-small.conf"));
     String replay =
         "%s run %s --world sim --seed %d --no-swarm"
-            .formatted(Home.command(), small.source(), shrunk.seed());
+            .formatted(Installation.command(), small.source(), shrunk.seed());
     var outcome =
         ScenarioRunner.play(
             small,

@@ -1,6 +1,6 @@
 package dev.troupe.cli.run;
 
-import dev.troupe.cli.support.Home;
+import dev.troupe.cli.support.Installation;
 import dev.troupe.harness.script.Script;
 import dev.troupe.reports.html.Outcome;
 import dev.troupe.scenarios.JobRegistry;
@@ -142,7 +142,7 @@ final class SweepRun {
 
   private String replay(long seed) {
     return "%s run %s --world sim --seed %d%s"
-        .formatted(Home.command(), typed, seed, flags.swarm() ? "" : " --no-swarm");
+        .formatted(Installation.command(), typed, seed, flags.swarm() ? "" : " --no-swarm");
   }
 
   private String verdict(SweepOutcome outcome) {

@@ -36,6 +36,6 @@ public final class Memory {
   public static String remedy(long needed) {
     long gigabytes = Math.max(needed, 2 * most()) / (1L << 30) + 1;
     return "Troupe has %d MB of memory. Give it more: TROUPE_MEMORY=%dg %s ..."
-        .formatted(most() >> 20, gigabytes, Home.command());
+        .formatted(most() >> 20, gigabytes, Installation.command());
   }
 }

@@ -39,7 +39,7 @@ public final class OutputPaths {
   }
 
   private static ParameterException refused(
-      CommandSpec spec, String option, Path place, String why) {
-    return new ParameterException(spec.commandLine(), "%s %s: %s".formatted(option, place, why));
+      CommandSpec spec, String option, Path place, String reason) {
+    return new ParameterException(spec.commandLine(), "%s %s: %s".formatted(option, place, reason));
   }
 }

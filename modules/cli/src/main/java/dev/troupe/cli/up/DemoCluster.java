@@ -1,6 +1,6 @@
 package dev.troupe.cli.up;
 
-import dev.troupe.cli.support.Home;
+import dev.troupe.cli.support.Installation;
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.ScriptWriter;
 import dev.troupe.scenarios.Scripts;
@@ -135,7 +135,7 @@ public enum DemoCluster {
    * @param node the URL of one node
    */
   String hints(URI node) {
-    return hints.formatted(node, Home.command());
+    return hints.formatted(node, Installation.command());
   }
 
   /**
@@ -143,6 +143,6 @@ public enum DemoCluster {
    * and twin.
    */
   public String script(List<Fault> faults) {
-    return ScriptWriter.text(Scripts.named(scenario, Home.scenarios()).byHand(faults));
+    return ScriptWriter.text(Scripts.named(scenario, Installation.scenarios()).byHand(faults));
   }
 }

@@ -1,6 +1,6 @@
 package dev.troupe.cli.up;
 
-import dev.troupe.cli.remote.Wholeness;
+import dev.troupe.cli.remote.ClusterReadiness;
 import dev.troupe.cli.up.RandomCommands.Typed;
 import dev.troupe.harness.cluster.ClusterWorld;
 import java.io.PrintWriter;
@@ -73,7 +73,7 @@ final class RandomFaultRun {
   private Optional<String> missing(List<String> running, Duration limit) {
     var nodes = new TreeMap<String, URI>();
     running.forEach(node -> nodes.put(node, world.http(node)));
-    var wholeness = new Wholeness(nodes);
+    var wholeness = new ClusterReadiness(nodes);
     while (true) {
       var asked =
           CompletableFuture.supplyAsync(wholeness::missing); // the loop must keep restarting nodes

@@ -3,7 +3,7 @@ package dev.troupe.cli.up;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.cli.catalog.Catalog;
 import dev.troupe.cli.support.DurationConverter;
-import dev.troupe.cli.support.Home;
+import dev.troupe.cli.support.Installation;
 import dev.troupe.cli.support.OutputPaths;
 import dev.troupe.cli.support.Progress;
 import dev.troupe.cli.support.StartLimit;
@@ -129,7 +129,8 @@ public final class UpCommand implements Callable<Integer> {
           spec.commandLine(),
           "--nodes: this needs %d at least, not %d".formatted(job.fewest(), nodes));
     }
-    Path folder = data == null ? Home.newRun("up") : OutputPaths.folder(spec, "--data", data);
+    Path folder =
+        data == null ? Installation.newRun("up") : OutputPaths.folder(spec, "--data", data);
     PrintWriter out = spec.commandLine().getOut();
     ClusterSpec cluster = together(Clusters.spec(folder, job, nodes));
     try (var world = ClusterWorld.open(cluster, new Progress(out), new SplittableRandom())) {
@@ -194,7 +195,7 @@ public final class UpCommand implements Callable<Integer> {
                         ids.stream().limit(CONTACTS).toList()))
                 .withFallback(spec.extra()))
         .withStartLimit(startLimit.limit)
-        .withArchiveCache(Home.archives());
+        .withArchiveCache(Installation.archives());
   }
 
   private static LivePage.About about(ClusterWorld world, DemoCluster play, Job job) {
@@ -206,7 +207,8 @@ public final class UpCommand implements Callable<Integer> {
         addresses,
         job.marks().unlisted("pre-candidate", "gossip-traffic"),
         play.pattern,
-        Optional.of(new LivePage.ByHand(play::script, Home.command() + " run by-hand.conf")));
+        Optional.of(
+            new LivePage.ByHand(play::script, Installation.command() + " run by-hand.conf")));
   }
 
   private static void introduce(

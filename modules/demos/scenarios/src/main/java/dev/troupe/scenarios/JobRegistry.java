@@ -18,7 +18,7 @@ import dev.troupe.scenarios.noting.Noting;
 import dev.troupe.scenarios.ordering.Ordering;
 import dev.troupe.scenarios.registering.Registering;
 import dev.troupe.scenarios.stage.Job;
-import dev.troupe.scenarios.stage.Turns;
+import dev.troupe.scenarios.stage.RequestSchedule;
 import dev.troupe.scenarios.storing.Storing;
 import dev.troupe.scenarios.transferring.Transferring;
 import dev.troupe.scenarios.watching.Watching;
@@ -92,7 +92,7 @@ public final class JobRegistry {
 
   private static List<String> faults(Job job) {
     var faults = new ArrayList<String>();
-    if (job.settings().containsKey(Turns.TURNS)) {
+    if (job.settings().containsKey(RequestSchedule.TURNS)) {
       faults.add(Vocabulary.IDLE);
     }
     job.userCodeFaults().forEach(fault -> faults.add(fault.key()));

@@ -2,8 +2,8 @@ package dev.troupe.scenarios;
 
 import dev.troupe.node.NodeMain;
 import dev.troupe.node.Roles;
-import dev.troupe.scenarios.stage.Cast;
 import dev.troupe.scenarios.stage.Job;
+import dev.troupe.scenarios.stage.NodeProgram;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,14 +26,15 @@ public final class ScenarioNode {
    *
    * @param twin the pattern that they lack, if any
    */
-  static Cast cast(Job job, Optional<String> twin) {
+  static NodeProgram cast(Job job, Optional<String> twin) {
     Roles roles = roles(job, twin);
     Map<String, Object> settings = twin.map(of -> job.twins().get(of).settings()).orElse(Map.of());
-    if (roles == Cast.STANDARD.roles()) {
-      return new Cast(Cast.STANDARD.main(), Cast.STANDARD.flags(), roles, settings);
+    if (roles == NodeProgram.STANDARD.roles()) {
+      return new NodeProgram(
+          NodeProgram.STANDARD.main(), NodeProgram.STANDARD.flags(), roles, settings);
     }
     String flag = "-D%s=%s".formatted(JOB, job.name());
-    return new Cast(
+    return new NodeProgram(
         ScenarioNode.class,
         twin.map(of -> List.of(flag, "-D%s=%s".formatted(TWIN, of))).orElse(List.of(flag)),
         roles,

@@ -9,9 +9,9 @@ import dev.troupe.reports.html.Report;
 import dev.troupe.reports.html.ReportInput;
 import dev.troupe.reports.html.RunResult;
 import dev.troupe.reports.live.Replay;
-import dev.troupe.scenarios.stage.Cast;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.Job;
+import dev.troupe.scenarios.stage.NodeProgram;
 import dev.troupe.scenarios.stage.Scene;
 import dev.troupe.scenarios.stage.Stage;
 import java.io.IOException;
@@ -112,7 +112,7 @@ public final class ScenarioRunner {
   }
 
   /** Runs only the pattern, with this cast, without writing files. */
-  static CompletedRun pattern(Script script, Stage stage, long seed, Cast cast) {
+  static CompletedRun pattern(Script script, Stage stage, long seed, NodeProgram cast) {
     return silent(script, stage, seed).runPattern(cast);
   }
 
@@ -166,7 +166,7 @@ public final class ScenarioRunner {
     return runPattern(ScenarioNode.cast(job, Optional.empty()));
   }
 
-  private CompletedRun runPattern(Cast cast) {
+  private CompletedRun runPattern(NodeProgram cast) {
     return play(
         "pattern",
         cast,
@@ -177,7 +177,7 @@ public final class ScenarioRunner {
 
   private CompletedRun play(
       String name,
-      Cast cast,
+      NodeProgram cast,
       Optional<RaftTrace> raft,
       String title,
       Function<Run.Result, RunResult> judgement) {

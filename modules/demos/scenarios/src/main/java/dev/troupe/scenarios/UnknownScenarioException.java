@@ -1,6 +1,6 @@
 package dev.troupe.scenarios;
 
-import dev.troupe.harness.script.Nearest;
+import dev.troupe.harness.script.SpellingSuggestion;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -13,7 +13,9 @@ public final class UnknownScenarioException extends RuntimeException {
             .formatted(
                 name,
                 folder,
-                Nearest.to(name, known).map("; did you mean '%s'?"::formatted).orElse(""),
+                SpellingSuggestion.to(name, known)
+                    .map("; did you mean '%s'?"::formatted)
+                    .orElse(""),
                 known.isEmpty() ? "none" : String.join(", ", known)));
   }
 }

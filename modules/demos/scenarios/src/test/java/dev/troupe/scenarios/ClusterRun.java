@@ -26,7 +26,7 @@ final class ClusterRun {
     var side =
         new Stage.Side(
             job, ScenarioNode.cast(job, Optional.empty()), script.nodes(), 1, Optional.of(folder));
-    RunResult judged;
+    RunResult checked;
     try (var scene = new ClusterStage().open(side, System.out::println);
         var history = HistoryRecorder.inMemory(() -> scene.world().now().toNanos())) {
       var result =
@@ -40,17 +40,17 @@ final class ClusterRun {
                   job.clients(ClientContext.of(scene, history, script.workload(), 1, job.slack())),
               Map.of(),
               System.out::println);
-      judged = RunChecker.pattern(script, result);
+      checked = RunChecker.pattern(script, result);
     }
-    System.out.println(judged);
-    assertThat(judged.checks())
+    System.out.println(checked);
+    assertThat(checked.checks())
         .allSatisfy(check -> assertThat(check.verdict()).as("%s", check).isEqualTo(Verdict.HOLDS));
     Processes.assertNoneLeft();
-    return judged;
+    return checked;
   }
 
-  static String detail(RunResult judged, String check) {
-    return judged.checks().stream()
+  static String detail(RunResult checked, String check) {
+    return checked.checks().stream()
         .filter(it -> it.name().equals(check))
         .map(CheckResult::detail)
         .findFirst()

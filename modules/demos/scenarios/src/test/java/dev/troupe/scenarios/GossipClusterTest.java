@@ -30,9 +30,9 @@ class GossipClusterTest {
             Optional.of(Duration.ofSeconds(11)),
             0);
     var script = Scripts.named("poison", ScriptsTest.FOLDER).withFaults(List.of(crash));
-    var judged = ClusterRun.holds(Gossiping.poisoned(), script, folder);
-    assertThat(judged.figures().get("seen-failed").longValue()).isPositive();
-    assertThat(judged.figures().get("lies").longValue()).isPositive();
-    assertThat(judged.figures().get("refused").longValue()).isPositive();
+    var checked = ClusterRun.holds(Gossiping.poisoned(), script, folder);
+    assertThat(checked.figures().get("seen-failed").longValue()).isPositive();
+    assertThat(checked.figures().get("lies").longValue()).isPositive();
+    assertThat(checked.figures().get("refused").longValue()).isPositive();
   }
 }

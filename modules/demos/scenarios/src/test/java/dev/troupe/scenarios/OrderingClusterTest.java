@@ -40,8 +40,8 @@ class OrderingClusterTest {
                 List.of(
                     crash("charged", 10, new Target.Node(1)),
                     crash("reserved", 40, new Target.Role("payments"))));
-    var judged = ClusterRun.holds(Ordering.job(), script, folder);
-    assertThat(judged.reached())
+    var checked = ClusterRun.holds(Ordering.job(), script, folder);
+    assertThat(checked.reached())
         .allSatisfy((what, count) -> assertThat(count).as(what).isPositive());
   }
 }

@@ -6,7 +6,7 @@ import dev.troupe.core.node.NodeId;
 import dev.troupe.demos.invoicing.LedgerRole;
 import dev.troupe.node.Roles;
 import dev.troupe.scenarios.shrink.Trial;
-import dev.troupe.scenarios.stage.Cast;
+import dev.troupe.scenarios.stage.NodeProgram;
 import dev.troupe.scenarios.stage.Stage;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ public final class PlantedBug {
 
   /** Plays the pattern with the bug. */
   public static Trial trial(Stage stage) {
-    var cast = new Cast(PlantedBug.class, List.of(), roles(), Map.of());
+    var cast = new NodeProgram(PlantedBug.class, List.of(), roles(), Map.of());
     return (script, seed) -> Trial.seen(() -> ScenarioRunner.pattern(script, stage, seed, cast));
   }
 

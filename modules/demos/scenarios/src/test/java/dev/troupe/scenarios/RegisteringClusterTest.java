@@ -19,11 +19,11 @@ class RegisteringClusterTest {
   @Test
   void acknowledgedWritesSurviveTheLeader() {
     var script = Scripts.named("leader-crash", ScriptsTest.FOLDER).withNodes(3);
-    var judged =
+    var checked =
         ClusterRun.holds(
             Registering.job(), script.withFaults(script.faults().subList(0, 2)), folder);
-    assertThat(judged.reached())
+    assertThat(checked.reached())
         .allSatisfy((what, count) -> assertThat(count).as(what).isPositive());
-    assertThat(judged.figures()).containsKey("next-leader-after-crash-worst-ms");
+    assertThat(checked.figures()).containsKey("next-leader-after-crash-worst-ms");
   }
 }

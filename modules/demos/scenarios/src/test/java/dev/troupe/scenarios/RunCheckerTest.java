@@ -48,8 +48,8 @@ class RunCheckerTest {
 
   @Test
   void skippedFaultIsReported() {
-    var judged = RunChecker.pattern(SCRIPT, result(recording(right()), List.of(MISSED), true));
-    var outcome = new Outcome("a-script", "cluster", 1, judged, Optional.empty(), "");
+    var checked = RunChecker.pattern(SCRIPT, result(recording(right()), List.of(MISSED), true));
+    var outcome = new Outcome("a-script", "cluster", 1, checked, Optional.empty(), "");
     assertThat(outcome.exitCode()).isEqualTo(Outcome.INCONCLUSIVE);
     assertThat(Summary.of(outcome, false)).contains("inconclusive, " + MISSED);
     assertThat(outcome.toJson()).contains(RunChecker.FAULTS_INJECTED, MISSED);
@@ -71,9 +71,9 @@ class RunCheckerTest {
     var script =
         Runs.script(List.of("every-invoice-once"), List.of("leader-paused", "node-crashed"));
     var run = result(recording(right(), event(11, "node-1", "crashed")), List.of(), true);
-    RunResult judged = RunChecker.pattern(script, run);
-    assertThat(judged.reached().toString()).isEqualTo("{leader-paused=0, node-crashed=1}");
-    assertThat(judged.verdict()).isEqualTo(RunVerdict.INCONCLUSIVE);
+    RunResult checked = RunChecker.pattern(script, run);
+    assertThat(checked.reached().toString()).isEqualTo("{leader-paused=0, node-crashed=1}");
+    assertThat(checked.verdict()).isEqualTo(RunVerdict.INCONCLUSIVE);
   }
 
   private static RunResult twin(Run.Result run) {

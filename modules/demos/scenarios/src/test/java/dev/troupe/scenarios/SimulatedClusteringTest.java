@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.Target;
 import dev.troupe.reports.html.RunVerdict;
-import dev.troupe.scenarios.stage.Cast;
+import dev.troupe.scenarios.stage.NodeProgram;
 import dev.troupe.scenarios.stage.SimulatedStage;
 import dev.troupe.scenarios.stage.Stage;
 import java.time.Duration;
@@ -36,7 +36,7 @@ class SimulatedClusteringTest {
     var restarted = script.withFaults(faults);
     String strategy = "pekko.cluster.split-brain-resolver.active-strategy";
     var keepMajority =
-        new Cast(
+        new NodeProgram(
             ScenarioNode.class,
             List.of(),
             JobRegistry.job(script).roles(),

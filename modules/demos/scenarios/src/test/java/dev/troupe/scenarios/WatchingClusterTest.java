@@ -34,10 +34,10 @@ class WatchingClusterTest {
         Scripts.named("gc-pause", ScriptsTest.FOLDER)
             .withNodes(3)
             .withFaults(List.of(fault(1, pause, 3), fault(10, crash, 7)));
-    var judged = ClusterRun.holds(Watching.job(), script, folder);
-    assertThat(judged.figures().get("own-pauses").longValue()).isPositive();
-    assertThat(ClusterRun.detail(judged, "nobody-failed-needlessly")).startsWith("2 verdicts");
-    assertThat(ClusterRun.detail(judged, "the-dead-are-found"))
+    var checked = ClusterRun.holds(Watching.job(), script, folder);
+    assertThat(checked.figures().get("own-pauses").longValue()).isPositive();
+    assertThat(ClusterRun.detail(checked, "nobody-failed-needlessly")).startsWith("2 verdicts");
+    assertThat(ClusterRun.detail(checked, "the-dead-are-found"))
         .startsWith("1 crashes, 2 detections checked");
   }
 }

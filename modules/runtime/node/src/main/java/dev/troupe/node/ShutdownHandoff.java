@@ -32,12 +32,12 @@ final class ShutdownHandoff {
 
   private final ActorSystem<?> system;
   private final NodeContext node;
-  private final Duration patience;
+  private final Duration timeout;
 
-  private ShutdownHandoff(ActorSystem<?> system, NodeContext node, Duration patience) {
+  private ShutdownHandoff(ActorSystem<?> system, NodeContext node, Duration timeout) {
     this.system = system;
     this.node = node;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   /** Returns a timeout for the shutdown phase that is long enough for the handoff. */
@@ -68,7 +68,7 @@ final class ShutdownHandoff {
       return CompletableFuture.completedFuture(Done.getInstance());
     }
     CompletionStage<HandedOver> answer =
-        Asks.get(system).ask(hints.get(), Hints.HandOver::new, patience);
+        Asks.get(system).ask(hints.get(), Hints.HandOver::new, timeout);
     return answer.handle(
         (done, silence) -> {
           report(Optional.ofNullable(done));
@@ -89,7 +89,7 @@ final class ShutdownHandoff {
     if (done.isEmpty()) {
       LOG.warn(
           "Not all hints were handed over in troupe.hints.handover-timeout = {} s: they stay on disk, and are replayed when this node is back",
-          patience.toSeconds());
+          timeout.toSeconds());
     } else if (done.get().left() > 0) {
       LOG.warn(
           "No node is available to take {} hints: they stay on disk, and are replayed when this node is back",

@@ -9,7 +9,7 @@ import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.membership.gossip.Profile;
 import dev.troupe.membership.heartbeat.Heartbeat;
 import dev.troupe.node.registers.Register;
-import dev.troupe.node.registers.RegisterForm;
+import dev.troupe.node.registers.RegisterCodec;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Saga;
 import java.util.List;
@@ -46,9 +46,9 @@ class LoneSurrogateTest {
             () -> new Profile.Property("zone", HALF),
             () -> new Profile.Property(HALF, "a"),
             () -> new Profile(List.of(HALF), "1", 0, List.of()),
-            () -> new RegisterForm().bytes(new Register.Put("k", HALF)),
+            () -> new RegisterCodec().bytes(new Register.Put("k", HALF)),
             () ->
-                new RegisterForm().bytes(new Register.CompareAndSet("k", Optional.of(HALF), "v")));
+                new RegisterCodec().bytes(new Register.CompareAndSet("k", Optional.of(HALF), "v")));
     for (ThrowingCallable attempt : attempts) {
       assertThatIllegalArgumentException()
           .isThrownBy(attempt)

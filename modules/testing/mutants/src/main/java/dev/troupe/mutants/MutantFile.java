@@ -160,7 +160,7 @@ final class MutantFile {
     return path == null ? "" : path.replaceFirst("^[ab]/", "");
   }
 
-  private MutantException bad(String why) {
-    return new MutantException(file + ": " + why);
+  private MutantException bad(String reason) {
+    return new MutantException(file + ": " + reason);
   }
 }

@@ -139,11 +139,11 @@ public final class MutantRunner {
     };
   }
 
-  private KillerRun run(Killer killer, List<Path> mutated, Duration patience, Path folder) {
+  private KillerRun run(Killer killer, List<Path> mutated, Duration timeout, Path folder) {
     try {
       return switch (killer) {
-        case Killer.OfTests tests -> TestKiller.run(home, tests, mutated, patience, folder);
-        case Killer.OfSweep sweep -> SweepKiller.run(home, sweep, mutated, patience, folder);
+        case Killer.OfTests tests -> TestKiller.run(home, tests, mutated, timeout, folder);
+        case Killer.OfSweep sweep -> SweepKiller.run(home, sweep, mutated, timeout, folder);
       };
     } catch (IOException e) {
       throw new UncheckedIOException(killer + " cannot be run: " + e, e);

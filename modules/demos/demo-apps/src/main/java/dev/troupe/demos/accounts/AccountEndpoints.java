@@ -2,10 +2,10 @@ package dev.troupe.demos.accounts;
 
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.node.accounts.Accounts;
-import dev.troupe.node.api.Answer;
-import dev.troupe.node.api.Asked;
 import dev.troupe.node.api.BadRequest;
 import dev.troupe.node.api.Endpoint;
+import dev.troupe.node.api.RequestParams;
+import dev.troupe.node.api.Response;
 import dev.troupe.node.endpoints.ActorClient;
 import dev.troupe.node.endpoints.StateMachineClient;
 import dev.troupe.transactions.twophase.Decision;
@@ -38,30 +38,30 @@ public final class AccountEndpoints {
               Endpoint.post(
                   "/transfers?ticket=7",
                   Transfer.class,
-                  (desk, asked, form) -> desk.transfer(asked, form)),
+                  (endpoints, params, form) -> endpoints.transfer(params, form)),
               "id"),
-          Endpoint.get("/transfers/{id}", (desk, asked) -> desk.find(asked.part("id"))),
-          Endpoint.get("/transactions/ticket", (desk, asked) -> desk.ticket()),
-          Endpoint.get("/accounts", (desk, asked) -> desk.read()),
-          Endpoint.get("/transactions/in-doubt", (desk, asked) -> desk.inDoubt()));
+          Endpoint.get("/transfers/{id}", (endpoints, params) -> endpoints.find(params.part("id"))),
+          Endpoint.get("/transactions/ticket", (endpoints, params) -> endpoints.ticket()),
+          Endpoint.get("/accounts", (endpoints, params) -> endpoints.read()),
+          Endpoint.get("/transactions/in-doubt", (endpoints, params) -> endpoints.inDoubt()));
 
   private final ActorSystem<?> system;
   private final Accounts accounts;
   private final StateMachineClient decisions;
 
   /**
-   * @param patience the timeout for a request to the group that records decisions
+   * @param timeout the timeout for a request to the group that records decisions
    */
   public AccountEndpoints(
-      ActorSystem<?> system, NodeContext node, Accounts accounts, Duration patience) {
+      ActorSystem<?> system, NodeContext node, Accounts accounts, Duration timeout) {
     this.system = system;
     this.accounts = accounts;
     this.decisions =
         new StateMachineClient(
-            system, node, TwoPhase.GROUP, "this node's client of the group transactions", patience);
+            system, node, TwoPhase.GROUP, "this node's client of the group transactions", timeout);
   }
 
-  private CompletionStage<Answer> transfer(Asked asked, Transfer wanted) {
+  private CompletionStage<Response> transfer(RequestParams params, Transfer wanted) {
     if (wanted.id() == null || wanted.cents() < 1 || wanted.cents() > 1_000_000_000_000L) {
       throw new BadRequest("a transfer needs an id of your choice, and cents from 1 to 10^12");
     }
@@ -72,9 +72,9 @@ public final class AccountEndpoints {
     }
     var orders = accounts.orders(changes);
     var ticket =
-        asked
+        params
             .query("ticket")
-            .map(sent -> new TwoPhase.Ticket(asked.number("ticket", 0, Long.MAX_VALUE, 0)));
+            .map(sent -> new TwoPhase.Ticket(params.number("ticket", 0, Long.MAX_VALUE, 0)));
     return started(
         transactions ->
             ticket
@@ -83,7 +83,7 @@ public final class AccountEndpoints {
                 .thenApply(end -> answer(end, done -> done(wanted.id()))));
   }
 
-  private CompletionStage<Answer> ticket() {
+  private CompletionStage<Response> ticket() {
     return started(
         transactions ->
             transactions
@@ -91,8 +91,8 @@ public final class AccountEndpoints {
                 .handle(
                     (ticket, failure) ->
                         failure == null
-                            ? Answer.of(200, "ticket", ticket.value())
-                            : Answer.error(
+                            ? Response.of(200, "ticket", ticket.value())
+                            : Response.error(
                                 503,
                                 "no ticket was issued, because the group transactions has no quorum or is full: retry later")));
   }
@@ -106,11 +106,11 @@ public final class AccountEndpoints {
     return account;
   }
 
-  private CompletionStage<Answer> started(Function<TwoPhase, CompletionStage<Answer>> then) {
+  private CompletionStage<Response> started(Function<TwoPhase, CompletionStage<Response>> then) {
     var transactions = TwoPhase.of(system).toCompletableFuture();
     if (!transactions.isDone()) {
       return CompletableFuture.completedFuture(
-          Answer.error(503, "this node has no role accounts: nothing was done, ask another"));
+          Response.error(503, "this node has no role accounts: nothing was done, ask another"));
     }
     try {
       return then.apply(transactions.join());
@@ -119,44 +119,44 @@ public final class AccountEndpoints {
     }
   }
 
-  private static Answer answer(End end, Function<Committed, Answer> done) {
+  private static Response answer(End end, Function<Committed, Response> done) {
     return switch (end) {
       case Committed committed -> done.apply(committed);
       case Aborted aborted ->
-          Answer.error(
+          Response.error(
               aborted.isNameTaken() ? 422 : 409,
               aborted.why() + ": nothing was done; to try again, take a new id");
-      case Unknown unknown when unknown.isExpired() -> Answer.error(410, unknown.why());
-      case Unknown(String why) ->
-          Answer.of(
+      case Unknown unknown when unknown.isExpired() -> Response.error(410, unknown.why());
+      case Unknown(String reason) ->
+          Response.of(
               504,
               "outcome",
               "unknown",
               "error",
-              why
+              reason
                   + ": the transfer may or may not have committed; retry the same request. Unless it has a ticket, a retry after troupe.two-phase.decision-ttl is executed again");
     };
   }
 
-  private static Answer done(String id) {
-    return Answer.of(200, "transfer", id, "state", "done");
+  private static Response done(String id) {
+    return Response.of(200, "transfer", id, "state", "done");
   }
 
-  private CompletionStage<Answer> find(String id) {
+  private CompletionStage<Response> find(String id) {
     return decisions.ask(
         new Decision.Find(id),
         reply ->
             switch (reply) {
               case Decision.Decided decided when decided.aborted() ->
-                  Answer.of(200, "transfer", id, "state", "aborted", "why", decided.reason());
+                  Response.of(200, "transfer", id, "state", "aborted", "why", decided.reason());
               case Decision.Decided decided -> done(id);
               default ->
-                  Answer.error(
+                  Response.error(
                       404, "transfer " + id + " is not decided, or its decision has expired");
             });
   }
 
-  private CompletionStage<Answer> read() {
+  private CompletionStage<Response> read() {
     if (accounts.homes().isEmpty()) {
       throw new BadRequest("there are no accounts: troupe.accounts.owners names none");
     }
@@ -169,18 +169,18 @@ public final class AccountEndpoints {
                 .thenApply(end -> answer(end, AccountEndpoints::balances)));
   }
 
-  private static Answer balances(Committed read) {
+  private static Response balances(Committed read) {
     SortedMap<String, Object> balances = new TreeMap<>();
     read.values()
         .values()
         .forEach(here -> here.forEach((account, it) -> balances.put(account, Long.valueOf(it))));
-    return Answer.of(200, "balances", balances);
+    return Response.of(200, "balances", balances);
   }
 
-  private CompletionStage<Answer> inDoubt() {
+  private CompletionStage<Response> inDoubt() {
     return started(
         transactions ->
-            ActorClient.told(
-                transactions.inDoubt(), locked -> Answer.of(200, "transactions", locked)));
+            ActorClient.respond(
+                transactions.inDoubt(), locked -> Response.of(200, "transactions", locked)));
   }
 }

@@ -11,9 +11,9 @@ import dev.troupe.coordination.fencing.Ledger.Page;
 import dev.troupe.coordination.fencing.Ledger.Submitted;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.node.api.Answer;
 import dev.troupe.node.api.BadRequest;
 import dev.troupe.node.api.Endpoint;
+import dev.troupe.node.api.Response;
 import dev.troupe.node.endpoints.GroupProbe;
 import dev.troupe.node.endpoints.StateMachineClient;
 import dev.troupe.node.invoicing.Invoicing;
@@ -29,24 +29,25 @@ public final class InvoiceEndpoints {
 
   static final List<Endpoint<InvoiceEndpoints>> ENDPOINTS =
       List.of(
-          Endpoint.get("/leader", (desk, asked) -> desk.leader()),
+          Endpoint.get("/leader", (endpoints, params) -> endpoints.leader()),
           Endpoint.keyed(
               Endpoint.post(
                   "/invoices",
                   InvoiceRequest.class,
-                  (desk, asked, invoice) -> desk.submit(invoice)),
+                  (endpoints, params, invoice) -> endpoints.submit(invoice)),
               "client",
               "sequence"),
           Endpoint.get(
               "/invoices/{client}/{sequence}",
-              (desk, asked) -> desk.find(asked.part("client"), asked.number("sequence"))),
+              (endpoints, params) ->
+                  endpoints.find(params.part("client"), params.number("sequence"))),
           Endpoint.get(
               "/ledger?from=1&limit=100",
-              (desk, asked) ->
-                  desk.ledger.ask(
+              (endpoints, params) ->
+                  endpoints.ledger.ask(
                       new Ledger.Read(
-                          asked.number("from", 1, Long.MAX_VALUE, 1),
-                          (int) asked.number("limit", 1, Ledger.MOST_PER_ANSWER, 100)),
+                          params.number("from", 1, Long.MAX_VALUE, 1),
+                          (int) params.number("limit", 1, Ledger.MOST_PER_ANSWER, 100)),
                       InvoiceEndpoints::page)));
 
   /** Lets the reply to the group's own timeout arrive first. */
@@ -75,17 +76,17 @@ public final class InvoiceEndpoints {
   }
 
   /** Returns the leader of the nightly job; 503 if none is known, or this node is no contender. */
-  private CompletionStage<Answer> leader() {
+  private CompletionStage<Response> leader() {
     return jobs.map(settings -> new GroupProbe(system, node, Invoicing.GROUP, settings).leader())
         .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()))
         .thenApply(InvoiceEndpoints::leader);
   }
 
-  private static Answer leader(Optional<Status> leader) {
+  private static Response leader(Optional<Status> leader) {
     return leader
         .map(
             status ->
-                Answer.of(
+                Response.of(
                     200,
                     "leader",
                     status.node().name(),
@@ -93,30 +94,30 @@ public final class InvoiceEndpoints {
                     status.term(),
                     "lease_ms",
                     status.lease().toMillis()))
-        .orElseGet(() -> Answer.error(503, "no leader is known; try again"));
+        .orElseGet(() -> Response.error(503, "no leader is known; try again"));
   }
 
-  private CompletionStage<Answer> submit(InvoiceRequest submission) {
+  private CompletionStage<Response> submit(InvoiceRequest submission) {
     return ledger.ask(
         new Ledger.Submit(submission.invoice(), node.wall().now()),
         reply ->
             switch (reply) {
               case Submitted(var id) ->
-                  Answer.of(
+                  Response.of(
                       202, "invoice", id.toString(), "state", "due", "see", "/invoices/" + id);
               case Conflict(var id, var first) ->
-                  Answer.error(
+                  Response.error(
                       422,
                       "%s was submitted before for %s, %d cents: use a new sequence number for a different invoice"
                           .formatted(id, first.customer(), first.cents()));
               case Overloaded(var id, var due) ->
-                  Answer.error(429, due + " invoices are due: nothing was done, try again later");
+                  Response.error(429, due + " invoices are due: nothing was done, try again later");
               default ->
                   throw new IllegalStateException("unexpected reply from the ledger: " + reply);
             });
   }
 
-  private CompletionStage<Answer> find(String client, long sequence) {
+  private CompletionStage<Response> find(String client, long sequence) {
     if (client.isBlank()) {
       throw new BadRequest("client: name the one that submitted, /invoices/CLIENT/SEQUENCE");
     }
@@ -127,10 +128,10 @@ public final class InvoiceEndpoints {
     return ledger.ask(new Ledger.Find(id), reply -> found(id, (Found) reply));
   }
 
-  private static Answer found(RequestKey id, Found found) {
+  private static Response found(RequestKey id, Found found) {
     return found.invoice().isEmpty() && found.entries().isEmpty()
-        ? Answer.error(404, "no invoice was submitted as " + id)
-        : Answer.of(
+        ? Response.error(404, "no invoice was submitted as " + id)
+        : Response.of(
             200,
             "invoice",
             id.toString(),
@@ -140,9 +141,9 @@ public final class InvoiceEndpoints {
             found.entries().stream().map(InvoiceEndpoints::entry).toList());
   }
 
-  private static Answer page(Ledger.ReadReply reply) {
+  private static Response page(Ledger.ReadReply reply) {
     var page = (Page) reply;
-    return Answer.of(
+    return Response.of(
         200,
         "highest_token",
         page.highest().number(),
@@ -152,14 +153,14 @@ public final class InvoiceEndpoints {
         page.dueTotal(),
         "due",
         page.due().stream()
-            .map(invoice -> Answer.object("invoice", invoice.id().toString()))
+            .map(invoice -> Response.object("invoice", invoice.id().toString()))
             .toList(),
         "booked",
         page.entries().stream().map(InvoiceEndpoints::entry).toList());
   }
 
   private static Object entry(Entry entry) {
-    return Answer.object(
+    return Response.object(
         "number",
         entry.number(),
         "invoice",

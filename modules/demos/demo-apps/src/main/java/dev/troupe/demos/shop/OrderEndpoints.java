@@ -1,9 +1,9 @@
 package dev.troupe.demos.shop;
 
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.node.api.Answer;
 import dev.troupe.node.api.BadRequest;
 import dev.troupe.node.api.Endpoint;
+import dev.troupe.node.api.Response;
 import dev.troupe.node.endpoints.ActorClient;
 import dev.troupe.node.orders.Catalog;
 import dev.troupe.node.orders.OrderSaga;
@@ -30,14 +30,16 @@ public final class OrderEndpoints {
       List.of(
           Endpoint.keyed(
               Endpoint.post(
-                  "/orders", OrderRequest.class, (desk, asked, order) -> desk.place(order)),
+                  "/orders",
+                  OrderRequest.class,
+                  (endpoints, params, order) -> endpoints.place(order)),
               "client",
               "sequence"));
 
   /** Long enough for the orchestrator's write, or a short pause. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private final ActorClient inquiry;
+  private final ActorClient actors;
   private final OrdersSettings settings;
   private final Catalog catalog;
 
@@ -46,10 +48,10 @@ public final class OrderEndpoints {
    */
   public OrderEndpoints(
       ActorSystem<?> system, NodeContext node, OrdersSettings settings, Catalog catalog) {
-    this.inquiry = new ActorClient(system, node, TIMEOUT);
+    this.actors = new ActorClient(system, node, TIMEOUT);
     this.settings = settings;
     this.catalog = catalog;
-    settings.homes().forEach(home -> inquiry.lookFor(Saga.KEY, home));
+    settings.homes().forEach(home -> actors.discover(Saga.KEY, home));
   }
 
   /**
@@ -58,43 +60,43 @@ public final class OrderEndpoints {
    *
    * @throws BadRequest if a field is invalid
    */
-  public CompletionStage<Answer> place(OrderRequest form) {
+  public CompletionStage<Response> place(OrderRequest form) {
     SagaEndpoints.refuseWithoutHomes(settings);
     var id = form.id();
     Facts facts = form.order(catalog).facts();
     CompletionStage<StartReply> reply =
-        inquiry.ask(
+        actors.ask(
             Saga.KEY,
             settings.home(id),
             "the orchestrator",
             (ActorRef<StartReply> replyTo) -> new Saga.Start(id, OrderSaga.NAME, facts, replyTo));
-    return ActorClient.told(reply, OrderEndpoints::answer);
+    return ActorClient.respond(reply, OrderEndpoints::answer);
   }
 
-  private static Answer answer(StartReply reply) {
+  private static Response answer(StartReply reply) {
     return switch (reply) {
       case Started it -> accepted(it.id().toString());
       case AlreadyStarted it -> accepted(it.id().toString());
       case Conflict(var id, var definition, var facts) ->
-          Answer.error(
+          Response.error(
               422,
               "%s was placed before for %s: use a new sequence number for a different order"
                   .formatted(id, facts.entries()));
       case StartExpired(var id) ->
-          Answer.error(
+          Response.error(
               410,
               id
                   + " has an expired session: this request had no effect, but an earlier one may have placed the order");
       case Overloaded(var id, var limit) ->
-          Answer.error(429, limit + ": nothing was done, try again later");
+          Response.error(429, limit + ": nothing was done, try again later");
       case NoSuchDefinition(var id, var definition) ->
-          Answer.error(
+          Response.error(
               503,
               "the order was not placed, because its owner node does not accept orders: give that node the role orders");
     };
   }
 
-  private static Answer accepted(String id) {
-    return Answer.of(202, "order", id, "state", "accepted", "see", "/orders/" + id);
+  private static Response accepted(String id) {
+    return Response.of(202, "order", id, "state", "accepted", "see", "/orders/" + id);
   }
 }

@@ -2,8 +2,8 @@ package dev.troupe.demos.shop;
 
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.node.api.Answer;
 import dev.troupe.node.api.Endpoint;
+import dev.troupe.node.api.Response;
 import dev.troupe.node.endpoints.ActorClient;
 import dev.troupe.node.orders.report.PaymentsReport;
 import dev.troupe.node.orders.report.PaymentsReport.Line;
@@ -31,13 +31,13 @@ public final class PaymentsEndpoints {
       List.of(
           Endpoint.get(
               "/payments/by-day?customer=me&from=1&limit=100",
-              (desk, asked) -> {
-                String customer = asked.query("customer").orElse("");
-                long from = asked.number("from", 1, Long.MAX_VALUE, 1);
-                int limit = (int) asked.number("limit", 1, PaymentsReport.MOST_PER_ANSWER, 100);
-                return desk.at(
+              (endpoints, params) -> {
+                String customer = params.query("customer").orElse("");
+                long from = params.number("from", 1, Long.MAX_VALUE, 1);
+                int limit = (int) params.number("limit", 1, PaymentsReport.MOST_PER_ANSWER, 100);
+                return endpoints.at(
                     home ->
-                        desk.inquiry.look(
+                        endpoints.actors.query(
                             PaymentsReport.KEY,
                             home,
                             WHAT,
@@ -46,36 +46,37 @@ public final class PaymentsEndpoints {
           Endpoint.idempotent(
               Endpoint.post(
                   "/payments/by-day/rebuild",
-                  (desk, asked) ->
-                      desk.at(
+                  (endpoints, params) ->
+                      endpoints.at(
                           home ->
-                              desk.inquiry.ask(PaymentsReport.KEY, home, WHAT, Rebuild::new)))));
+                              endpoints.actors.ask(
+                                  PaymentsReport.KEY, home, WHAT, Rebuild::new)))));
 
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private final ActorClient inquiry;
+  private final ActorClient actors;
   private final Optional<NodeId> home;
 
   /**
    * @param home the node of the payments service, if there is one
    */
   public PaymentsEndpoints(ActorSystem<?> system, NodeContext node, Optional<NodeId> home) {
-    this.inquiry = new ActorClient(system, node, PATIENCE);
+    this.actors = new ActorClient(system, node, TIMEOUT);
     this.home = home;
-    home.ifPresent(it -> inquiry.lookFor(PaymentsReport.KEY, it));
+    home.ifPresent(it -> actors.discover(PaymentsReport.KEY, it));
   }
 
-  private CompletionStage<Answer> at(Function<NodeId, CompletionStage<Reply>> question) {
+  private CompletionStage<Response> at(Function<NodeId, CompletionStage<Reply>> question) {
     if (home.isEmpty()) {
       return CompletableFuture.completedFuture(
-          Answer.error(404, "there are no payments: troupe.saga.owners does not name them"));
+          Response.error(404, "there are no payments: troupe.saga.owners does not name them"));
     }
-    return ActorClient.told(
+    return ActorClient.respond(
         question.apply(home.get()),
         reply ->
             switch (reply) {
               case Page page ->
-                  Answer.of(
+                  Response.of(
                       200,
                       "generation",
                       page.generation(),
@@ -86,13 +87,13 @@ public final class PaymentsEndpoints {
                       "days",
                       page.lines().stream().map(PaymentsEndpoints::line).toList());
               case Rebuilding begun ->
-                  Answer.of(202, "state", "building", "see", "/payments/by-day");
-              case Unavailable(String why) -> Answer.error(503, why);
+                  Response.of(202, "state", "building", "see", "/payments/by-day");
+              case Unavailable(String reason) -> Response.error(503, reason);
             });
   }
 
   private static Map<String, Object> line(Line line) {
-    return Answer.object(
+    return Response.object(
         "day",
         line.day(),
         "customer",

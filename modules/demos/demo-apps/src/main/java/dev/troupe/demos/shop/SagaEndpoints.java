@@ -2,10 +2,10 @@ package dev.troupe.demos.shop;
 
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.node.api.Answer;
-import dev.troupe.node.api.Asked;
 import dev.troupe.node.api.BadRequest;
 import dev.troupe.node.api.Endpoint;
+import dev.troupe.node.api.RequestParams;
+import dev.troupe.node.api.Response;
 import dev.troupe.node.endpoints.ActorClient;
 import dev.troupe.node.orders.OrdersSettings;
 import dev.troupe.transactions.saga.Saga;
@@ -50,31 +50,31 @@ public final class SagaEndpoints {
           Endpoint.get("/sagas" + ONE + "?await=end", SagaEndpoints::find),
           Endpoint.get(
               "/sagas/overview?limit=20",
-              (desk, asked) ->
-                  desk.overview((int) asked.number("limit", 1, Saga.MOST_PER_PAGE, 20))),
+              (endpoints, params) ->
+                  endpoints.overview((int) params.number("limit", 1, Saga.MOST_PER_PAGE, 20))),
           Endpoint.post(
               "/sagas" + ONE + "/resume",
               ResumeRequest.class,
-              (desk, asked, word) ->
-                  desk.resume(asked.part("client"), asked.number("sequence"), word)),
+              (endpoints, params, word) ->
+                  endpoints.resume(params.part("client"), params.number("sequence"), word)),
           Endpoint.idempotent(
               Endpoint.post(
                   "/sagas" + ONE + "/abandon",
                   AbandonRequest.class,
-                  (desk, asked, word) ->
-                      desk.abandon(asked.part("client"), asked.number("sequence"), word))));
+                  (endpoints, params, word) ->
+                      endpoints.abandon(params.part("client"), params.number("sequence"), word))));
 
-  private CompletionStage<Answer> list(Asked asked) {
+  private CompletionStage<Response> list(RequestParams params) {
     return list(
-        asked.query("state"),
-        asked.query("after"),
-        (int) asked.number("limit", 1, Saga.MOST_PER_PAGE, 100));
+        params.query("state"),
+        params.query("after"),
+        (int) params.number("limit", 1, Saga.MOST_PER_PAGE, 100));
   }
 
-  private CompletionStage<Answer> find(Asked asked) {
-    String client = asked.part("client");
-    long sequence = asked.number("sequence");
-    var until = asked.query("await");
+  private CompletionStage<Response> find(RequestParams params) {
+    String client = params.part("client");
+    long sequence = params.number("sequence");
+    var until = params.query("await");
     if (until.isEmpty()) {
       return find(client, sequence);
     } else if (until.get().equals("end")) {
@@ -84,7 +84,7 @@ public final class SagaEndpoints {
   }
 
   /** The timeout for the reply of an owner node. */
-  public static final Duration PATIENCE = Duration.ofSeconds(5);
+  public static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private static final String WHO = "the orchestrator";
 
@@ -96,16 +96,16 @@ public final class SagaEndpoints {
       Comparator.comparing((Summary saga) -> saga.id().client())
           .thenComparing(saga -> saga.id().sequence());
 
-  private final ActorClient inquiry;
+  private final ActorClient actors;
   private final OrdersSettings settings;
 
   /**
    * @param system of this node
    */
   public SagaEndpoints(ActorSystem<?> system, NodeContext node, OrdersSettings settings) {
-    this.inquiry = new ActorClient(system, node, PATIENCE);
+    this.actors = new ActorClient(system, node, TIMEOUT);
     this.settings = settings;
-    settings.homes().forEach(home -> inquiry.lookFor(Saga.KEY, home));
+    settings.homes().forEach(home -> actors.discover(Saga.KEY, home));
   }
 
   static void refuseWithoutHomes(OrdersSettings settings) {
@@ -119,25 +119,25 @@ public final class SagaEndpoints {
    *
    * @throws BadRequest if an argument is invalid
    */
-  public CompletionStage<Answer> find(String client, long sequence) {
-    return ActorClient.told(
+  public CompletionStage<Response> find(String client, long sequence) {
+    return ActorClient.respond(
         one(client, sequence, (RequestKey id, ActorRef<GetReply> to) -> new Saga.Get(id, to)),
         SagaEndpoints::standing);
   }
 
-  private static Answer standing(GetReply reply) {
+  private static Response standing(GetReply reply) {
     return switch (reply) {
       case NoSuchSaga(var id) -> unknown(id);
-      case Standing standing -> new Answer(200, SagaResponses.standing(standing));
+      case Standing standing -> new Response(200, SagaResponses.standing(standing));
     };
   }
 
   /**
-   * Returns a saga when it has finished or is parked, or as it is after {@link #PATIENCE}.
+   * Returns a saga when it has finished or is parked, or as it is after {@link #TIMEOUT}.
    *
    * @throws BadRequest if an argument is invalid
    */
-  public CompletionStage<Answer> await(String client, long sequence) {
+  public CompletionStage<Response> await(String client, long sequence) {
     CompletionStage<GetReply> ended =
         one(client, sequence, (RequestKey id, ActorRef<GetReply> to) -> new Saga.AwaitEnd(id, to));
     return ended
@@ -146,7 +146,7 @@ public final class SagaEndpoints {
         .thenCompose(
             reply ->
                 reply
-                    .<CompletionStage<Answer>>map(
+                    .<CompletionStage<Response>>map(
                         it -> CompletableFuture.completedFuture(standing(it)))
                     .orElseGet(() -> find(client, sequence)));
   }
@@ -159,12 +159,12 @@ public final class SagaEndpoints {
    * @param limit the page size, from 1 to {@link Saga#MOST_PER_PAGE}
    * @throws BadRequest if an argument is invalid
    */
-  public CompletionStage<Answer> list(Optional<String> state, Optional<String> after, int limit) {
+  public CompletionStage<Response> list(Optional<String> state, Optional<String> after, int limit) {
     refuseWithoutHomes(settings);
     Optional<SagaStatus> status = state.map(SagaEndpoints::status);
     Optional<RequestKey> from = after.map(SagaEndpoints::id);
-    return ActorClient.told(
-        page(status, from, limit), page -> new Answer(200, SagaResponses.page(page)));
+    return ActorClient.respond(
+        page(status, from, limit), page -> new Response(200, SagaResponses.page(page)));
   }
 
   private CompletableFuture<Page> page(
@@ -172,7 +172,7 @@ public final class SagaEndpoints {
     List<CompletableFuture<Page>> pages = new ArrayList<>();
     for (var home : settings.homes()) {
       pages.add(
-          inquiry
+          actors
               .ask(
                   Saga.KEY,
                   home,
@@ -194,15 +194,16 @@ public final class SagaEndpoints {
    *
    * @param limit from 1 to {@link Saga#MOST_PER_PAGE}
    */
-  public CompletionStage<Answer> overview(int limit) {
+  public CompletionStage<Response> overview(int limit) {
     refuseWithoutHomes(settings);
     var pages = new ArrayList<CompletableFuture<Page>>();
     OPEN.forEach(status -> pages.add(page(Optional.of(status), Optional.empty(), limit)));
     pages.add(page(Optional.empty(), Optional.empty(), Saga.MOST_PER_PAGE));
-    return ActorClient.told(all(pages).thenCompose(all -> withSteps(all, limit)), answer -> answer);
+    return ActorClient.respond(
+        all(pages).thenCompose(all -> withSteps(all, limit)), answer -> answer);
   }
 
-  private CompletionStage<Answer> withSteps(List<Page> pages, int limit) {
+  private CompletionStage<Response> withSteps(List<Page> pages, int limit) {
     Page any = pages.getLast();
     var shown = new LinkedHashMap<RequestKey, Summary>();
     pages.stream().limit(OPEN.size()).forEach(page -> page.sagas().forEach(it -> put(shown, it)));
@@ -215,7 +216,7 @@ public final class SagaEndpoints {
     return all(first.stream().map(this::withSteps).toList())
         .thenApply(
             sagas ->
-                new Answer(200, SagaResponses.page(new Page(first, more, any.counts()), sagas)));
+                new Response(200, SagaResponses.page(new Page(first, more, any.counts()), sagas)));
   }
 
   /** A saga can appear on two pages, if its status changed between the queries. */
@@ -224,7 +225,7 @@ public final class SagaEndpoints {
   }
 
   private CompletableFuture<Map<String, Object>> withSteps(Summary saga) {
-    return inquiry
+    return actors
         .ask(
             Saga.KEY,
             settings.home(saga.id()),
@@ -251,9 +252,9 @@ public final class SagaEndpoints {
    *
    * @throws BadRequest if an argument is invalid
    */
-  public CompletionStage<Answer> resume(String client, long sequence, ResumeRequest word) {
+  public CompletionStage<Response> resume(String client, long sequence, ResumeRequest word) {
     String by = word.checked();
-    return ActorClient.told(
+    return ActorClient.respond(
         one(
             client,
             sequence,
@@ -266,9 +267,9 @@ public final class SagaEndpoints {
    *
    * @throws BadRequest if an argument is invalid
    */
-  public CompletionStage<Answer> abandon(String client, long sequence, AbandonRequest word) {
+  public CompletionStage<Response> abandon(String client, long sequence, AbandonRequest word) {
     var checked = word.checked();
-    return ActorClient.told(
+    return ActorClient.respond(
         one(
             client,
             sequence,
@@ -277,18 +278,18 @@ public final class SagaEndpoints {
         reply -> answer(reply, "abandoned"));
   }
 
-  private static Answer answer(OperatorReply reply, String done) {
+  private static Response answer(OperatorReply reply, String done) {
     return switch (reply) {
       case Accepted(var id) ->
-          Answer.of(202, "saga", id.toString(), "state", done, "see", "/sagas/" + id);
+          Response.of(202, "saga", id.toString(), "state", done, "see", "/sagas/" + id);
       case NoSuchSaga(var id) -> unknown(id);
       case NotParked(var id, var status) ->
-          Answer.error(
+          Response.error(
               409,
               "%s is %s: only a parked saga can be %s"
                   .formatted(id, SagaResponses.state(status), done));
       case NotRegistered(var id, var definition, var version) ->
-          Answer.error(
+          Response.error(
               409,
               "%s is a saga '%s' of version %d, which its owner node does not have: restart that node with this version"
                   .formatted(id, definition, version));
@@ -302,12 +303,12 @@ public final class SagaEndpoints {
   private <R> CompletionStage<R> one(String client, long sequence, Question<R> question) {
     refuseWithoutHomes(settings);
     var id = OrderRequest.id(client, sequence);
-    Function<ActorRef<R>, Saga.Command> asked = replyTo -> question.of(id, replyTo);
-    return inquiry.ask(Saga.KEY, settings.home(id), WHO, asked);
+    Function<ActorRef<R>, Saga.Command> params = replyTo -> question.of(id, replyTo);
+    return actors.ask(Saga.KEY, settings.home(id), WHO, params);
   }
 
-  private static Answer unknown(RequestKey id) {
-    return Answer.error(404, id + " was never placed here, or has finished and was evicted");
+  private static Response unknown(RequestKey id) {
+    return Response.error(404, id + " was never placed here, or has finished and was evicted");
   }
 
   private static SagaStatus status(String state) {

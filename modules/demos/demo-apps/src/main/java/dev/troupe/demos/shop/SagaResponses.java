@@ -1,6 +1,6 @@
 package dev.troupe.demos.shop;
 
-import dev.troupe.node.api.Answer;
+import dev.troupe.node.api.Response;
 import dev.troupe.transactions.saga.Saga.Page;
 import dev.troupe.transactions.saga.Saga.Standing;
 import dev.troupe.transactions.saga.Saga.StepStanding;
@@ -34,7 +34,7 @@ final class SagaResponses {
                 saga.since(),
                 saga.pastDeadline()));
     form.putAll(
-        Answer.object(
+        Response.object(
             "deadline",
             saga.deadline().map(Instant::toString),
             "facts",
@@ -45,7 +45,7 @@ final class SagaResponses {
   }
 
   private static Map<String, Object> step(StepStanding step) {
-    return Answer.object(
+    return Response.object(
         "step",
         step.name(),
         "at",
@@ -70,11 +70,11 @@ final class SagaResponses {
   static Map<String, Object> page(Page page, List<Map<String, Object>> sagas) {
     var counts = new LinkedHashMap<String, Object>();
     page.counts().forEach((status, count) -> counts.put(state(status), count));
-    return Answer.object("counts", counts, "more", page.more(), "sagas", sagas);
+    return Response.object("counts", counts, "more", page.more(), "sagas", sagas);
   }
 
   static Map<String, Object> summary(Summary saga) {
-    return Answer.object(
+    return Response.object(
         "id",
         saga.id().toString(),
         "definition",

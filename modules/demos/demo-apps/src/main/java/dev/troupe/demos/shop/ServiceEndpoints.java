@@ -2,8 +2,8 @@ package dev.troupe.demos.shop;
 
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.node.api.Answer;
 import dev.troupe.node.api.Endpoint;
+import dev.troupe.node.api.Response;
 import dev.troupe.node.endpoints.ActorClient;
 import dev.troupe.node.orders.service.Service;
 import dev.troupe.node.orders.service.Service.Entry;
@@ -28,16 +28,16 @@ public final class ServiceEndpoints {
   private static Endpoint<ServiceEndpoints> page(String path, String service) {
     return Endpoint.get(
         path + "?from=1&limit=50",
-        (books, asked) ->
+        (books, params) ->
             books.read(
                 service,
-                asked.number("from", 1, Long.MAX_VALUE, 1),
-                (int) asked.number("limit", 1, Service.MOST_PER_ANSWER, 50)));
+                params.number("from", 1, Long.MAX_VALUE, 1),
+                (int) params.number("limit", 1, Service.MOST_PER_ANSWER, 50)));
   }
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private final ActorClient inquiry;
+  private final ActorClient actors;
   private final SortedMap<String, NodeId> owners;
 
   /**
@@ -45,9 +45,9 @@ public final class ServiceEndpoints {
    */
   public ServiceEndpoints(
       ActorSystem<?> system, NodeContext node, SortedMap<String, NodeId> owners) {
-    this.inquiry = new ActorClient(system, node, TIMEOUT);
+    this.actors = new ActorClient(system, node, TIMEOUT);
     this.owners = owners;
-    owners.forEach((service, home) -> inquiry.lookFor(Service.key(service), home));
+    owners.forEach((service, home) -> actors.discover(Service.key(service), home));
   }
 
   /**
@@ -56,21 +56,21 @@ public final class ServiceEndpoints {
    * @param from the number of the first entry, from 1
    * @param limit the page size, from 1 to {@link Service#MOST_PER_ANSWER}
    */
-  public CompletionStage<Answer> read(String service, long from, int limit) {
+  public CompletionStage<Response> read(String service, long from, int limit) {
     NodeId home = owners.get(service);
     if (home == null) {
       return CompletableFuture.completedFuture(
-          Answer.error(
+          Response.error(
               404, "there is no %s: troupe.saga.owners does not name it".formatted(service)));
     }
-    return ActorClient.told(
-        inquiry.ask(
+    return ActorClient.respond(
+        actors.ask(
             Service.key(service),
             home,
             "the " + service,
             (ActorRef<Page> to) -> new Service.Read(from, limit, to)),
         page ->
-            Answer.of(
+            Response.of(
                 200,
                 "total",
                 page.total(),
@@ -83,11 +83,11 @@ public final class ServiceEndpoints {
   }
 
   private static Map<String, Object> level(Level level) {
-    return Answer.object("item", level.of(), "initial", level.initial(), "left", level.left());
+    return Response.object("item", level.of(), "initial", level.initial(), "left", level.left());
   }
 
   private static Map<String, Object> entry(Entry entry) {
-    return Answer.object(
+    return Response.object(
         "number",
         entry.number(),
         "kind",

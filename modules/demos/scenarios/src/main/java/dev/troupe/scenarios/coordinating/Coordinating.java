@@ -8,7 +8,7 @@ import dev.troupe.harness.run.Clients;
 import dev.troupe.harness.script.Workload.Setting;
 import dev.troupe.node.CoordinationRole;
 import dev.troupe.node.Roles;
-import dev.troupe.scenarios.coordinating.Naive.Lack;
+import dev.troupe.scenarios.coordinating.DefectiveCoordination.Lack;
 import dev.troupe.scenarios.coordinating.checkers.EachJobDone;
 import dev.troupe.scenarios.coordinating.checkers.EveryChangeOnce;
 import dev.troupe.scenarios.coordinating.checkers.LockGoesOn;
@@ -103,11 +103,11 @@ public final class Coordinating {
   /** An application elects its own leader. */
   public static Job leading() {
     return job("leading", context -> new Listener(context, "signed", "since"))
-        .running(Roles.standard().with("boss", Bosses::elected))
+        .running(Roles.standard().with("boss", LeaderApplication::elected))
         .twin(
             "registry",
             "each node follows the first node that appears alive",
-            Roles.standard().with("boss", Bosses::firstAlive))
+            Roles.standard().with("boss", LeaderApplication::firstAlive))
         .hosting("coordination", "boss")
         .checkedBy(new OneLeader())
         .figures(run -> Map.of("signed", run.history().calls("signed").size()));
@@ -144,7 +144,8 @@ public final class Coordinating {
         .with(
             "coordination",
             new CoordinationRole(
-                (node, settings) -> Naive.group(settings, difference.of(node, settings))));
+                (node, settings) ->
+                    DefectiveCoordination.group(settings, difference.of(node, settings))));
   }
 
   /** Returns observers that only record the faults, for workloads without a final read. */

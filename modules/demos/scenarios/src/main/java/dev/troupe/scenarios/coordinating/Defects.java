@@ -11,7 +11,7 @@ import dev.troupe.coordination.lease.Lease;
 import dev.troupe.coordination.lock.Lock;
 import dev.troupe.coordination.ratelimit.Limit;
 import dev.troupe.core.node.WallClock;
-import dev.troupe.scenarios.coordinating.Naive.Lack;
+import dev.troupe.scenarios.coordinating.DefectiveCoordination.Lack;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

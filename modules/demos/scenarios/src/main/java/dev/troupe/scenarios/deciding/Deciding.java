@@ -10,7 +10,7 @@ import dev.troupe.scenarios.deciding.checkers.DuelsEnd;
 import dev.troupe.scenarios.deciding.checkers.OneValuePerDecree;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.scenarios.stage.Latencies;
-import dev.troupe.scenarios.stage.Turns;
+import dev.troupe.scenarios.stage.RequestSchedule;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -25,7 +25,7 @@ public final class Deciding {
   /** Every node proposes a value for each decree. */
   public static Job job() {
     return new Job("deciding", DecidingClients::new)
-        .settings(Turns.SETTINGS)
+        .settings(RequestSchedule.SETTINGS)
         .hosting("decrees")
         .keepingMembers()
         .nodeSetting("troupe.heartbeat.nodes", nodes -> nodes)

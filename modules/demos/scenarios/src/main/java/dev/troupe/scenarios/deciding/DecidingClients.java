@@ -8,10 +8,10 @@ import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.NodeApi.Question;
 import dev.troupe.scenarios.stage.NodeApi.Reply;
+import dev.troupe.scenarios.stage.RequestSchedule;
 import dev.troupe.scenarios.stage.Rounds;
 import dev.troupe.scenarios.stage.Rounds.Look;
 import dev.troupe.scenarios.stage.Rounds.Target;
-import dev.troupe.scenarios.stage.Turns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,14 +28,14 @@ final class DecidingClients implements Clients {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
   private final ClientContext context;
-  private final Turns turns;
+  private final RequestSchedule turns;
   private final List<String> decrees = new ArrayList<>();
   private final List<Caller> proposers = new ArrayList<>();
   private Optional<Rounds> asks = Optional.empty();
 
   DecidingClients(ClientContext context) {
     this.context = context;
-    this.turns = new Turns(context.world(), context.workload(), this::turn);
+    this.turns = new RequestSchedule(context.world(), context.workload(), this::turn);
   }
 
   @Override

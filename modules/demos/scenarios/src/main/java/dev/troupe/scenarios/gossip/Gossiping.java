@@ -14,7 +14,7 @@ import dev.troupe.scenarios.gossip.checkers.OnlyItself;
 import dev.troupe.scenarios.gossip.checkers.ViewsAgree;
 import dev.troupe.scenarios.gossip.checkers.WithinBudget;
 import dev.troupe.scenarios.stage.Job;
-import dev.troupe.scenarios.stage.Turns;
+import dev.troupe.scenarios.stage.RequestSchedule;
 import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.actor.typed.Behavior;
@@ -66,7 +66,7 @@ public final class Gossiping {
   private static Job job(String name) {
     var job =
         new Job(name, GossipingClients::new)
-            .settings(Turns.SETTINGS)
+            .settings(RequestSchedule.SETTINGS)
             .hosting("member")
             .keepingMembers()
             .slack(SHARED_MACHINE)

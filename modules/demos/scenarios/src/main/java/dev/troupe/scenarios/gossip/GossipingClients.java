@@ -7,8 +7,8 @@ import dev.troupe.harness.run.Clients;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.FaultRecorder;
 import dev.troupe.scenarios.stage.NodeApi.Question;
+import dev.troupe.scenarios.stage.RequestSchedule;
 import dev.troupe.scenarios.stage.Rounds;
-import dev.troupe.scenarios.stage.Turns;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -32,7 +32,7 @@ final class GossipingClients implements Clients {
 
   private final ClientContext context;
   private final FaultRecorder faults;
-  private final Turns turns;
+  private final RequestSchedule turns;
   private final List<String> nodes;
   private final int seers;
   private final Rounds rounds;
@@ -44,7 +44,7 @@ final class GossipingClients implements Clients {
   GossipingClients(ClientContext context) {
     this.context = context;
     this.faults = context.faults();
-    this.turns = new Turns(context.world(), context.workload(), this::tell);
+    this.turns = new RequestSchedule(context.world(), context.workload(), this::tell);
     var all = context.world().nodes();
     this.nodes = all.stream().filter(node -> !node.equals(Gossiping.LIAR)).toList();
     this.first = Math.floorMod(context.seed(), nodes.size());

@@ -49,7 +49,7 @@ final class Liar {
   private final TimerScheduler<Object> timers;
   private final RandomGenerator random;
   private final Peers<Gossip.Command> peers;
-  private final GossipState mind;
+  private final GossipState state;
   private final Lies lies;
   private final List<ActorRef<Event>> subscribers = new ArrayList<>();
 
@@ -61,7 +61,7 @@ final class Liar {
     this.peers = node.discovery().peers(Gossip.KEY);
     var signer = new UnverifyingSigner(Signer.of(settings.keys(), node.id(), node.wall()));
     this.lies = new Lies(node.id(), signer.seals());
-    this.mind =
+    this.state =
         new GossipState(
             node.id(),
             settings,
@@ -115,12 +115,12 @@ final class Liar {
   private Behavior<Object> receive(Object message) {
     long now = node.monotonic().nanos();
     switch (message) {
-      case Wakeup wakeup -> enact(mind.wakeup(now, random));
-      case Lie lie -> lies.next(mind.view()).ifPresent(made -> tell(made, now));
+      case Wakeup wakeup -> enact(state.wakeup(now, random));
+      case Lie lie -> lies.next(state.view()).ifPresent(made -> tell(made, now));
       case Describe describe -> timers.startTimerWithFixedDelay(new Lie(), LIES_EVERY);
-      case PeerMessage heard -> enact(mind.receive(heard, now));
+      case PeerMessage heard -> enact(state.receive(heard, now));
       case GetMembership(var replyTo) -> replyTo.tell(membership(now));
-      case GetTraffic(var replyTo) -> replyTo.tell(mind.traffic());
+      case GetTraffic(var replyTo) -> replyTo.tell(state.traffic());
       case Subscribe(var subscriber) -> {
         subscribers.add(subscriber);
         subscriber.tell(membership(now));
@@ -132,11 +132,11 @@ final class Liar {
 
   private void tell(Lies.Made lie, long now) {
     node.trace().emit("lie-told", "kind", lie.kind(), "about", lie.about().name());
-    enact(mind.receive(lie.message(), now));
+    enact(state.receive(lie.message(), now));
   }
 
   private Membership membership(long now) {
-    return new Membership(node.id(), mind.view(), mind.suspects(now));
+    return new Membership(node.id(), state.view(), state.suspects(now));
   }
 
   private void enact(List<Effect> effects) {
@@ -152,7 +152,7 @@ final class Liar {
   }
 
   private void sleep() {
-    long delay = Math.max(0, mind.wakeAt() - node.monotonic().nanos());
+    long delay = Math.max(0, state.wakeAt() - node.monotonic().nanos());
     timers.startSingleTimer("wakeup", new Wakeup(), Duration.ofNanos(delay));
   }
 }

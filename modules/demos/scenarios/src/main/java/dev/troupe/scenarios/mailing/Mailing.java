@@ -9,7 +9,7 @@ import dev.troupe.demos.mailing.MailerRole;
 import dev.troupe.harness.recording.Recording;
 import dev.troupe.node.Roles;
 import dev.troupe.scenarios.mailing.checkers.EachMailedOnce;
-import dev.troupe.scenarios.registering.Reachable;
+import dev.troupe.scenarios.registering.ReachableMajority;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.scenarios.stage.Listener;
 import java.util.LinkedHashMap;
@@ -52,7 +52,8 @@ public final class Mailing {
       NodeContext node, ReplicatedLogSettings settings) {
     return Behaviors.setup(
         context ->
-            MailerRole.STANDARD.create(node, settings.withQuorum(Reachable.of(node, context))));
+            MailerRole.STANDARD.create(
+                node, settings.withQuorum(ReachableMajority.of(node, context))));
   }
 
   private static Map<String, Number> figures(Recording run) {

@@ -47,7 +47,7 @@ final class SequentialCalls extends AbstractBehavior<Object> {
 
   private final NodeContext node;
   private final SortedMap<String, NodeId> homes;
-  private final Duration patience;
+  private final Duration timeout;
   private final Work work;
   private final ActorRef<Ended> parent;
   private final TimerScheduler<Object> timers;
@@ -59,7 +59,7 @@ final class SequentialCalls extends AbstractBehavior<Object> {
   static Behavior<Object> create(
       NodeContext node,
       SortedMap<String, NodeId> homes,
-      Duration patience,
+      Duration timeout,
       Work work,
       ActorRef<Ended> parent) {
     return Behaviors.setup(
@@ -67,7 +67,7 @@ final class SequentialCalls extends AbstractBehavior<Object> {
             Behaviors.withTimers(
                 timers -> {
                   var calls =
-                      new SequentialCalls(context, node, homes, patience, work, parent, timers);
+                      new SequentialCalls(context, node, homes, timeout, work, parent, timers);
                   calls.next();
                   return calls;
                 }));
@@ -77,14 +77,14 @@ final class SequentialCalls extends AbstractBehavior<Object> {
       ActorContext<Object> context,
       NodeContext node,
       SortedMap<String, NodeId> homes,
-      Duration patience,
+      Duration timeout,
       Work work,
       ActorRef<Ended> parent,
       TimerScheduler<Object> timers) {
     super(context);
     this.node = node;
     this.homes = homes;
-    this.patience = patience;
+    this.timeout = timeout;
     this.work = work;
     this.parent = parent;
     this.timers = timers;
@@ -108,7 +108,7 @@ final class SequentialCalls extends AbstractBehavior<Object> {
   private void next() {
     Call call = calls.get(done.size());
     asked = send(call, call.what());
-    timers.startSingleTimer(Silence.TOO_LONG, patience);
+    timers.startSingleTimer(Silence.TOO_LONG, timeout);
   }
 
   private RequestKey send(Call call, String what) {

@@ -52,7 +52,7 @@ final class Twins {
         .twin(
             "replicatedlog",
             "a write is acknowledged when only the leader has it",
-            deciding(voters -> new LeaderAlone(new Majority(voters))))
+            deciding(voters -> new LeaderOnlyQuorum(new Majority(voters))))
         .twin("watermark", "reads return uncommitted writes", reading(UncommittedReads::new))
         .twin(
             "snapshot",
@@ -79,7 +79,9 @@ final class Twins {
                     Behaviors.setup(
                         context ->
                             RegistersRole.STANDARD.member(
-                                node, log.withQuorum(Reachable.of(node, context)), limits))))
+                                node,
+                                log.withQuorum(ReachableMajority.of(node, context)),
+                                limits))))
         .twin(
             "four-of-five",
             "four of five must agree",

@@ -8,7 +8,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
 import dev.troupe.core.Bytes;
 import dev.troupe.node.registers.Register;
 import dev.troupe.node.registers.Register.Put;
-import dev.troupe.node.registers.RegisterForm;
+import dev.troupe.node.registers.RegisterCodec;
 import dev.troupe.scenarios.stage.Children;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +22,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /** Exposes a value as soon as it is proposed, before it is committed. */
 final class UncommittedReads extends BehaviorInterceptor<Request, Request> {
 
-  private static final RegisterForm FORM = new RegisterForm();
+  private static final RegisterCodec FORM = new RegisterCodec();
 
   /** The proposals in flight, by key. The child actors that wait for replies change it too. */
   private final Map<String, String> written = new ConcurrentSkipListMap<>();

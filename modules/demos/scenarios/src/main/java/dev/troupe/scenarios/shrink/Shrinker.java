@@ -5,7 +5,7 @@ import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.Target;
 import dev.troupe.scenarios.JobRegistry;
 import dev.troupe.scenarios.stage.Job;
-import dev.troupe.scenarios.stage.Turns;
+import dev.troupe.scenarios.stage.RequestSchedule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +80,7 @@ public final class Shrinker {
       faults();
       causes();
       nodes();
-      if (JobRegistry.job(script).settings().containsKey(Turns.TURNS)) {
+      if (JobRegistry.job(script).settings().containsKey(RequestSchedule.TURNS)) {
         clients();
         requests();
       }
@@ -117,8 +117,8 @@ public final class Shrinker {
   private void clients() {
     var workload = script.workload();
     firstThatFails(
-        IntStream.range(1, Turns.clients(workload))
-            .mapToObj(count -> script.withWorkload(workload.with(Turns.CLIENTS, count)))
+        IntStream.range(1, RequestSchedule.clients(workload))
+            .mapToObj(count -> script.withWorkload(workload.with(RequestSchedule.CLIENTS, count)))
             .toList(),
         SCHEDULES);
   }
@@ -128,9 +128,10 @@ public final class Shrinker {
     var workload = script.workload();
     int most = (plays + mostPlays) / 2;
     DeltaDebugging.minimize(
-        Turns.within(workload, lasted),
+        RequestSchedule.within(workload, lasted),
         turns ->
-            plays < most && stillFails(script.withWorkload(workload.with(Turns.TURNS, turns)), 1));
+            plays < most
+                && stillFails(script.withWorkload(workload.with(RequestSchedule.TURNS, turns)), 1));
   }
 
   private void times() {

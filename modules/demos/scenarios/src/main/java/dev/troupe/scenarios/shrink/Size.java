@@ -2,7 +2,7 @@ package dev.troupe.scenarios.shrink;
 
 import dev.troupe.harness.script.Script;
 import dev.troupe.scenarios.JobRegistry;
-import dev.troupe.scenarios.stage.Turns;
+import dev.troupe.scenarios.stage.RequestSchedule;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -18,12 +18,12 @@ import java.util.Locale;
 public record Size(int faults, int nodes, int clients, int turns, Duration lasted) {
 
   static Size of(Script script, Duration lasted) {
-    boolean asked = JobRegistry.job(script).settings().containsKey(Turns.TURNS);
+    boolean asked = JobRegistry.job(script).settings().containsKey(RequestSchedule.TURNS);
     return new Size(
         script.faults().size(),
         script.nodes(),
-        asked ? Turns.clients(script.workload()) : 0,
-        asked ? Turns.within(script.workload(), lasted).size() : 0,
+        asked ? RequestSchedule.clients(script.workload()) : 0,
+        asked ? RequestSchedule.within(script.workload(), lasted).size() : 0,
         lasted);
   }
 

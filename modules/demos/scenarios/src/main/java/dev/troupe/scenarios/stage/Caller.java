@@ -129,9 +129,9 @@ public final class Caller {
   }
 
   /** Completes the call with an unknown outcome. */
-  public void unknown(String why) {
+  public void unknown(String reason) {
     busy = false;
-    context.history().unknown(process, why);
+    context.history().unknown(process, reason);
     process = context.processes(1);
   }
 

@@ -27,10 +27,11 @@ public final class Clusters {
    */
   public static ClusterSpec spec(Path folder, Job job, int contenders) {
     var nodes = job.nodes(contenders);
-    return spec(folder, Cast.STANDARD, nodes, ConfigFactory.parseMap(job.nodeSettings(nodes)));
+    return spec(
+        folder, NodeProgram.STANDARD, nodes, ConfigFactory.parseMap(job.nodeSettings(nodes)));
   }
 
-  static ClusterSpec spec(Path folder, Cast cast, List<NodeSpec> nodes, Config settings) {
+  static ClusterSpec spec(Path folder, NodeProgram cast, List<NodeSpec> nodes, Config settings) {
     return ClusterSpec.of(folder, cast.main().getName(), nodes)
         .withStartLimit(START_LIMIT)
         .withExtra(settings)
@@ -38,7 +39,7 @@ public final class Clusters {
   }
 
   /** Nodes use the logging configuration of this process. */
-  private static List<String> flags(Cast cast) {
+  private static List<String> flags(NodeProgram cast) {
     var flags = new ArrayList<>(ClusterSpec.DEFAULT_JVM_FLAGS);
     flags.addAll(cast.flags());
     String logback = System.getProperty("logback.configurationFile");

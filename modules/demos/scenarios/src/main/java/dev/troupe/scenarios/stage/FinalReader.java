@@ -87,8 +87,8 @@ public abstract class FinalReader implements Clients {
     done = true;
   }
 
-  protected final void failed(String why) {
-    context.history().fail(PROCESS, why);
+  protected final void failed(String reason) {
+    context.history().fail(PROCESS, reason);
     reading = false;
     if (givenUp) {
       done = true;

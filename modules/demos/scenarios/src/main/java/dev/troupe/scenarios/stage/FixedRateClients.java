@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  */
 public abstract class FixedRateClients implements Clients {
 
-  /** The settings of {@link Turns}, and {@code clients}. */
+  /** The settings of {@link RequestSchedule}, and {@code clients}. */
   public static final Map<String, Setting> SETTINGS = settings();
 
   private static final Duration PAUSE = Duration.ofMillis(20);
@@ -26,7 +26,7 @@ public abstract class FixedRateClients implements Clients {
   private final ClientContext context;
   private final Clients lookers;
   private final RandomGenerator random;
-  private final Turns turns;
+  private final RequestSchedule turns;
   private final List<Caller> callers;
 
   /**
@@ -43,13 +43,13 @@ public abstract class FixedRateClients implements Clients {
     this.context = context;
     this.lookers = lookers;
     this.random = new SplittableRandom(context.seed());
-    this.turns = new Turns(context.world(), context.workload(), this::turn);
-    this.callers = Caller.spread(context, Turns.clients(context.workload()), nodes);
+    this.turns = new RequestSchedule(context.world(), context.workload(), this::turn);
+    this.callers = Caller.spread(context, RequestSchedule.clients(context.workload()), nodes);
   }
 
   private static Map<String, Setting> settings() {
-    var settings = new TreeMap<>(Turns.SETTINGS);
-    settings.put(Turns.CLIENTS, Setting.COUNT);
+    var settings = new TreeMap<>(RequestSchedule.SETTINGS);
+    settings.put(RequestSchedule.CLIENTS, Setting.COUNT);
     return Collections.unmodifiableMap(settings);
   }
 

@@ -23,7 +23,7 @@ final class HttpApi implements NodeApi {
 
   private final World world;
   private final Function<String, URI> addresses;
-  private final HttpClient client = Tooling.httpClient(PATIENCE);
+  private final HttpClient client = Tooling.httpClient(TIMEOUT);
 
   /**
    * @param addresses the base address of each node's API
@@ -42,7 +42,7 @@ final class HttpApi implements NodeApi {
             .orElseGet(BodyPublishers::noBody);
     var request =
         HttpRequest.newBuilder(addresses.apply(node).resolve(question.path()))
-            .timeout(PATIENCE)
+            .timeout(TIMEOUT)
             .method(question.method(), body)
             .build();
     client
@@ -54,10 +54,10 @@ final class HttpApi implements NodeApi {
   private static Reply reply(HttpResponse<String> response, Throwable failure) {
     if (failure != null) {
       Throwable cause = Guard.cause(failure);
-      String why = cause.getClass().getSimpleName() + ": " + cause.getMessage();
+      String reason = cause.getClass().getSimpleName() + ": " + cause.getMessage();
       boolean unsent =
           cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException;
-      return unsent ? new Reply.NotSent(why) : new Reply.Lost(why);
+      return unsent ? new Reply.NotSent(reason) : new Reply.Lost(reason);
     }
     try {
       return new Reply.Answered(response.statusCode(), JSON.readTree(response.body()));

@@ -46,7 +46,7 @@ public final class Job {
   private int fewest = 1;
   private String[] hosted = {};
   private List<NodeSpec> others = List.of();
-  private Roles roles = Cast.STANDARD.roles();
+  private Roles roles = NodeProgram.STANDARD.roles();
   private boolean inCluster;
   private Optional<String> schema = Optional.empty();
   private Duration slack = Duration.ZERO;

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 public interface NodeApi {
 
   /** The timeout of a request. */
-  Duration PATIENCE = Duration.ofSeconds(2);
+  Duration TIMEOUT = Duration.ofSeconds(2);
 
   /**
    * A request.

@@ -4,9 +4,9 @@ import dev.troupe.core.live.ClusterDiscovery;
 import dev.troupe.core.live.LiveNode;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.harness.simulated.SimulatedWorld;
-import dev.troupe.node.api.Answer;
 import dev.troupe.node.api.Endpoints;
 import dev.troupe.node.api.Json;
+import dev.troupe.node.api.Response;
 import dev.troupe.node.endpoints.EndpointSettings;
 import dev.troupe.node.endpoints.NodeEndpoints;
 import dev.troupe.simulation.network.Latency;
@@ -85,8 +85,7 @@ final class SimulatedApi implements NodeApi {
     Duration back = latency();
     world.after(latency(), () -> arrive(node, question, back, asked));
     world.after(
-        PATIENCE,
-        () -> asked.end(new Reply.Lost("no answer within " + PATIENCE.toSeconds() + " s")));
+        TIMEOUT, () -> asked.end(new Reply.Lost("no answer within " + TIMEOUT.toSeconds() + " s")));
   }
 
   private void arrive(String node, Question question, Duration back, Asked asked) {
@@ -133,7 +132,7 @@ final class SimulatedApi implements NodeApi {
         .orElse(NOTHING);
   }
 
-  private static Reply answered(Answer answer) {
+  private static Reply answered(Response answer) {
     return new Reply.Answered(answer.status(), Json.tree(answer));
   }
 

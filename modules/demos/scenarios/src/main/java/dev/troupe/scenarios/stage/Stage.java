@@ -37,7 +37,7 @@ public interface Stage {
    */
   record Side(
       Job job,
-      Cast cast,
+      NodeProgram cast,
       int contenders,
       long seed,
       Optional<Path> folder,
@@ -45,7 +45,7 @@ public interface Stage {
       List<Fault.Action> faults) {
 
     /** Creates a side with only the job's settings, and without faults. */
-    public Side(Job job, Cast cast, int contenders, long seed, Optional<Path> folder) {
+    public Side(Job job, NodeProgram cast, int contenders, long seed, Optional<Path> folder) {
       this(job, cast, contenders, seed, folder, Collections.emptySortedMap(), List.of());
     }
 

@@ -6,10 +6,10 @@ import dev.troupe.core.node.NodeId;
 import dev.troupe.harness.run.Clients;
 import dev.troupe.replication.store.Ring;
 import dev.troupe.scenarios.stage.ClientContext;
+import dev.troupe.scenarios.stage.RequestSchedule;
 import dev.troupe.scenarios.stage.Rounds;
 import dev.troupe.scenarios.stage.Rounds.Look;
 import dev.troupe.scenarios.stage.Rounds.Target;
-import dev.troupe.scenarios.stage.Turns;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ final class ReplicaReader {
     this.context = context;
   }
 
-  static Clients looks(ClientContext context, Goods goods, Ring ring) {
+  static Clients looks(ClientContext context, StoredValues goods, Ring ring) {
     var homes = new ReplicaReader(context);
     for (String key : keys(context, goods)) {
       ring.homes(ring.partition(key)).forEach(home -> homes.look(key, home));
@@ -47,9 +47,9 @@ final class ReplicaReader {
     return new Rounds(context, homes.targets, look);
   }
 
-  static TreeSet<String> keys(ClientContext context, Goods goods) {
+  static TreeSet<String> keys(ClientContext context, StoredValues goods) {
     var keys = new TreeSet<String>();
-    for (int client = 1; client <= Turns.clients(context.workload()); client++) {
+    for (int client = 1; client <= RequestSchedule.clients(context.workload()); client++) {
       for (int choice = 1; choice <= context.workload().count(Storing.KEYS, 2); choice++) {
         keys.add(goods.key(client, choice));
       }

@@ -121,7 +121,7 @@ final class StoreProxies {
     return Behaviors.setup(
         context -> {
           var node = parts.node();
-          var hidden = new Hidden<>(node, Store.KEY);
+          var hidden = new UnannouncedContext<>(node, Store.KEY);
           var behind = context.spawn(parts.on(hidden).store(), "behind");
           context.watch(behind);
           node.discovery().announce(Store.KEY, context.getSelf());

@@ -47,14 +47,16 @@ public final class Storing {
 
   /** {@code storing}: each client reads and writes its own keys with quorums. */
   public static Job notes() {
-    return hinted("storing", Goods.NOTES, new QuorumReadsSeeWrites());
+    return hinted("storing", StoredValues.NOTES, new QuorumReadsSeeWrites());
   }
 
   /** {@code roaming}: like {@code storing}, through a different node for each request. */
   public static Job roaming() {
     return store(
             "roaming",
-            context -> new StoringClients(context, Goods.NOTES, looks(context, Goods.NOTES), true))
+            context ->
+                new StoringClients(
+                    context, StoredValues.NOTES, looks(context, StoredValues.NOTES), true))
         .checkedBy(checkedBy(new QuorumReadsSeeWrites()))
         .nodeSetting(REPAIR, "off")
         .twin(
@@ -65,9 +67,9 @@ public final class Storing {
 
   /** {@code drifting}: like {@code storing}, with read repair instead of hints. */
   public static Job drifting() {
-    var unhinted = new StoreRole(Unhinted::create);
+    var unhinted = new StoreRole(StoreWithoutHints::create);
     Roles.Role unrepaired = (id, config) -> unhinted.prepare(id, OFF.withFallback(config));
-    return job("drifting", Goods.NOTES, new QuorumReadsSeeWrites())
+    return job("drifting", StoredValues.NOTES, new QuorumReadsSeeWrites())
         .nodeSetting("troupe.store.ask-all-every", "1")
         .running(Roles.standard().with("store", unhinted))
         .twin("repair", "no read repair", Roles.standard().with("store", unrepaired));
@@ -77,17 +79,17 @@ public final class Storing {
   public static Job comparing() {
     return job(
             "comparing",
-            Goods.NOTES,
+            StoredValues.NOTES,
             context -> new Listener(context, "homes-settled", "brought", "sent", "moved"),
             new QuorumReadsSeeWrites(),
             new OnlyDifferencesMove())
         .nodeSetting(REPAIR, "off")
         .nodeSetting("troupe.anti-entropy.interval", "5s")
-        .running(Roles.standard().with("store", Comparing.role(AntiEntropyKeeper::create)))
+        .running(Roles.standard().with("store", AntiEntropyStore.role(AntiEntropyKeeper::create)))
         .twin(
             "merkle",
             "no Merkle tree: replicas exchange all their data",
-            Roles.standard().with("store", Comparing.role(FullComparison::create)));
+            Roles.standard().with("store", AntiEntropyStore.role(FullComparison::create)));
   }
 
   /** {@code growing}: a node joins while clients read and write. */
@@ -116,8 +118,8 @@ public final class Storing {
                 name,
                 context -> {
                   new Listener(context, "partition-taken", "of");
-                  var newcomers = new Newcomers(context, Goods.NOTES, coming, goes, pace);
-                  return new StoringClients(context, Goods.NOTES, newcomers, true);
+                  var newcomers = new RingChanges(context, StoredValues.NOTES, coming, goes, pace);
+                  return new StoringClients(context, StoredValues.NOTES, newcomers, true);
                 }))
         .fewest(COPIES + coming)
         .reached("partition-taken", run -> run.later("partition-taken"))
@@ -154,7 +156,7 @@ public final class Storing {
 
   /** {@code carting}: clients fill shared carts, and one replica's reply is enough. */
   public static Job carts() {
-    return hinted("carting", Goods.CARTS, new NoItemLost(), new EverybodyIsServed())
+    return hinted("carting", StoredValues.CARTS, new NoItemLost(), new EverybodyIsServed())
         .twin(
             "store",
             "writes need a majority of replicas, at every consistency level",
@@ -162,13 +164,13 @@ public final class Storing {
   }
 
   /** Disables read repair, so that only hints bring a replica up to date. */
-  private static Job hinted(String name, Goods goods, Checker... judges) {
+  private static Job hinted(String name, StoredValues goods, Checker... judges) {
     return job(name, goods, context -> {}, judges)
         .nodeSetting(REPAIR, "off")
         .twin(
             "hints",
             "no hints are stored for a replica that missed a write",
-            Roles.standard().with("store", new StoreRole(Unhinted::create)))
+            Roles.standard().with("store", new StoreRole(StoreWithoutHints::create)))
         .twin(
             "version",
             "last write wins: a read returns only the sibling with the latest timestamp",
@@ -176,12 +178,12 @@ public final class Storing {
   }
 
   /** {@code keys} (default 2) is the number of keys per client, or the number of shared carts. */
-  private static Job job(String name, Goods goods, Checker judge) {
+  private static Job job(String name, StoredValues goods, Checker judge) {
     return job(name, goods, context -> {}, judge);
   }
 
   private static Job job(
-      String name, Goods goods, Consumer<ClientContext> listening, Checker... judges) {
+      String name, StoredValues goods, Consumer<ClientContext> listening, Checker... judges) {
     return store(
             name,
             context -> {
@@ -221,7 +223,7 @@ public final class Storing {
         .figures(run -> new RunStatistics(run).figures());
   }
 
-  private static Clients looks(ClientContext context, Goods goods) {
+  private static Clients looks(ClientContext context, StoredValues goods) {
     return ReplicaReader.looks(context, goods, ring(context));
   }
 

@@ -20,7 +20,7 @@ final class StoringClients extends FixedRateClients {
 
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
-  private final Goods goods;
+  private final StoredValues goods;
   private final int choices;
 
   /** The nodes to choose from for each request; empty if each client keeps its node. */
@@ -30,7 +30,7 @@ final class StoringClients extends FixedRateClients {
    * @param lookers the observers that read the final state
    * @param roam whether a client uses a different node for each request
    */
-  StoringClients(ClientContext context, Goods goods, Clients lookers, boolean roam) {
+  StoringClients(ClientContext context, StoredValues goods, Clients lookers, boolean roam) {
     super(context, lookers);
     this.goods = goods;
     this.choices = context.workload().count(Storing.KEYS, 2);
@@ -68,7 +68,7 @@ final class StoringClients extends FixedRateClients {
     var put = JSON.objectNode().put("key", key).put("value", write).put("level", goods.level());
     var over = put.putArray("over");
     siblings.forEach(sibling -> over.add(goods.write(sibling)));
-    if (goods == Goods.CARTS) {
+    if (goods == StoredValues.CARTS) {
       put.put("item", write);
     }
     caller.ask(

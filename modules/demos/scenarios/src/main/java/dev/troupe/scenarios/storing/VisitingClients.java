@@ -9,10 +9,10 @@ import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.NodeApi.Question;
+import dev.troupe.scenarios.stage.RequestSchedule;
 import dev.troupe.scenarios.stage.Rounds;
 import dev.troupe.scenarios.stage.Rounds.Look;
 import dev.troupe.scenarios.stage.Rounds.Target;
-import dev.troupe.scenarios.stage.Turns;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,10 +41,12 @@ final class VisitingClients extends FixedRateClients {
   VisitingClients(ClientContext context, Ring ring) {
     super(
         context,
-        new InTurn(
-            context, ReplicaReader.looks(context, Goods.NOTES, ring), everybodyReads(context)));
+        new SequentialObservers(
+            context,
+            ReplicaReader.looks(context, StoredValues.NOTES, ring),
+            everybodyReads(context)));
     this.nodes = context.world().nodes();
-    this.visitors = Turns.clients(context.workload());
+    this.visitors = RequestSchedule.clients(context.workload());
     this.pages = pages(context);
   }
 
@@ -56,9 +58,9 @@ final class VisitingClients extends FixedRateClients {
   private static Clients everybodyReads(ClientContext context) {
     var targets = new ArrayList<Target>();
     for (String node : context.world().nodes()) {
-      for (int visitor = 1; visitor <= Turns.clients(context.workload()); visitor++) {
+      for (int visitor = 1; visitor <= RequestSchedule.clients(context.workload()); visitor++) {
         for (int page = 1; page <= pages(context); page++) {
-          String key = Goods.NOTES.key(visitor, page);
+          String key = StoredValues.NOTES.key(visitor, page);
           targets.add(new Target(node, read(key, ""), about(node, key), StoreRequests::read));
         }
       }
@@ -97,9 +99,9 @@ final class VisitingClients extends FixedRateClients {
     return visitor -> {
       visitor.moveTo(node);
       switch (does) {
-        case 0 -> write(visitor, Goods.NOTES.key(visitor.number(), page));
-        case 1 -> read(visitor, Goods.NOTES.key(visitor.number(), page));
-        default -> read(visitor, Goods.NOTES.key(whose, page));
+        case 0 -> write(visitor, StoredValues.NOTES.key(visitor.number(), page));
+        case 1 -> read(visitor, StoredValues.NOTES.key(visitor.number(), page));
+        default -> read(visitor, StoredValues.NOTES.key(whose, page));
       }
     };
   }

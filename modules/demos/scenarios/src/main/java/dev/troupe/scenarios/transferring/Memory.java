@@ -49,8 +49,8 @@ final class Memory {
       case Decision.Find find -> new Decision.Undecided(0, 0);
       case Decision.Commit(var name, var attempt, var participants, var count) ->
           decided.computeIfAbsent(name, first -> new Decided(name, attempt, ""));
-      case Decision.Resolve(var name, var why) ->
-          decided.getOrDefault(name, new Decided(name, "", why));
+      case Decision.Resolve(var name, var reason) ->
+          decided.getOrDefault(name, new Decided(name, "", reason));
       case Decision.Acknowledge(var participant, var names) -> new Decision.Noted(names);
       case Decision.AcknowledgeAttempts it -> new Decision.AttemptsNoted(it.commits());
     };

@@ -19,7 +19,7 @@ class ClusterStageTest {
     Files.writeString(journal.resolve("log"), "of another run");
     Path other = Files.writeString(folder.resolve("notes.txt"), "a user's");
     var job = Noting.job();
-    var side = new Stage.Side(job, Cast.STANDARD, 3, 1, Optional.of(folder));
+    var side = new Stage.Side(job, NodeProgram.STANDARD, 3, 1, Optional.of(folder));
     new ClusterStage().open(side, step -> {}).close();
     assertThat(folder.resolve("node-1")).doesNotExist();
     assertThat(other).exists();

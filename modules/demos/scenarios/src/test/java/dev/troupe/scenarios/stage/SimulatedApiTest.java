@@ -23,7 +23,7 @@ class SimulatedApiTest {
   private final Job job = Invoicing.job();
   private final Scene scene =
       new SimulatedStage()
-          .open(new Stage.Side(job, Cast.STANDARD, 3, 1, Optional.empty()), line -> {});
+          .open(new Stage.Side(job, NodeProgram.STANDARD, 3, 1, Optional.empty()), line -> {});
   private final SimulatedWorld world = (SimulatedWorld) scene.world();
   private final NodeApi api = NodeApi.of(scene, 1);
   private final List<Reply> replies = new ArrayList<>();

@@ -52,8 +52,8 @@ class StoringClientsTest {
   private final StoringClients clients =
       new StoringClients(
           context,
-          Goods.CARTS,
-          ReplicaReader.looks(context, Goods.CARTS, new Ring(NODES, 1, 2)),
+          StoredValues.CARTS,
+          ReplicaReader.looks(context, StoredValues.CARTS, new Ring(NODES, 1, 2)),
           false);
 
   private Reply answer(String node, Question question) {

@@ -51,18 +51,18 @@ class KeptSeedsTest {
   private static final Stage STAGE = SimulatedStage.fast();
   private static final Map<String, Lazy> RUNS = new ConcurrentHashMap<>();
 
-  private record Side(RunResult judged, SortedMap<String, Long> work) {
+  private record Side(RunResult checked, SortedMap<String, Long> work) {
 
     static Side of(Script script, ScenarioRunner.CompletedRun run) {
       return new Side(run.verdicts(), Work.in(script, run.result().recording().history()));
     }
 
     double figure(String name) {
-      return judged.figures().get(name).doubleValue();
+      return checked.figures().get(name).doubleValue();
     }
 
     Verdict verdict(String check) {
-      return judged.checks().stream()
+      return checked.checks().stream()
           .filter(result -> result.name().equals(check))
           .map(CheckResult::verdict)
           .findFirst()
@@ -210,14 +210,14 @@ class KeptSeedsTest {
                 assertThat(twin.work().get(operation))
                     .as("successful '%s' calls in the twin of %s", operation, name)
                     .isGreaterThanOrEqualTo(Math.max(MIN_CALLS, calls / MAX_WORK_RATIO)));
-    assertThat(twin.judged().verdict())
+    assertThat(twin.checked().verdict())
         .as("the twin of %s: %s", name, twin)
         .isEqualTo(RunVerdict.BROKEN);
     return new Sides(pattern, twin);
   }
 
   private static void assertHolds(String name, Side pattern) {
-    assertThat(pattern.judged().verdict())
+    assertThat(pattern.checked().verdict())
         .as("the pattern of %s: %s", name, pattern)
         .isEqualTo(RunVerdict.HOLDS);
     assertThat(pattern.work())

@@ -101,12 +101,12 @@ class DriftSimulationTest {
       note();
       var before = answeredAt.floorEntry(sim.time().minus(who.ago));
       long mustSee = before == null ? 0 : before.getValue();
-      var desk = new GroupProbe(sim);
+      var probe = new GroupProbe(sim);
       reads.add(
-          new Asked(mustSee, desk.ask(reader, to -> new Read(++id, who.policy, Bytes.NONE, to))));
+          new Asked(mustSee, probe.ask(reader, to -> new Read(++id, who.policy, Bytes.NONE, to))));
       for (SimulatedNode node : sim.nodes()) {
         written.add(
-            desk.ask(
+            probe.ask(
                 node.id().name(), to -> new Propose(Propose.NO_SESSION, ++id, Bytes.of("w"), to)));
       }
       sim.runFor(TICK);

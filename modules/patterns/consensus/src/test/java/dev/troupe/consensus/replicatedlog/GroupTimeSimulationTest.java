@@ -82,7 +82,7 @@ class GroupTimeSimulationTest {
   private static final class Group implements Observer, AutoCloseable {
 
     final Simulation sim;
-    final GroupProbe desk;
+    final GroupProbe probe;
     boolean expired;
     private final Map<Entry, Long> appendedAtMillis = new HashMap<>();
     private final List<String> jumps = new ArrayList<>();
@@ -97,7 +97,7 @@ class GroupTimeSimulationTest {
                       Replicator.create(
                           node, "test", () -> new OneLease(() -> expired = true), settings, this))
               .start();
-      desk = new GroupProbe(sim);
+      probe = new GroupProbe(sim);
     }
 
     @Override
@@ -125,13 +125,13 @@ class GroupTimeSimulationTest {
 
     void grant(Duration ttl) {
       var command = Bytes.of(Long.toString(ttl.toMillis()));
-      desk.retryUntil(
+      probe.retryUntil(
           Applied.class, TIMEOUT, to -> new Propose(Propose.NO_SESSION, 1, command, to));
       expired = false;
     }
 
     void transferTo(String node) {
-      desk.retryUntil(
+      probe.retryUntil(
           Transferred.class, TIMEOUT, to -> new TransferLeadership(1, new NodeId(node), to));
     }
 
@@ -157,7 +157,7 @@ class GroupTimeSimulationTest {
       for (int round = 0; round < 6; round++) {
         group.grant(Duration.ofMillis(random.nextInt(1, 300)));
         group.sim.runFor(Duration.ofMillis(500)); // so that all members have the same log
-        String first = group.desk.leader().orElseThrow();
+        String first = group.probe.leader().orElseThrow();
         String away = first.equals("n3") ? "n2" : "n3";
         group.sim.node(away).crash();
         group.sim.runFor(Duration.ofMillis(random.nextInt(1_000, 3_000)));

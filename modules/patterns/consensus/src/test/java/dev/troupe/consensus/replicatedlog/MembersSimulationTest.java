@@ -102,13 +102,13 @@ class MembersSimulationTest {
             .nodes(3, node -> Replicator.create(node, "test", Words::new, settings))
             .start()) {
       sim.runFor(Duration.ofSeconds(5));
-      var desk = new GroupProbe(sim);
-      String leader = desk.leader().orElseThrow();
+      var probe = new GroupProbe(sim);
+      String leader = probe.leader().orElseThrow();
       NodeId target = new NodeId(leader.equals("n1") ? "n2" : "n1");
       var told =
-          desk.answer(leader, Duration.ofMillis(200), to -> new TransferLeadership(1, target, to));
+          probe.answer(leader, Duration.ofMillis(200), to -> new TransferLeadership(1, target, to));
       assertThat(told).contains(new Transferred(1, target));
-      assertThat(desk.status(target.name()).orElseThrow().role()).isEqualTo(Role.LEADER);
+      assertThat(probe.status(target.name()).orElseThrow().role()).isEqualTo(Role.LEADER);
     }
   }
 

@@ -92,20 +92,20 @@ class ProtocolTraceTest {
                 })
             .start()) {
       sim.runFor(Duration.ofSeconds(1));
-      var desk = new GroupProbe(sim);
-      String first = desk.leader().orElseThrow();
+      var probe = new GroupProbe(sim);
+      String first = probe.leader().orElseThrow();
       sim.node(first).crash();
       for (int i = 1; i <= 20; i++) {
         long id = i;
-        desk.retryUntil(
+        probe.retryUntil(
             Applied.class,
             Duration.ofSeconds(5),
             to -> new Propose(Propose.NO_SESSION, id, Bytes.of("w" + id), to));
       }
-      String second = desk.leader().orElseThrow();
+      String second = probe.leader().orElseThrow();
       for (int i = 1; i <= 20; i++) { // more than goes out at once
         long id = i;
-        desk.ask(second, to -> new Propose(Propose.NO_SESSION, id, Bytes.of("w" + id), to));
+        probe.ask(second, to -> new Propose(Propose.NO_SESSION, id, Bytes.of("w" + id), to));
       }
       sim.runFor(Duration.ofMillis(500));
       sim.node(first).restart();
@@ -113,7 +113,7 @@ class ProtocolTraceTest {
       var others = new ArrayList<>(List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3")));
       others.remove(new NodeId(first));
       for (var learners : List.of(List.<NodeId>of(), List.of(new NodeId(first)))) {
-        desk.retryUntil(
+        probe.retryUntil(
             MembersChanged.class,
             Duration.ofSeconds(5),
             to -> new ChangeMembers(1, others, learners, to));

@@ -33,10 +33,10 @@ class ThroughputSimulationTest {
               .nodes(5, node -> Replicator.create(node, "test", Words::new, settings))
               .start()) {
         sim.runFor(Duration.ofSeconds(3));
-        var desk = new GroupProbe(sim);
-        sim.node(desk.leader().orElseThrow()).crash();
+        var probe = new GroupProbe(sim);
+        sim.node(probe.leader().orElseThrow()).crash();
         Duration begin = sim.time();
-        desk.retryUntil(
+        probe.retryUntil(
             Applied.class,
             Duration.ofSeconds(10),
             to -> new Propose(Propose.NO_SESSION, 1, Bytes.of("x"), to));

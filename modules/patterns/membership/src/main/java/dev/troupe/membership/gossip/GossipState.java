@@ -223,7 +223,7 @@ public final class GossipState {
 
   /** Picks random members, and occasionally a lost one, because a partition may have healed. */
   private List<NodeId> partners(RandomGenerator random) {
-    List<NodeId> partners = Partners.draw(view(), settings.fanOut(), List.of(self), random);
+    List<NodeId> partners = PeerSelector.draw(view(), settings.fanOut(), List.of(self), random);
     List<NodeId> lost = new ArrayList<>(members.failed());
     for (NodeId contact : settings.contacts()) {
       if (!contact.equals(self) && view().find(contact).isEmpty() && !lost.contains(contact)) {

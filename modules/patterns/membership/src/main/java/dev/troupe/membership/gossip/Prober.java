@@ -102,7 +102,7 @@ final class Prober {
             new Pending(probe.target(), probe.incarnation(), probe.number(), probe.sentAt(), true));
     dueAt = probe.sentAt() + settings.probeInterval().toNanos();
     for (NodeId proxy :
-        Partners.draw(view, settings.proxies(), List.of(self, probe.target()), random)) {
+        PeerSelector.draw(view, settings.proxies(), List.of(self, probe.target()), random)) {
       send.accept(proxy, new ProbeFor(self, probe.target(), probe.number()));
     }
   }

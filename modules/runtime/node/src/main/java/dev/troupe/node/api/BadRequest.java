@@ -19,7 +19,7 @@ public final class BadRequest extends RuntimeException {
   }
 
   /** Returns the error response. */
-  public Answer answer() {
-    return Answer.error(status, getMessage());
+  public Response answer() {
+    return Response.error(status, getMessage());
   }
 }

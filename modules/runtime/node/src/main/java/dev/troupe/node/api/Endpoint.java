@@ -22,7 +22,7 @@ public final class Endpoint<D> {
     /**
      * @throws BadRequest if the request is invalid
      */
-    CompletionStage<Answer> answer(D desk, Asked asked);
+    CompletionStage<Response> answer(D endpoints, RequestParams params);
   }
 
   /** Handles a request with a body. */
@@ -31,11 +31,11 @@ public final class Endpoint<D> {
     /**
      * @throws BadRequest if the request is invalid
      */
-    CompletionStage<Answer> answer(D desk, Asked asked, B body);
+    CompletionStage<Response> answer(D endpoints, RequestParams params, B body);
   }
 
   private interface Reader<D> {
-    CompletionStage<Answer> answer(D desk, Asked asked, byte[] body);
+    CompletionStage<Response> answer(D endpoints, RequestParams params, byte[] body);
   }
 
   private final String method;
@@ -81,7 +81,7 @@ public final class Endpoint<D> {
     return endpoint.with(new IdempotencyKey.InBody(List.of(fields)));
   }
 
-  /** Declares that the handler deduplicates by {@link Asked#idempotencyKey}. */
+  /** Declares that the handler deduplicates by {@link RequestParams#idempotencyKey}. */
   public static <D> Endpoint<D> deduplicated(Endpoint<D> endpoint) {
     return endpoint.with(new IdempotencyKey.ForHandler());
   }
@@ -162,7 +162,10 @@ public final class Endpoint<D> {
 
   private static <D> Endpoint<D> of(String method, String path, Handler<D> handler) {
     return new Endpoint<>(
-        method, path, Optional.empty(), (desk, asked, unread) -> handler.answer(desk, asked));
+        method,
+        path,
+        Optional.empty(),
+        (endpoints, params, unread) -> handler.answer(endpoints, params));
   }
 
   private static <D, B extends Record> Endpoint<D> of(
@@ -171,7 +174,7 @@ public final class Endpoint<D> {
         method,
         path,
         Optional.of(body),
-        (desk, asked, json) -> handler.answer(desk, asked, Json.read(json, body)));
+        (endpoints, params, json) -> handler.answer(endpoints, params, Json.read(json, body)));
   }
 
   String method() {
@@ -199,33 +202,36 @@ public final class Endpoint<D> {
   /**
    * @param header the value of {@code Idempotency-Key}, if it was sent
    */
-  CompletionStage<Answer> answer(D desk, Asked asked, byte[] json, Optional<String> header) {
+  CompletionStage<Response> answer(
+      D endpoints, RequestParams params, byte[] json, Optional<String> header) {
     if (header.isEmpty()) {
-      return reader.answer(desk, asked, json).thenApply(Endpoint::withoutHeader);
+      return reader.answer(endpoints, params, json).thenApply(Endpoint::withoutHeader);
     }
     return switch (key) {
-      case IdempotencyKey.NotNeeded none -> reader.answer(desk, asked, json);
+      case IdempotencyKey.NotNeeded none -> reader.answer(endpoints, params, json);
       case IdempotencyKey.Unsupported(var remedy, var parameter) -> {
-        if (parameter.flatMap(asked::query).isEmpty()) {
+        if (parameter.flatMap(params::query).isEmpty()) {
           throw new BadRequest(
               "%s: this endpoint does not deduplicate by it, so nothing was done. %s"
                   .formatted(Endpoints.IDEMPOTENCY_KEY, remedy));
         }
-        yield reader.answer(desk, asked, json);
+        yield reader.answer(endpoints, params, json);
       }
       case IdempotencyKey.InBody(var fields) ->
-          reader.answer(desk, asked, Json.with(json, fields, IdempotencyKey.parse(header.get())));
+          reader.answer(
+              endpoints, params, Json.with(json, fields, IdempotencyKey.parse(header.get())));
       case IdempotencyKey.ForHandler handler ->
           reader.answer(
-              desk,
-              new Asked(asked.parts(), asked.query(), header.map(IdempotencyKey::parseLeniently)),
+              endpoints,
+              new RequestParams(
+                  params.parts(), params.query(), header.map(IdempotencyKey::parseLeniently)),
               json);
     };
   }
 
   /** Only clients that sent the header get 422. */
-  private static Answer withoutHeader(Answer answer) {
-    return answer.status() == 422 ? new Answer(409, answer.body()) : answer;
+  private static Response withoutHeader(Response answer) {
+    return answer.status() == 422 ? new Response(409, answer.body()) : answer;
   }
 
   /** Returns a summary such as {@code PUT /registers/KEY?session=1&sequence=1 {"value"}}. */

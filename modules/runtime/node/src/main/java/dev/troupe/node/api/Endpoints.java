@@ -48,18 +48,19 @@ public final class Endpoints {
      *
      * @param key the header {@link #IDEMPOTENCY_KEY}, if it was sent
      */
-    CompletionStage<Answer> with(byte[] body, Optional<String> key);
+    CompletionStage<Response> with(byte[] body, Optional<String> key);
   }
 
-  private record Row<D>(Endpoint<D> endpoint, D desk, BodyLimit limit, InFlightRequests inFlight) {
+  private record Row<D>(
+      Endpoint<D> endpoint, D endpoints, BodyLimit limit, InFlightRequests inFlight) {
 
     private Optional<Call> call(Target target) {
       return endpoint
           .match(target)
           .map(
               parts -> {
-                var asked = new Asked(parts, endpoint.renames().query(target.query()));
-                checkQuery(asked.query());
+                var params = new RequestParams(parts, endpoint.renames().query(target.query()));
+                checkQuery(params.query());
                 return new Call() {
                   @Override
                   public BodyLimit limit() {
@@ -67,8 +68,8 @@ public final class Endpoints {
                   }
 
                   @Override
-                  public CompletionStage<Answer> with(byte[] body, Optional<String> key) {
-                    return answer(asked, body, key);
+                  public CompletionStage<Response> with(byte[] body, Optional<String> key) {
+                    return answer(params, body, key);
                   }
                 };
               });
@@ -87,11 +88,12 @@ public final class Endpoints {
       }
     }
 
-    private CompletionStage<Answer> answer(Asked asked, byte[] body, Optional<String> key) {
+    private CompletionStage<Response> answer(
+        RequestParams params, byte[] body, Optional<String> key) {
       try {
         var said = endpoint.isKeyed() ? key : Optional.<String>empty();
         byte[] json = endpoint.renames().body(body);
-        return inFlight.answer(said, () -> endpoint.answer(desk, asked, json, key));
+        return inFlight.answer(said, () -> endpoint.answer(endpoints, params, json, key));
       } catch (BadRequest e) {
         return CompletableFuture.completedFuture(e.answer());
       }
@@ -109,15 +111,16 @@ public final class Endpoints {
     return new Endpoints(List.of());
   }
 
-  /** Returns this table with more endpoints, which {@code desk} handles. */
-  public <D> Endpoints with(List<Endpoint<D>> more, D desk) {
-    return with(more, desk, BodyLimit.SMALL);
+  /** Returns this table with more endpoints, which {@code endpoints} handles. */
+  public <D> Endpoints with(List<Endpoint<D>> more, D endpoints) {
+    return with(more, endpoints, BodyLimit.SMALL);
   }
 
   /** Adds endpoints with their own body limit. */
-  public <D> Endpoints with(List<Endpoint<D>> more, D desk, BodyLimit limit) {
+  public <D> Endpoints with(List<Endpoint<D>> more, D endpoints, BodyLimit limit) {
     var all = new ArrayList<>(rows);
-    more.forEach(endpoint -> all.add(new Row<>(endpoint, desk, limit, new InFlightRequests())));
+    more.forEach(
+        endpoint -> all.add(new Row<>(endpoint, endpoints, limit, new InFlightRequests())));
     return new Endpoints(List.copyOf(all));
   }
 
@@ -128,16 +131,16 @@ public final class Endpoints {
    * @throws BadRequest if no endpoint matches
    */
   public Call call(String method, String target) {
-    var asked = Target.parse(target);
+    var params = Target.parse(target);
     for (Row<?> row : rows) {
       if (row.endpoint().method().equals(method)) {
-        var call = row.call(asked);
+        var call = row.call(params);
         if (call.isPresent()) {
           return call.get();
         }
       }
     }
-    var methods = methods(asked);
+    var methods = methods(params);
     throw methods.isEmpty()
         ? new BadRequest(404, "no such path; GET / lists all endpoints")
         : new BadRequest(405, "use %s here".formatted(String.join(" or ", methods)));
@@ -159,7 +162,7 @@ public final class Endpoints {
   }
 
   /** Routes and executes a request. An invalid request results in an error response. */
-  public CompletionStage<Answer> ask(String method, String target, byte[] body) {
+  public CompletionStage<Response> ask(String method, String target, byte[] body) {
     try {
       return call(method, target).with(body, Optional.empty());
     } catch (BadRequest e) {

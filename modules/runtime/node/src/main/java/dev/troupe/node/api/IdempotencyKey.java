@@ -31,7 +31,7 @@ sealed interface IdempotencyKey {
    */
   record InBody(List<String> fields) implements IdempotencyKey {}
 
-  /** The handler gets the key from {@link Asked#idempotencyKey}. */
+  /** The handler gets the key from {@link RequestParams#idempotencyKey}. */
   record ForHandler() implements IdempotencyKey {}
 
   /**

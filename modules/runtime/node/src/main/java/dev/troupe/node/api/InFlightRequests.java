@@ -19,7 +19,8 @@ final class InFlightRequests {
    * @param key the header, if it was sent
    * @param request executes the request
    */
-  CompletionStage<Answer> answer(Optional<String> key, Supplier<CompletionStage<Answer>> request) {
+  CompletionStage<Response> answer(
+      Optional<String> key, Supplier<CompletionStage<Response>> request) {
     if (key.isEmpty()) {
       return request.get();
     }

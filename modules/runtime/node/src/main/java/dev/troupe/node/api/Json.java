@@ -62,17 +62,17 @@ public final class Json {
   public static Map<String, Object> object(Object record, Object... more) {
     Map<String, Object> fields =
         SNAKES.convertValue(record, new TypeReference<LinkedHashMap<String, Object>>() {});
-    fields.putAll(Answer.object(more));
+    fields.putAll(Response.object(more));
     return fields;
   }
 
   /** Returns the response body as a client would parse it. */
-  public static JsonNode tree(Answer answer) {
+  public static JsonNode tree(Response answer) {
     return MAPPER.valueToTree(answer.body());
   }
 
   /** Serializes the response body. */
-  public static byte[] bytes(Answer answer) {
+  public static byte[] bytes(Response answer) {
     try {
       return MAPPER.writeValueAsBytes(answer.body());
     } catch (JsonProcessingException e) {

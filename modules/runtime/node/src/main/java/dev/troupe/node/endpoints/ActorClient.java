@@ -4,7 +4,7 @@ import dev.troupe.core.ask.Asks;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.ProtocolKey;
-import dev.troupe.node.api.Answer;
+import dev.troupe.node.api.Response;
 import dev.troupe.resilience.Guard;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -25,104 +25,105 @@ import org.apache.pekko.pattern.Patterns;
  */
 public record ActorClient(ActorSystem<?> system, NodeContext node, Duration timeout) {
 
-  private static final Duration LOOK_EVERY = Duration.ofMillis(50);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   /** A failed ask, with the error response for the client. */
-  static final class NoAnswer extends RuntimeException {
-    private final transient Answer answer;
+  static final class RequestFailed extends RuntimeException {
+    private final transient Response response;
 
-    NoAnswer(Answer answer) {
-      super(answer.body().toString(), null, false, false);
-      this.answer = answer;
+    RequestFailed(Response response) {
+      super(response.body().toString(), null, false, false);
+      this.response = response;
     }
   }
 
   /** Starts discovering the actor, so that it is ready for the first request. */
-  public <Q> ActorClient lookFor(ProtocolKey<Q> key, NodeId home) {
-    node.discovery().peers(key).find(home);
+  public <Q> ActorClient discover(ProtocolKey<Q> key, NodeId host) {
+    node.discovery().peers(key).find(host);
     return this;
   }
 
   /**
    * Returns whether the actor is discovered within the timeout. The first lookup takes a moment.
    */
-  public <Q> CompletionStage<Boolean> isHeardOf(ProtocolKey<Q> key, NodeId home) {
-    return isHeardOf(key, home, timeout.dividedBy(LOOK_EVERY.toMillis()).toMillis());
+  public <Q> CompletionStage<Boolean> isDiscovered(ProtocolKey<Q> key, NodeId host) {
+    return isDiscovered(key, host, timeout.dividedBy(POLL_INTERVAL.toMillis()).toMillis());
   }
 
-  private <Q> CompletionStage<Boolean> isHeardOf(ProtocolKey<Q> key, NodeId home, long looks) {
-    if (looks <= 0 || node.discovery().peers(key).find(home).isPresent()) {
-      return CompletableFuture.completedFuture(looks > 0);
+  private <Q> CompletionStage<Boolean> isDiscovered(ProtocolKey<Q> key, NodeId host, long polls) {
+    if (polls <= 0 || node.discovery().peers(key).find(host).isPresent()) {
+      return CompletableFuture.completedFuture(polls > 0);
     }
     return Patterns.after(
-        LOOK_EVERY, system, () -> isHeardOf(key, home, looks - 1).toCompletableFuture());
+        POLL_INTERVAL, system, () -> isDiscovered(key, host, polls - 1).toCompletableFuture());
   }
 
   /**
    * Sends a request that may have effects.
    *
    * @param what describes the actor for error messages: {@code the stock}
-   * @return the reply, or a failure with {@link NoAnswer}
+   * @return the reply, or a failure with {@link RequestFailed}
    */
   public <Q, R> CompletionStage<R> ask(
-      ProtocolKey<Q> key, NodeId home, String what, Function<ActorRef<R>, Q> question) {
-    return ask(key, home, what, question, Answer.unknown(late(what, home)));
+      ProtocolKey<Q> key, NodeId host, String what, Function<ActorRef<R>, Q> request) {
+    return ask(key, host, what, request, Response.unknown(late(what, host)));
   }
 
   /** Sends a read-only request, for which a timeout means that nothing was done. */
-  public <Q, R> CompletionStage<R> look(
-      ProtocolKey<Q> key, NodeId home, String what, Function<ActorRef<R>, Q> question) {
-    String late = late(what, home) + ": nothing was done, try again";
-    return ask(key, home, what, question, Answer.error(503, late));
+  public <Q, R> CompletionStage<R> query(
+      ProtocolKey<Q> key, NodeId host, String what, Function<ActorRef<R>, Q> request) {
+    String late = late(what, host) + ": nothing was done, try again";
+    return ask(key, host, what, request, Response.error(503, late));
   }
 
-  private String late(String what, NodeId home) {
-    return "%s on %s did not answer within %d s".formatted(what, home, timeout.toSeconds());
+  private String late(String what, NodeId host) {
+    return "%s on %s did not answer within %d s".formatted(what, host, timeout.toSeconds());
   }
 
   private <Q, R> CompletionStage<R> ask(
       ProtocolKey<Q> key,
-      NodeId home,
+      NodeId host,
       String what,
-      Function<ActorRef<R>, Q> question,
-      Answer silence) {
-    var found = node.discovery().peers(key).find(home);
+      Function<ActorRef<R>, Q> request,
+      Response onTimeout) {
+    var found = node.discovery().peers(key).find(host);
     if (found.isEmpty()) {
       return CompletableFuture.failedFuture(
-          new NoAnswer(
-              Answer.error(
+          new RequestFailed(
+              Response.error(
                   503,
-                  "%s on %s is not found: nothing was done, try again".formatted(what, home))));
+                  "%s on %s is not found: nothing was done, try again".formatted(what, host))));
     }
-    CompletionStage<R> reply = Asks.get(system).ask(found.get(), question, timeout);
+    CompletionStage<R> reply = Asks.get(system).ask(found.get(), request, timeout);
     return reply.handle(
-        (answer, failure) -> {
+        (response, failure) -> {
           if (failure != null) {
-            throw new NoAnswer(noAnswer(what, Guard.cause(failure), silence));
+            throw new RequestFailed(failed(what, Guard.cause(failure), onTimeout));
           }
-          return answer;
+          return response;
         });
   }
 
-  private static Answer noAnswer(String what, Throwable cause, Answer silence) {
+  private static Response failed(String what, Throwable cause, Response onTimeout) {
     return switch (cause) {
-      case TimeoutException late -> silence;
+      case TimeoutException late -> onTimeout;
       // Protocol messages validate their arguments in their constructors.
-      case IllegalArgumentException refused -> Answer.error(400, refused.getMessage());
-      default -> Answer.error(500, "%s could not be asked: %s".formatted(what, cause.getMessage()));
+      case IllegalArgumentException refused -> Response.error(400, refused.getMessage());
+      default ->
+          Response.error(500, "%s could not be asked: %s".formatted(what, cause.getMessage()));
     };
   }
 
   /** Maps a reply, or a failure to get one, to the response. */
-  public static <R> CompletionStage<Answer> told(
-      CompletionStage<R> reply, Function<R, Answer> answer) {
+  public static <R> CompletionStage<Response> respond(
+      CompletionStage<R> reply, Function<R, Response> response) {
     return reply.handle(
         (found, failure) -> {
           if (failure == null) {
-            return answer.apply(found);
+            return response.apply(found);
           }
-          if (Guard.cause(failure) instanceof NoAnswer none) {
-            return none.answer;
+          if (Guard.cause(failure) instanceof RequestFailed none) {
+            return none.response;
           }
           throw new CompletionException(failure);
         });

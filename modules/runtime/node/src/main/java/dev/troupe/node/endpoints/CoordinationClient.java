@@ -16,9 +16,9 @@ import dev.troupe.coordination.jobs.Job;
 import dev.troupe.coordination.lock.Lock;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.ProtocolKey;
-import dev.troupe.node.api.Answer;
-import dev.troupe.node.api.Asked;
 import dev.troupe.node.api.Json;
+import dev.troupe.node.api.RequestParams;
+import dev.troupe.node.api.Response;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -32,13 +32,13 @@ final class CoordinationClient {
 
   private final NodeContext node;
   private final Duration timeout;
-  private final ActorClient inquiry;
+  private final ActorClient actors;
 
   CoordinationClient(ActorSystem<?> system, NodeContext node, Duration timeout) {
     this.node = node;
     this.timeout = timeout;
     // One second longer, because the group's client reports a timeout with a better reason.
-    this.inquiry = new ActorClient(system, node, timeout.plusSeconds(1)).lookFor(GROUP, node.id());
+    this.actors = new ActorClient(system, node, timeout.plusSeconds(1)).discover(GROUP, node.id());
   }
 
   Duration timeout() {
@@ -47,42 +47,43 @@ final class CoordinationClient {
 
   /** Returns the outcome of a request. The stage may fail; see {@link ActorClient#told}. */
   <R> CompletionStage<Outcome<R>> outcome(Ask<R> request, Duration within) {
-    return inquiry.ask(
+    return actors.ask(
         GROUP,
         node.id(),
         "the coordination group",
         (ActorRef<Outcome<R>> replyTo) -> new StateClient.Asked<>(request, within, replyTo));
   }
 
-  CompletionStage<Answer> ask(Ask<?> request) {
-    return ActorClient.told(outcome(request, timeout), CoordinationClient::response);
+  CompletionStage<Response> ask(Ask<?> request) {
+    return ActorClient.respond(outcome(request, timeout), CoordinationClient::response);
   }
 
   /** Applies a command, at most once per idempotency key if the HTTP request has one. */
-  CompletionStage<Answer> change(Asked asked, Change<?> command) {
-    return ask(keyed(asked, command));
+  CompletionStage<Response> change(RequestParams params, Change<?> command) {
+    return ask(keyed(params, command));
   }
 
-  static Change<?> keyed(Asked asked, Change<?> command) {
-    return asked
+  static Change<?> keyed(RequestParams params, Change<?> command) {
+    return params
         .idempotencyKey()
         .<Change<?>>map(key -> Requests.Once.of(key, command))
         .orElse(command);
   }
 
-  static Answer response(Outcome<?> outcome) {
+  static Response response(Outcome<?> outcome) {
     return switch (outcome) {
       case Answered<?>(Requests.KeyReused reused) ->
-          Answer.error(
+          Response.error(
               422,
               "this Idempotency-Key was used for a different request. Nothing was changed. Use a new key");
       case Answered<?>(var reply) ->
           conflict(reply)
-              .map(reason -> new Answer(409, Json.object(reply, "error", reason)))
-              .orElseGet(() -> new Answer(200, Json.object(reply)));
-      case Refused<?>(String reason) -> Answer.error(409, reason);
-      case NotDone<?>(String reason) -> Answer.error(503, reason + ": nothing was done, try again");
-      case Unknown<?>(String reason) -> Answer.unknown(reason);
+              .map(reason -> new Response(409, Json.object(reply, "error", reason)))
+              .orElseGet(() -> new Response(200, Json.object(reply)));
+      case Refused<?>(String reason) -> Response.error(409, reason);
+      case NotDone<?>(String reason) ->
+          Response.error(503, reason + ": nothing was done, try again");
+      case Unknown<?>(String reason) -> Response.unknown(reason);
     };
   }
 

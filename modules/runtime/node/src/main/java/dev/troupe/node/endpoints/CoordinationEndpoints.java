@@ -15,16 +15,16 @@ import dev.troupe.coordination.ratelimit.Limit;
 import dev.troupe.coordination.ratelimit.RateLimiter;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.node.StoreRole;
-import dev.troupe.node.api.Answer;
-import dev.troupe.node.api.Asked;
 import dev.troupe.node.api.BadRequest;
 import dev.troupe.node.api.Endpoint;
 import dev.troupe.node.api.Endpoints.BodyLimit;
-import dev.troupe.node.endpoints.CoordinationForms.Claim;
-import dev.troupe.node.endpoints.CoordinationForms.Failure;
-import dev.troupe.node.endpoints.CoordinationForms.NewLease;
-import dev.troupe.node.endpoints.CoordinationForms.Payload;
-import dev.troupe.node.endpoints.CoordinationForms.Writes;
+import dev.troupe.node.api.RequestParams;
+import dev.troupe.node.api.Response;
+import dev.troupe.node.endpoints.CoordinationBodies.Claim;
+import dev.troupe.node.endpoints.CoordinationBodies.Failure;
+import dev.troupe.node.endpoints.CoordinationBodies.NewLease;
+import dev.troupe.node.endpoints.CoordinationBodies.Payload;
+import dev.troupe.node.endpoints.CoordinationBodies.Writes;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -50,122 +50,142 @@ public final class CoordinationEndpoints {
               Endpoint.post(
                   "/leases",
                   NewLease.class,
-                  (desk, asked, form) ->
-                      desk.group.change(asked, new Lease.Grant(form.owner(), form.ttl())))),
+                  (endpoints, params, form) ->
+                      endpoints.group.change(params, new Lease.Grant(form.owner(), form.ttl())))),
           Endpoint.get(
               "/leases?after=0&limit=100",
-              (desk, asked) -> desk.group.ask(new Lease.Browse(after(asked), limit(asked)))),
+              (endpoints, params) ->
+                  endpoints.group.ask(new Lease.Browse(after(params), limit(params)))),
           Endpoint.idempotent(
               Endpoint.post(
                   "/leases/{lease}/renewal",
-                  (desk, asked) ->
-                      desk.group.ask(new Lease.Renew(List.of(asked.number("lease")))))),
+                  (endpoints, params) ->
+                      endpoints.group.ask(new Lease.Renew(List.of(params.number("lease")))))),
           Endpoint.deduplicated(
               Endpoint.delete(
                   "/leases/{lease}",
-                  (desk, asked) ->
-                      desk.group.change(asked, new Lease.Revoke(asked.number("lease"))))),
+                  (endpoints, params) ->
+                      endpoints.group.change(params, new Lease.Revoke(params.number("lease"))))),
           Endpoint.get(
               "/locks/{name}?after=0&limit=100",
-              (desk, asked) ->
-                  desk.look(new Lock.Browse(asked.part("name"), after(asked), limit(asked)))),
+              (endpoints, params) ->
+                  endpoints.look(
+                      new Lock.Browse(params.part("name"), after(params), limit(params)))),
           Endpoint.deduplicated(
               Endpoint.put(
                   "/locks/{name}?wait=5s&permits=1&delay=0s&stay=false&ticket=7&reentrant=true",
                   Claim.class,
-                  (desk, asked, form) -> new LockAcquisition(desk.group, asked, form).run())),
+                  (endpoints, params, form) ->
+                      new LockAcquisition(endpoints.group, params, form).run())),
           Endpoint.deduplicated(
               Endpoint.delete(
                   "/locks/{name}?lease=1",
-                  (desk, asked) ->
-                      desk.group.change(
-                          asked, new Lock.Release(asked.part("name"), positive(asked, "lease"))))),
+                  (endpoints, params) ->
+                      endpoints.group.change(
+                          params,
+                          new Lock.Release(params.part("name"), positive(params, "lease"))))),
           Endpoint.get(
               "/keys?prefix=app/&after=app/b&limit=100",
-              (desk, asked) ->
-                  desk.group.ask(
+              (endpoints, params) ->
+                  endpoints.group.ask(
                       new Key.Browse(
-                          asked.query("prefix").orElse(""),
-                          asked.query("after").orElse(""),
-                          limit(asked)))),
+                          params.query("prefix").orElse(""),
+                          params.query("after").orElse(""),
+                          limit(params)))),
           Endpoint.get(
-              "/keys/{key}", (desk, asked) -> desk.group.ask(new Key.Get(asked.part("key")))),
+              "/keys/{key}",
+              (endpoints, params) -> endpoints.group.ask(new Key.Get(params.part("key")))),
           Endpoint.deduplicated(
-              Endpoint.post("/keys", Writes.class, (desk, asked, form) -> desk.write(asked, form))),
+              Endpoint.post(
+                  "/keys",
+                  Writes.class,
+                  (endpoints, params, form) -> endpoints.write(params, form))),
           Endpoint.get(
               "/changes?prefix=app/&after=0&limit=100",
-              (desk, asked) ->
-                  desk.changes(
-                      new Key.Watch(asked.query("prefix").orElse(""), after(asked), limit(asked)))),
+              (endpoints, params) ->
+                  endpoints.changes(
+                      new Key.Watch(
+                          params.query("prefix").orElse(""), after(params), limit(params)))),
           Endpoint.deduplicated(
               Endpoint.post(
                   "/jobs/{queue}?priority=5&delay=0s&attempts=3",
                   Payload.class,
-                  (desk, asked, form) ->
-                      desk.group.change(
-                          asked,
+                  (endpoints, params, form) ->
+                      endpoints.group.change(
+                          params,
                           new Job.Enqueue(
-                              asked.part("queue"),
+                              params.part("queue"),
                               form.payload(),
-                              (int) asked.number("priority", 0, 9, 5),
-                              asked.duration("delay", Duration.ZERO).toMillis(),
-                              (int) asked.number("attempts", 1, 1_000, 3))))),
+                              (int) params.number("priority", 0, 9, 5),
+                              params.duration("delay", Duration.ZERO).toMillis(),
+                              (int) params.number("attempts", 1, 1_000, 3))))),
           Endpoint.get(
               "/jobs/{queue}?dead=false&after=0&limit=100",
-              (desk, asked) ->
-                  desk.group.ask(
+              (endpoints, params) ->
+                  endpoints.group.ask(
                       new Job.Browse(
-                          asked.part("queue"), asked.flag("dead"), after(asked), limit(asked)))),
+                          params.part("queue"),
+                          params.flag("dead"),
+                          after(params),
+                          limit(params)))),
           Endpoint.deduplicated(
               Endpoint.post(
                   "/jobs/{queue}/attempts?lease=1&timeout=30s",
-                  (desk, asked) ->
-                      desk.group.change(
-                          asked,
+                  (endpoints, params) ->
+                      endpoints.group.change(
+                          params,
                           new Job.Take(
-                              asked.part("queue"), positive(asked, "lease"), claimMillis(asked))))),
+                              params.part("queue"),
+                              positive(params, "lease"),
+                              claimMillis(params))))),
           Endpoint.idempotent(
               Endpoint.put(
                   "/attempts/{token}?job=1&timeout=30s",
-                  (desk, asked) ->
-                      desk.group.ask(
+                  (endpoints, params) ->
+                      endpoints.group.ask(
                           new Job.Extend(
-                              positive(asked, "job"), asked.number("token"), claimMillis(asked))))),
+                              positive(params, "job"),
+                              params.number("token"),
+                              claimMillis(params))))),
           Endpoint.deduplicated(
               Endpoint.delete(
                   "/attempts/{token}?job=1",
-                  (desk, asked) ->
-                      desk.group.change(
-                          asked, new Job.Complete(positive(asked, "job"), asked.number("token"))))),
+                  (endpoints, params) ->
+                      endpoints.group.change(
+                          params,
+                          new Job.Complete(positive(params, "job"), params.number("token"))))),
           Endpoint.deduplicated(
               Endpoint.post(
                   "/attempts/{token}/failure?job=1&delay=1s",
                   Failure.class,
-                  (desk, asked, form) ->
-                      desk.group.change(
-                          asked,
+                  (endpoints, params, form) ->
+                      endpoints.group.change(
+                          params,
                           new Job.Fail(
-                              positive(asked, "job"),
-                              asked.number("token"),
+                              positive(params, "job"),
+                              params.number("token"),
                               form.reason(),
-                              asked.duration("delay", Duration.ofSeconds(1)).toMillis())))),
+                              params.duration("delay", Duration.ofSeconds(1)).toMillis())))),
           Endpoint.deduplicated(
               Endpoint.delete(
                   "/jobs/{queue}/{job}",
-                  (desk, asked) -> desk.changeJob(asked, new Job.Discard(asked.number("job"))))),
+                  (endpoints, params) ->
+                      endpoints.changeJob(params, new Job.Discard(params.number("job"))))),
           Endpoint.deduplicated(
               Endpoint.post(
                   "/jobs/{queue}/{job}/redrive",
-                  (desk, asked) -> desk.changeJob(asked, new Job.Revive(asked.number("job"))))),
+                  (endpoints, params) ->
+                      endpoints.changeJob(params, new Job.Revive(params.number("job"))))),
           Endpoint.notIdempotent(
               Endpoint.post(
                   "/limits/{name}/permits?per_second=100",
-                  (desk, asked) ->
-                      desk.permit(asked.part("name"), required(asked, "per_second", 1_000_000))),
+                  (endpoints, params) ->
+                      endpoints.permit(
+                          params.part("name"), required(params, "per_second", 1_000_000))),
               "Omit the header: every request takes a permit"),
           Endpoint.get(
               "/limits/{name}",
-              (desk, asked) -> desk.group.ask(new Limit.Look(asked.part("name")))));
+              (endpoints, params) -> endpoints.group.ask(new Limit.Look(params.part("name")))));
 
   static final BodyLimit LIMIT =
       BodyLimit.ofTexts(1 << 16, "a command is limited by troupe.replicated-log.max-command-bytes");
@@ -189,31 +209,31 @@ public final class CoordinationEndpoints {
     this.group = new CoordinationClient(system, node, patience);
   }
 
-  private static long after(Asked asked) {
-    return asked.number("after", 0, Long.MAX_VALUE, 0);
+  private static long after(RequestParams params) {
+    return params.number("after", 0, Long.MAX_VALUE, 0);
   }
 
-  private static int limit(Asked asked) {
-    return (int) asked.number("limit", 1, 1_000, 100);
+  private static int limit(RequestParams params) {
+    return (int) params.number("limit", 1, 1_000, 100);
   }
 
-  private static long positive(Asked asked, String name) {
-    return required(asked, name, Long.MAX_VALUE);
+  private static long positive(RequestParams params, String name) {
+    return required(params, name, Long.MAX_VALUE);
   }
 
-  private static long required(Asked asked, String name, long max) {
-    long number = asked.number(name, 1, max, 0);
+  private static long required(RequestParams params, String name, long max) {
+    long number = params.number(name, 1, max, 0);
     if (number == 0) {
       throw new BadRequest(name + ": is missing");
     }
     return number;
   }
 
-  private static long claimMillis(Asked asked) {
-    return asked.duration("timeout", CLAIM_TIME).toMillis();
+  private static long claimMillis(RequestParams params) {
+    return params.duration("timeout", CLAIM_TIME).toMillis();
   }
 
-  private CompletionStage<Answer> write(Asked asked, Writes form) {
+  private CompletionStage<Response> write(RequestParams params, Writes form) {
     for (Operation operation : form.then()) {
       if (ringChanges && operation.key().startsWith(StoreRole.RING)) {
         throw new BadRequest(
@@ -221,7 +241,7 @@ public final class CoordinationEndpoints {
       }
     }
     var conditions = form.when().stream().map(CoordinationEndpoints::nullMeansAbsent).toList();
-    return group.change(asked, new Key.Write(form.lease(), conditions, form.then()));
+    return group.change(params, new Key.Write(form.lease(), conditions, form.then()));
   }
 
   private static Condition nullMeansAbsent(Condition it) {
@@ -230,8 +250,8 @@ public final class CoordinationEndpoints {
   }
 
   /** A job never moves to another queue, so the check cannot become stale. */
-  private CompletionStage<Answer> changeJob(Asked asked, Change<?> command) {
-    long job = asked.number("job");
+  private CompletionStage<Response> changeJob(RequestParams params, Change<?> command) {
+    long job = params.number("job");
     var response =
         group
             .outcome(new Requests.FindJob(job), group.timeout())
@@ -239,22 +259,22 @@ public final class CoordinationEndpoints {
                 found ->
                     switch (found) {
                       case Answered<Requests.JobQueue>(Requests.JobQueue(var queue))
-                          when queue.isPresent() && !queue.get().equals(asked.part("queue")) ->
+                          when queue.isPresent() && !queue.get().equals(params.part("queue")) ->
                           CompletableFuture.completedFuture(
-                              Answer.error(
+                              Response.error(
                                   404,
                                   "job %d is not in queue %s: nothing was changed"
-                                      .formatted(job, asked.part("queue"))));
+                                      .formatted(job, params.part("queue"))));
                       case NotDone<Requests.JobQueue> unavailable ->
                           CompletableFuture.completedFuture(CoordinationClient.response(found));
                       // Also during an upgrade, when an older leader rejects the query.
-                      default -> group.change(asked, command);
+                      default -> group.change(params, command);
                     });
-    return ActorClient.told(response, it -> it);
+    return ActorClient.respond(response, it -> it);
   }
 
   /** Reports "no changes" only after a linearizable read: an isolated member sees none either. */
-  private CompletionStage<Answer> changes(Key.Watch watch) {
+  private CompletionStage<Response> changes(Key.Watch watch) {
     var response =
         group
             .outcome(watch, group.timeout())
@@ -268,10 +288,10 @@ public final class CoordinationEndpoints {
                       default ->
                           CompletableFuture.completedFuture(CoordinationClient.response(outcome));
                     });
-    return ActorClient.told(response, it -> it);
+    return ActorClient.respond(response, it -> it);
   }
 
-  private CompletionStage<Answer> confirmQuorum(Key.Events none) {
+  private CompletionStage<Response> confirmQuorum(Key.Events none) {
     Duration timeout = Collections.min(List.of(QUORUM_TIMEOUT, group.timeout()));
     return group
         .outcome(new Lease.Browse(0, 0), timeout)
@@ -282,7 +302,7 @@ public final class CoordinationEndpoints {
   }
 
   /** During an upgrade, an older leader cannot list the waiters. */
-  private CompletionStage<Answer> look(Lock.Browse browse) {
+  private CompletionStage<Response> look(Lock.Browse browse) {
     return group
         .ask(browse)
         .thenCompose(
@@ -292,24 +312,25 @@ public final class CoordinationEndpoints {
                     : CompletableFuture.completedFuture(answer));
   }
 
-  private CompletionStage<Answer> permit(String name, long perSecond) {
+  private CompletionStage<Response> permit(String name, long perSecond) {
     var coordination = Coordination.of(system).toCompletableFuture();
     if (!coordination.isDone()) {
       return CompletableFuture.completedFuture(
-          Answer.error(503, "coordination is not running on this node, or not ready yet"));
+          Response.error(503, "coordination is not running on this node, or not ready yet"));
     }
     RateLimiter limiter;
     try {
       limiter = RateLimiter.start(coordination.join(), name, perSecond);
     } catch (IllegalStateException e) {
-      return CompletableFuture.completedFuture(Answer.error(429, e.getMessage()));
+      return CompletableFuture.completedFuture(Response.error(429, e.getMessage()));
     }
     return limiter
         .acquire()
         .thenApply(
             admitted ->
                 admitted
-                    ? Answer.of(200, "limit", name)
-                    : Answer.error(429, "rate limit %s is exceeded: retry later".formatted(name)));
+                    ? Response.of(200, "limit", name)
+                    : Response.error(
+                        429, "rate limit %s is exceeded: retry later".formatted(name)));
   }
 }

@@ -5,10 +5,10 @@ import dev.troupe.consensus.paxos.Paxos.Chosen;
 import dev.troupe.consensus.paxos.Paxos.Overloaded;
 import dev.troupe.consensus.paxos.Paxos.Unknown;
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.node.api.Answer;
 import dev.troupe.node.api.BadRequest;
 import dev.troupe.node.api.Endpoint;
 import dev.troupe.node.api.Endpoints.BodyLimit;
+import dev.troupe.node.api.Response;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -23,13 +23,17 @@ public final class DecreeEndpoints {
 
   static final List<Endpoint<DecreeEndpoints>> ENDPOINTS =
       List.of(
-          Endpoint.get("/decrees/{name}", (desk, asked) -> desk.find(asked.part("name"))),
+          Endpoint.get(
+              "/decrees/{name}", (endpoints, params) -> endpoints.find(params.part("name"))),
           Endpoint.idempotent(
               Endpoint.put(
                   "/decrees/{name}",
                   Proposal.class,
-                  (desk, asked, proposal) -> desk.propose(asked.part("name"), proposal))),
-          Endpoint.get("/decrees/{name}/status", (desk, asked) -> desk.status(asked.part("name"))));
+                  (endpoints, params, proposal) ->
+                      endpoints.propose(params.part("name"), proposal))),
+          Endpoint.get(
+              "/decrees/{name}/status",
+              (endpoints, params) -> endpoints.status(params.part("name"))));
 
   static final BodyLimit LIMIT = BodyLimit.ofTexts(65_536, "a value has at most 65,536 characters");
 
@@ -37,7 +41,7 @@ public final class DecreeEndpoints {
   private static final Duration GRACE = Duration.ofSeconds(1);
 
   private final NodeContext node;
-  private final Optional<ActorClient> inquiry;
+  private final Optional<ActorClient> actors;
 
   /**
    * @param system this node's actor system
@@ -45,9 +49,9 @@ public final class DecreeEndpoints {
    */
   public DecreeEndpoints(ActorSystem<?> system, NodeContext node, Optional<Duration> timeout) {
     this.node = node;
-    this.inquiry =
+    this.actors =
         timeout.map(
-            time -> new ActorClient(system, node, time.plus(GRACE)).lookFor(Paxos.KEY, node.id()));
+            time -> new ActorClient(system, node, time.plus(GRACE)).discover(Paxos.KEY, node.id()));
   }
 
   /**
@@ -56,14 +60,14 @@ public final class DecreeEndpoints {
    *
    * @throws BadRequest if the request is invalid
    */
-  public CompletionStage<Answer> propose(String decree, Proposal proposal) {
+  public CompletionStage<Response> propose(String decree, Proposal proposal) {
     String value = proposal.value();
     if (value == null) {
       throw new BadRequest("value: a string is required");
     }
     return ask(
         replyTo -> new Paxos.Propose(decree, value, replyTo),
-        Answer.of(
+        Response.of(
             504,
             "outcome",
             "unknown",
@@ -77,31 +81,31 @@ public final class DecreeEndpoints {
    *
    * @throws BadRequest if the request is invalid
    */
-  public CompletionStage<Answer> find(String decree) {
+  public CompletionStage<Response> find(String decree) {
     return ask(
         replyTo -> new Paxos.Ask(decree, replyTo),
-        Answer.error(404, "no value is known to be chosen for " + decree));
+        Response.error(404, "no value is known to be chosen for " + decree));
   }
 
-  private CompletionStage<Answer> ask(
-      Function<ActorRef<Paxos.Answer>, Paxos.Command> question, Answer unknown) {
-    return ActorClient.told(
+  private CompletionStage<Response> ask(
+      Function<ActorRef<Paxos.Answer>, Paxos.Command> question, Response unknown) {
+    return ActorClient.respond(
         keeper().ask(Paxos.KEY, node.id(), "Paxos", question),
         reply ->
             switch (reply) {
               case Chosen(var decree, var value) ->
-                  Answer.of(200, "decree", decree, "value", value);
+                  Response.of(200, "decree", decree, "value", value);
               case Unknown none -> unknown;
               case Overloaded full ->
-                  Answer.error(
+                  Response.error(
                       429,
                       "too many requests are in flight on this node: nothing was done, try later");
             });
   }
 
   /** Returns this node's local state of the decree, for operators. */
-  public CompletionStage<Answer> status(String decree) {
-    return ActorClient.told(
+  public CompletionStage<Response> status(String decree) {
+    return ActorClient.respond(
         keeper()
             .ask(
                 Paxos.KEY,
@@ -109,7 +113,7 @@ public final class DecreeEndpoints {
                 "Paxos",
                 (ActorRef<Paxos.Status> replyTo) -> new Paxos.GetStatus(decree, replyTo)),
         status ->
-            Answer.of(
+            Response.of(
                 200,
                 "node",
                 status.node().name(),
@@ -123,13 +127,14 @@ public final class DecreeEndpoints {
                 status
                     .accepted()
                     .map(
-                        it -> Answer.object("ballot", it.ballot().toString(), "value", it.value())),
+                        it ->
+                            Response.object("ballot", it.ballot().toString(), "value", it.value())),
                 "chosen",
                 status.chosen()));
   }
 
   private ActorClient keeper() {
-    return inquiry.orElseThrow(
+    return actors.orElseThrow(
         () -> new BadRequest("this node takes no part in Paxos: ask one with the role decrees"));
   }
 

@@ -12,9 +12,9 @@ import dev.troupe.membership.gossip.Gossip.Membership;
 import dev.troupe.membership.gossip.Gossip.Traffic;
 import dev.troupe.membership.gossip.Profile;
 import dev.troupe.membership.gossip.Profile.Property;
-import dev.troupe.node.api.Answer;
 import dev.troupe.node.api.BadRequest;
 import dev.troupe.node.api.Endpoint;
+import dev.troupe.node.api.Response;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -32,18 +32,18 @@ public final class GossipEndpoints {
 
   static final List<Endpoint<GossipEndpoints>> ENDPOINTS =
       List.of(
-          Endpoint.get("/gossip", (gossip, asked) -> gossip.answer()),
+          Endpoint.get("/gossip", (gossip, params) -> gossip.answer()),
           Endpoint.idempotent(
               Endpoint.put(
                   "/gossip/profile",
-                  Description.class,
-                  (gossip, asked, description) -> gossip.describe(description))));
+                  ProfileBody.class,
+                  (gossip, params, description) -> gossip.describe(description))));
 
   /** The discovery key of a node's emergent leader actor. */
   public static final ProtocolKey<Emergent.Command> EMERGENT =
       new ProtocolKey<>("emergent", Emergent.Command.class);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private final ActorSystem<?> system;
   private final NodeId self;
@@ -68,14 +68,14 @@ public final class GossipEndpoints {
   }
 
   /** Returns 200 with the view, 404 if gossip is disabled, or 503 if the member is not ready. */
-  public CompletionStage<Answer> answer() {
+  public CompletionStage<Response> answer() {
     return with(
         member ->
             ask(member, Gossip.GetMembership::new)
                 .thenCombine(
                     ask(member, Gossip.GetTraffic::new),
                     (membership, traffic) ->
-                        (Function<Emergent.Leader, Answer>)
+                        (Function<Emergent.Leader, Response>)
                             leader -> view(membership, traffic, leader))
                 .thenCombine(leader(), Function::apply));
   }
@@ -86,7 +86,7 @@ public final class GossipEndpoints {
    *
    * @throws BadRequest if the properties are invalid
    */
-  public CompletionStage<Answer> describe(Description description) {
+  public CompletionStage<Response> describe(ProfileBody description) {
     List<Property> properties = description.asProperties();
     return with(
         member ->
@@ -99,14 +99,14 @@ public final class GossipEndpoints {
                               new Profile(said.roles(), said.release(), said.load(), properties)));
                       return ask(member, Gossip.GetMembership::new);
                     })
-                .thenApply(after -> new Answer(200, member(me(after), after))));
+                .thenApply(after -> new Response(200, member(me(after), after))));
   }
 
-  private CompletionStage<Answer> with(
-      Function<ActorRef<Gossip.Command>, CompletionStage<Answer>> question) {
+  private CompletionStage<Response> with(
+      Function<ActorRef<Gossip.Command>, CompletionStage<Response>> question) {
     if (!gossips) {
       return CompletableFuture.completedFuture(
-          Answer.error(404, self + " does not gossip: troupe.gossip.contacts names no nodes"));
+          Response.error(404, self + " does not gossip: troupe.gossip.contacts names no nodes"));
     }
     return members
         .find(self)
@@ -117,7 +117,7 @@ public final class GossipEndpoints {
 
   private <R> CompletionStage<R> ask(
       ActorRef<Gossip.Command> member, Function<ActorRef<R>, Gossip.Command> question) {
-    return Asks.get(system).ask(member, question, PATIENCE);
+    return Asks.get(system).ask(member, question, TIMEOUT);
   }
 
   private CompletionStage<Emergent.Leader> leader() {
@@ -127,7 +127,7 @@ public final class GossipEndpoints {
             found ->
                 Asks.get(system)
                     .<Emergent.Command, Emergent.Leader>ask(
-                        found, Emergent.GetLeader::new, PATIENCE))
+                        found, Emergent.GetLeader::new, TIMEOUT))
         .orElseGet(
             () ->
                 CompletableFuture.failedFuture(
@@ -135,18 +135,18 @@ public final class GossipEndpoints {
                         "the emergent leader actor has not been discovered yet")));
   }
 
-  private static Answer busy() {
-    return Answer.error(503, "the member did not answer in time; ask again");
+  private static Response busy() {
+    return Response.error(503, "the member did not answer in time; ask again");
   }
 
   private Entry me(Membership membership) {
     return membership.members().find(self).orElseThrow();
   }
 
-  private static Answer view(Membership membership, Traffic traffic, Emergent.Leader leader) {
+  private static Response view(Membership membership, Traffic traffic, Emergent.Leader leader) {
     var refused = new TreeMap<String, Long>();
     traffic.refused().forEach((reason, count) -> refused.put(small(reason), count));
-    return Answer.of(
+    return Response.of(
         200,
         "node",
         membership.self().name(),
@@ -155,7 +155,7 @@ public final class GossipEndpoints {
         "members",
         membership.members().entries().stream().map(entry -> member(entry, membership)).toList(),
         "traffic",
-        Answer.object(
+        Response.object(
             "messages",
             traffic.messages(),
             "bytes",
@@ -167,7 +167,7 @@ public final class GossipEndpoints {
   }
 
   private static Map<String, Object> member(Entry entry, Membership membership) {
-    return Answer.object(
+    return Response.object(
         "member",
         entry.origin().name(),
         "status",

@@ -15,11 +15,11 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Transferred;
 import dev.troupe.consensus.replicatedlog.Rules;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.node.api.Answer;
-import dev.troupe.node.api.Asked;
 import dev.troupe.node.api.BadRequest;
 import dev.troupe.node.api.Endpoint;
-import dev.troupe.node.endpoints.ActorClient.NoAnswer;
+import dev.troupe.node.api.RequestParams;
+import dev.troupe.node.api.Response;
+import dev.troupe.node.endpoints.ActorClient.RequestFailed;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -33,133 +33,142 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** The replicated groups that a node hosts, for people: how they do, who leads, who is a member. */
+/** The endpoints with which an operator inspects and changes the Raft groups of a node. */
 public final class GroupEndpoints {
 
   static final List<Endpoint<GroupEndpoints>> ENDPOINTS =
       List.of(
-          Endpoint.get("/groups/{name}", (desk, asked) -> desk.status(asked.part("name"))),
+          Endpoint.get(
+              "/groups/{name}", (endpoints, params) -> endpoints.status(params.part("name"))),
           Endpoint.idempotent(
               Endpoint.post(
                   "/groups/{name}/leader",
-                  Heir.class,
-                  (desk, asked, heir) -> desk.transfer(asked.part("name"), id("to", heir.to())))),
+                  NewLeader.class,
+                  (endpoints, params, body) ->
+                      endpoints.transfer(params.part("name"), id("to", body.to())))),
           Endpoint.idempotent(
               Endpoint.put(
                   "/groups/{name}/members/{node}?as=voter|learner&allow_unknown=false",
-                  (desk, asked) ->
-                      desk.add(
-                          asked.part("name"),
-                          member(asked),
-                          as(asked),
-                          asked.flag("allow_unknown")))),
+                  (endpoints, params) ->
+                      endpoints.add(
+                          params.part("name"),
+                          member(params),
+                          as(params),
+                          params.flag("allow_unknown")))),
           Endpoint.idempotent(
               Endpoint.delete(
                   "/groups/{name}/members/{node}",
-                  (desk, asked) -> desk.remove(asked.part("name"), member(asked)))),
+                  (endpoints, params) -> endpoints.remove(params.part("name"), member(params)))),
           Endpoint.idempotent(
               Endpoint.put(
                   "/groups/{name}/rules",
-                  RulesForm.class,
-                  (desk, asked, rules) -> desk.rules(asked.part("name"), rules))),
+                  RulesBody.class,
+                  (endpoints, params, rules) -> endpoints.rules(params.part("name"), rules))),
           Endpoint.idempotent(
               Endpoint.post(
                   "/groups/{name}/force-new-cluster",
-                  Founding.class,
-                  (desk, asked, founding) -> desk.foundAnew(asked.part("name"), founding.ids()))));
+                  LostVoters.class,
+                  (endpoints, params, body) ->
+                      endpoints.forceNewCluster(params.part("name"), body.ids()))));
 
   /**
    * The body of {@code POST /groups/NAME/leader}.
    *
-   * @param to a voter
+   * @param to the voter that is to lead
    */
-  record Heir(String to) {}
+  record NewLeader(String to) {}
 
   /**
    * The body of {@code POST /groups/NAME/force-new-cluster}.
    *
-   * @param gone voters whose disks never come back
+   * @param gone the voters whose disks are permanently lost
    */
-  record Founding(List<String> gone) {
+  record LostVoters(List<String> gone) {
 
     private List<NodeId> ids() {
       if (gone == null) {
-        throw new BadRequest("gone: the ids of voters, such as [\"node-2\"]");
+        throw new BadRequest("gone: expected the ids of voters, such as [\"node-2\"]");
       }
       return gone.stream().map(node -> id("gone", node)).toList();
     }
   }
 
-  private static NodeId member(Asked asked) {
-    return id("NODE", asked.part("node"));
+  private static NodeId member(RequestParams params) {
+    return id("NODE", params.part("node"));
   }
 
   private static NodeId id(String field, String name) {
     try {
       return new NodeId(name);
     } catch (IllegalArgumentException | NullPointerException e) {
-      throw new BadRequest(field + ": the id of a node, not '" + name + "'");
+      throw new BadRequest(field + ": expected the id of a node, not '" + name + "'");
     }
   }
 
-  private static As as(Asked asked) {
-    return switch (asked.query("as").orElse("voter")) {
-      case "voter" -> As.VOTER;
-      case "learner" -> As.LEARNER;
+  private static MemberRole as(RequestParams params) {
+    return switch (params.query("as").orElse("voter")) {
+      case "voter" -> MemberRole.VOTER;
+      case "learner" -> MemberRole.LEARNER;
       default ->
-          throw new BadRequest("as: voter or learner, not '" + asked.query("as").get() + "'");
+          throw new BadRequest(
+              "as: expected voter or learner, not '" + params.query("as").get() + "'");
     };
   }
 
-  /** A change of voters is two entries, each on the disks of a quorum. */
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  /** A change of voters takes two entries, each fsynced by a quorum. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** For a member's own figures: it has them at hand. */
-  private static final Duration GLANCE = Duration.ofSeconds(2);
+  /** A member reports its status from memory. */
+  private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
 
   /**
-   * What a request may take: this node's member is looked at, then the leader, then it is asked.
+   * The longest that a request can take: the status of this node's member, that of the leader, and
+   * the command.
    */
-  public static final Duration LONGEST = GLANCE.multipliedBy(2).plus(PATIENCE);
+  public static final Duration LONGEST = STATUS_TIMEOUT.multipliedBy(2).plus(TIMEOUT);
 
   private final NodeContext node;
-  private final ActorClient inquiry;
-  private final ActorClient glance;
+  private final ActorClient actors;
+  private final ActorClient statusClient;
   private final List<String> names;
 
   /**
-   * @param system of this node
-   * @param names of groups that are looked for from now on
+   * @param system this node's actor system
+   * @param names the groups whose local members are discovered in advance
    */
   public GroupEndpoints(ActorSystem<?> system, NodeContext node, List<String> names) {
     this.node = node;
     this.names = List.copyOf(names);
-    this.inquiry = new ActorClient(system, node, PATIENCE);
-    this.glance = new ActorClient(system, node, GLANCE);
-    names.forEach(name -> inquiry.lookFor(ReplicatedLog.key(name), node.id()));
+    this.actors = new ActorClient(system, node, TIMEOUT);
+    this.statusClient = new ActorClient(system, node, STATUS_TIMEOUT);
+    names.forEach(name -> actors.discover(ReplicatedLog.key(name), node.id()));
   }
 
-  /** As what a node is to be a member. */
-  public enum As {
+  /** The role that a node is to have in a group. */
+  public enum MemberRole {
     VOTER,
     LEARNER
   }
 
-  /** How the group does, as this node's member sees it; a leader sees its followers too. */
-  public CompletionStage<Answer> status(String group) {
+  /**
+   * Returns the group's status as this node's member sees it. A leader also reports its followers.
+   */
+  public CompletionStage<Response> status(String group) {
     return isHosted(group)
-        ? ActorClient.told(
-            status(group, node.id()), status -> new Answer(200, GroupView.of(group, status)))
+        ? ActorClient.respond(
+            status(group, node.id()), status -> new Response(200, GroupView.of(group, status)))
         : notHosted(group);
   }
 
-  /** The groups that this node hosts, of those that were looked for, as their members see them. */
+  /**
+   * Returns the status of each named group that this node hosts. Members that time out are omitted.
+   */
   public CompletionStage<TreeMap<String, Status>> hosted() {
     CompletionStage<TreeMap<String, Status>> all =
         CompletableFuture.completedFuture(new TreeMap<>());
     for (String name : names) {
       if (isHosted(name)) {
-        var status = status(name, node.id()).exceptionally(silence -> null);
+        var status = status(name, node.id()).exceptionally(timedOut -> null);
         all =
             all.thenCombine(
                 status,
@@ -174,87 +183,92 @@ public final class GroupEndpoints {
     return all;
   }
 
-  /** 200 when the other was seen to lead. */
-  public CompletionStage<Answer> transfer(String group, NodeId to) {
-    return ofLeader(
+  /** Transfers the leadership. Responds with 200 once the target was seen to lead. */
+  public CompletionStage<Response> transfer(String group, NodeId to) {
+    return askLeader(
         group,
         leading -> replyTo -> new TransferLeadership(0, to, replyTo),
         reply ->
             reply instanceof Transferred(long id, var leader)
-                ? Answer.of(200, "group", group, "leader", leader.name())
-                : GroupAnswers.otherwise(reply));
+                ? Response.of(200, "group", group, "leader", leader.name())
+                : GroupResponses.otherwise(reply));
   }
 
   /**
-   * 200 when the node is that: a learner that becomes a voter too. Who is no member learns first.
-   * 409 when it cannot be that as the members are now, or another changed them at the same time:
-   * whoever asks is to look at the outcome of that, before this is asked again.
+   * Adds a member or changes its role. A new voter first catches up as a learner. Responds with 200
+   * once the node has the role, and with 409 if the current membership does not allow it or was
+   * changed concurrently. The caller should then check the membership before it retries.
    *
-   * @param unheard whether it may be a node that this one never heard of; else 409, since a name
-   *     that is mistyped would count as a member that is always down
+   * @param allowUnknown whether to accept a node that was never discovered. Otherwise the response
+   *     is 409, because a mistyped name would count as a member that is always down
    */
-  public CompletionStage<Answer> add(String group, NodeId member, As as, boolean unheard) {
-    Supplier<CompletionStage<Answer>> adding =
+  public CompletionStage<Response> add(
+      String group, NodeId member, MemberRole as, boolean allowUnknown) {
+    Supplier<CompletionStage<Response>> adding =
         () ->
             change(
                 group,
-                target -> (as == As.VOTER ? target.voters() : target.learners()).add(member),
+                target ->
+                    (as == MemberRole.VOTER ? target.voters() : target.learners()).add(member),
                 member);
-    if (unheard || !isHosted(group)) {
+    if (allowUnknown || !isHosted(group)) {
       return adding.get();
     }
-    return glance
-        .isHeardOf(ReplicatedLog.key(group), member)
+    return statusClient
+        .isDiscovered(ReplicatedLog.key(group), member)
         .thenCompose(
-            heard ->
-                heard
+            isKnown ->
+                isKnown
                     ? adding.get()
-                    : CompletableFuture.completedFuture(neverHeardOf(group, member)));
+                    : CompletableFuture.completedFuture(unknownNode(group, member)));
   }
 
-  private static Answer neverHeardOf(String group, NodeId member) {
-    return Answer.error(
+  private static Response unknownNode(String group, NodeId member) {
+    return Response.error(
         409,
-        "no node '%s' was heard of that hosts %s: check its name, or start it first; to add it all the same, say ?allow_unknown=true"
+        "no node '%s' that hosts the group %s was discovered: check its name, or start it first. To add it anyway, pass ?allow_unknown=true"
             .formatted(member, group));
   }
 
-  /** 200 when all members follow these rules. 409 as {@link #add}. */
-  public CompletionStage<Answer> rules(String group, RulesForm form) {
-    return ofLeader(
+  /** Changes the rules. Responds with 200 once they apply, and with 409 as {@link #add} does. */
+  public CompletionStage<Response> rules(String group, RulesBody form) {
+    return askLeader(
         group,
         leading -> {
           try {
             Rules rules = form.read(leading.members().voters());
             return replyTo -> new ChangeRules(0, rules, replyTo);
           } catch (BadRequest e) {
-            throw new NoAnswer(Answer.error(400, e.getMessage()));
+            throw new RequestFailed(Response.error(400, e.getMessage()));
           }
         },
         reply ->
             reply instanceof MembersChanged changed
-                ? Answer.of(
-                    200, "group", group, "rules", changed.members().rules().map(RulesForm::shown))
-                : GroupAnswers.otherwise(reply));
+                ? Response.of(
+                    200, "group", group, "rules", changed.members().rules().map(RulesBody::shown))
+                : GroupResponses.otherwise(reply));
   }
 
   /**
-   * 200 when this node's member has founded the group anew with those that are left. 409 when the
-   * group can decide without that, or this member cannot do it.
+   * Forces a new cluster from the surviving voters. Responds with 409 if the group still has a
+   * quorum, or if this node's member cannot do it.
    *
-   * @param gone voters whose disks never come back
+   * @param gone the voters whose disks are permanently lost
    */
-  public CompletionStage<Answer> foundAnew(String group, List<NodeId> gone) {
+  public CompletionStage<Response> forceNewCluster(String group, List<NodeId> gone) {
     if (!isHosted(group)) {
       return notHosted(group);
     }
     CompletionStage<Reply> reply =
-        inquiry.ask(ReplicatedLog.key(group), node.id(), group, to -> new FoundAnew(0, gone, to));
-    return ActorClient.told(reply, told -> members(group, told));
+        actors.ask(ReplicatedLog.key(group), node.id(), group, to -> new FoundAnew(0, gone, to));
+    return ActorClient.respond(reply, result -> members(group, result));
   }
 
-  /** 200 when the node is no member any more; it is not told so: stop it. 409 as {@link #add}. */
-  public CompletionStage<Answer> remove(String group, NodeId member) {
+  /**
+   * Removes a member. The removed node is not notified, so stop it. Responds with 409 as {@link
+   * #add} does.
+   */
+  public CompletionStage<Response> remove(String group, NodeId member) {
     return change(group, target -> {}, member);
   }
 
@@ -268,32 +282,32 @@ public final class GroupEndpoints {
       return target;
     }
 
-    ChangeMembers asked(ActorRef<Reply> replyTo) {
+    ChangeMembers command(ActorRef<Reply> replyTo) {
       return new ChangeMembers(
           0, List.copyOf(voters), List.copyOf(learners), Optional.of(basedOn), replyTo);
     }
   }
 
-  /** From the members that the leader knows: this node's own may be behind. */
-  private CompletionStage<Answer> change(String group, Consumer<Target> change, NodeId member) {
-    return ofLeader(
+  /** Starts from the leader's membership, because this node's may be stale. */
+  private CompletionStage<Response> change(String group, Consumer<Target> change, NodeId member) {
+    return askLeader(
         group,
         leading -> {
           var target = Target.without(member, leading.members());
           change.accept(target);
           if (target.voters().isEmpty()) {
-            throw new NoAnswer(
-                Answer.error(
+            throw new RequestFailed(
+                Response.error(
                     400, "the last voter cannot be removed: make another node a voter first"));
           }
-          return target::asked;
+          return target::command;
         },
         reply -> members(group, reply));
   }
 
-  private static Answer members(String group, Reply reply) {
+  private static Response members(String group, Reply reply) {
     return reply instanceof MembersChanged(long id, long index, Members members)
-        ? Answer.of(
+        ? Response.of(
             200,
             "group",
             group,
@@ -301,36 +315,36 @@ public final class GroupEndpoints {
             GroupView.names(members.voters()),
             "learners",
             GroupView.names(members.learners()))
-        : GroupAnswers.otherwise(reply);
+        : GroupResponses.otherwise(reply);
   }
 
-  /** Asks whoever leads, as this node's member knows, for its status, and then for more. */
-  private CompletionStage<Answer> ofLeader(
+  /** Gets the status of the leader that this node's member knows, and then sends it the request. */
+  private CompletionStage<Response> askLeader(
       String group,
       Function<Status, Function<ActorRef<Reply>, Command>> request,
-      Function<Reply, Answer> answer) {
+      Function<Reply, Response> answer) {
     if (!isHosted(group)) {
       return notHosted(group);
     }
     CompletionStage<Reply> reply =
         status(group, node.id())
-            .thenCompose(
-                own -> status(group, own.leader().orElseThrow(GroupEndpoints::nobodyLeads)))
+            .thenCompose(own -> status(group, own.leader().orElseThrow(GroupEndpoints::noLeader)))
             .thenCompose(
                 leading ->
-                    inquiry.ask(
+                    actors.ask(
                         ReplicatedLog.key(group), leading.node(), group, request.apply(leading)));
-    return ActorClient.told(reply, answer);
+    return ActorClient.respond(reply, answer);
   }
 
   private CompletionStage<Status> status(String group, NodeId of) {
     CompletionStage<Reply> reply =
-        glance.look(ReplicatedLog.key(group), of, group, to -> new GetStatus(0, to));
+        statusClient.query(ReplicatedLog.key(group), of, group, to -> new GetStatus(0, to));
     return reply.thenApply(Status.class::cast);
   }
 
-  private static NoAnswer nobodyLeads() {
-    return new NoAnswer(Answer.error(503, "nobody is known to lead now: nothing was done"));
+  private static RequestFailed noLeader() {
+    return new RequestFailed(
+        Response.error(503, "no leader is known: nothing was done, try again"));
   }
 
   private boolean isHosted(String group) {
@@ -338,8 +352,8 @@ public final class GroupEndpoints {
         && node.discovery().peers(ReplicatedLog.key(group)).find(node.id()).isPresent();
   }
 
-  private CompletionStage<Answer> notHosted(String group) {
+  private CompletionStage<Response> notHosted(String group) {
     return CompletableFuture.completedFuture(
-        Answer.error(404, "%s hosts no group '%s'".formatted(node.id(), group)));
+        Response.error(404, "%s hosts no group '%s'".formatted(node.id(), group)));
   }
 }

@@ -4,7 +4,7 @@ import dev.troupe.consensus.quorum.QuorumHealth;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Follower;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.node.api.Answer;
+import dev.troupe.node.api.Response;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -17,7 +17,7 @@ final class GroupView {
   private GroupView() {}
 
   static Map<String, Object> of(String group, Status status) {
-    return Answer.object(
+    return Response.object(
         "group",
         group,
         "node",
@@ -51,17 +51,17 @@ final class GroupView {
         "last_term",
         status.lastTerm(),
         "rules",
-        status.members().rules().map(RulesForm::shown),
+        status.members().rules().map(RulesBody::shown),
         "feature_level",
         status.members().featureLevel(),
         "missing",
         status.missing().stream()
-            .map(one -> Answer.object("node", one.node().name(), "why", one.why()))
+            .map(one -> Response.object("node", one.node().name(), "why", one.why()))
             .toList());
   }
 
   private static Map<String, Object> follower(Follower follower) {
-    return Answer.object(
+    return Response.object(
         "node",
         follower.node().name(),
         "match",
@@ -75,7 +75,7 @@ final class GroupView {
   }
 
   private static Map<String, Object> health(QuorumHealth health) {
-    return Answer.object(
+    return Response.object(
         "margin",
         health.margin(),
         "silent",

@@ -2,9 +2,9 @@ package dev.troupe.node.endpoints;
 
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.node.api.Answer;
 import dev.troupe.node.api.BadRequest;
 import dev.troupe.node.api.Endpoint;
+import dev.troupe.node.api.Response;
 import dev.troupe.replication.hints.Hints;
 import dev.troupe.replication.hints.Hints.Figures;
 import dev.troupe.replication.hints.Hints.LeftOver;
@@ -22,14 +22,14 @@ public final class HintEndpoints {
 
   static final List<Endpoint<HintEndpoints>> ENDPOINTS =
       List.of(
-          Endpoint.get("/hints", (hints, asked) -> hints.figures()),
-          Endpoint.get("/hints/{node}", (hints, asked) -> hints.leftOver(asked.part("node"))));
+          Endpoint.get("/hints", (hints, params) -> hints.figures()),
+          Endpoint.get("/hints/{node}", (hints, params) -> hints.leftOver(params.part("node"))));
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final String WHO = "hinted handoff";
 
   private final NodeId self;
-  private final ActorClient inquiry;
+  private final ActorClient actors;
   private final List<NodeId> nodes;
 
   /**
@@ -37,10 +37,10 @@ public final class HintEndpoints {
    */
   public HintEndpoints(ActorSystem<?> system, NodeContext node, List<NodeId> nodes) {
     this.self = node.id();
-    this.inquiry = new ActorClient(system, node, TIMEOUT);
+    this.actors = new ActorClient(system, node, TIMEOUT);
     this.nodes = List.copyOf(nodes);
     if (!nodes.isEmpty()) {
-      inquiry.lookFor(Hints.KEY, self);
+      actors.discover(Hints.KEY, self);
     }
   }
 
@@ -49,16 +49,16 @@ public final class HintEndpoints {
    *
    * @throws BadRequest if this cluster has no store
    */
-  public CompletionStage<Answer> figures() {
+  public CompletionStage<Response> figures() {
     refuseWithoutStore();
-    return ActorClient.told(
-        inquiry.ask(
+    return ActorClient.respond(
+        actors.ask(
             Hints.KEY,
             self,
             WHO,
             (ActorRef<Figures> to) -> (Hints.Command) new Hints.GetFigures(to)),
         found ->
-            Answer.of(
+            Response.of(
                 200,
                 "node",
                 found.node().name(),
@@ -67,7 +67,7 @@ public final class HintEndpoints {
   }
 
   private static Map<String, Object> target(TargetFigures it) {
-    return Answer.object(
+    return Response.object(
         "target",
         it.target().name(),
         "waiting",
@@ -90,23 +90,23 @@ public final class HintEndpoints {
    *
    * @throws BadRequest if this cluster has no store
    */
-  public CompletionStage<Answer> leftOver(String target) {
+  public CompletionStage<Response> leftOver(String target) {
     refuseWithoutStore();
     var found = nodes.stream().filter(node -> node.name().equals(target)).findFirst();
     if (found.isEmpty()) {
       return CompletableFuture.completedFuture(
-          Answer.error(
+          Response.error(
               404, "'%s' is not a node of the store. Its nodes are %s.".formatted(target, nodes)));
     }
     NodeId home = found.get();
-    return ActorClient.told(
-        inquiry.ask(
+    return ActorClient.respond(
+        actors.ask(
             Hints.KEY,
             self,
             WHO,
             (ActorRef<LeftOver> to) -> (Hints.Command) new Hints.GetLeftOver(home, to)),
         missed ->
-            Answer.of(
+            Response.of(
                 200,
                 "target",
                 missed.target().name(),

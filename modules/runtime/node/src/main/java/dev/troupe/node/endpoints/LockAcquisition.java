@@ -8,10 +8,10 @@ import dev.troupe.consensus.state.Outcome.Refused;
 import dev.troupe.consensus.state.Outcome.Unknown;
 import dev.troupe.coordination.Requests;
 import dev.troupe.coordination.lock.Lock;
-import dev.troupe.node.api.Answer;
-import dev.troupe.node.api.Asked;
 import dev.troupe.node.api.BadRequest;
-import dev.troupe.node.endpoints.CoordinationForms.Claim;
+import dev.troupe.node.api.RequestParams;
+import dev.troupe.node.api.Response;
+import dev.troupe.node.endpoints.CoordinationBodies.Claim;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -25,7 +25,7 @@ final class LockAcquisition {
   private static final Duration MIN_WAIT = Duration.ofMillis(200);
 
   private final CoordinationClient group;
-  private final Asked asked;
+  private final RequestParams params;
   private final Lock.Acquire acquire;
   private final Duration wait;
   private final long givenTicket;
@@ -36,45 +36,45 @@ final class LockAcquisition {
    *
    * @throws BadRequest if a parameter is invalid
    */
-  LockAcquisition(CoordinationClient group, Asked asked, Claim form) {
+  LockAcquisition(CoordinationClient group, RequestParams params, Claim form) {
     this.group = group;
-    this.asked = asked;
-    wait = asked.duration("wait", Duration.ZERO);
+    this.params = params;
+    wait = params.duration("wait", Duration.ZERO);
     if (wait.compareTo(group.timeout()) > 0) {
       throw new BadRequest(
           "wait: at most %d s (troupe.coordination.timeout). To wait longer, use stay=true and repeat the request with the ticket"
               .formatted(group.timeout().toSeconds()));
     }
-    givenTicket = asked.number("ticket", 1, Long.MAX_VALUE, 0);
-    staysInQueue = asked.flag("stay", givenTicket > 0);
+    givenTicket = params.number("ticket", 1, Long.MAX_VALUE, 0);
+    staysInQueue = params.flag("stay", givenTicket > 0);
     acquire =
         new Lock.Acquire(
-            asked.part("name"),
+            params.part("name"),
             form.lease(),
             form.note(),
-            (int) asked.number("permits", 1, 1_000_000, 1),
+            (int) params.number("permits", 1, 1_000_000, 1),
             wait.isPositive() || staysInQueue,
-            asked.duration("delay", Duration.ZERO).toMillis());
+            params.duration("delay", Duration.ZERO).toMillis());
   }
 
-  CompletionStage<Answer> run() {
-    Change<?> command = asked.flag("reentrant", true) ? acquire : new Requests.Hold(acquire);
+  CompletionStage<Response> run() {
+    Change<?> command = params.flag("reentrant", true) ? acquire : new Requests.Hold(acquire);
     var response =
         givenTicket > 0
             ? awaitTurn(givenTicket)
             : group
-                .outcome(CoordinationClient.keyed(asked, command), group.timeout())
+                .outcome(CoordinationClient.keyed(params, command), group.timeout())
                 .thenCompose(this::awaitIfQueued);
-    return ActorClient.told(response, it -> it);
+    return ActorClient.respond(response, it -> it);
   }
 
-  private CompletionStage<Answer> awaitIfQueued(Outcome<?> outcome) {
+  private CompletionStage<Response> awaitIfQueued(Outcome<?> outcome) {
     return outcome instanceof Answered<?>(Lock.Queued queued)
         ? awaitTurn(queued.ticket())
         : CompletableFuture.completedFuture(CoordinationClient.response(outcome));
   }
 
-  private CompletionStage<Answer> awaitTurn(long ticket) {
+  private CompletionStage<Response> awaitTurn(long ticket) {
     Duration within = Collections.max(List.of(wait, MIN_WAIT));
     return group
         .outcome(new Lock.AwaitTurn(acquire.name(), ticket), within)
@@ -83,7 +83,7 @@ final class LockAcquisition {
                 switch (turn) {
                   case NotDone<Lock.Reply> timedOut when staysInQueue ->
                       CompletableFuture.completedFuture(
-                          Answer.of(
+                          Response.of(
                               409,
                               "ticket",
                               ticket,
@@ -100,7 +100,7 @@ final class LockAcquisition {
    * A retry of this request shares its ticket, and may have reported the lock as acquired by now.
    * So a release is only the fallback for a group that is being upgraded.
    */
-  private CompletionStage<Answer> leaveQueue(long ticket) {
+  private CompletionStage<Response> leaveQueue(long ticket) {
     return group
         .outcome(new Requests.Withdraw(acquire.name(), acquire.lease(), ticket), group.timeout())
         .thenCompose(
@@ -113,18 +113,18 @@ final class LockAcquisition {
   }
 
   /** Without a reply, the lease may still be queued, or hold the lock. */
-  private static Answer afterLeaving(Outcome<?> outcome) {
+  private static Response afterLeaving(Outcome<?> outcome) {
     return switch (outcome) {
       case Answered<?>(Lock.Acquired served) -> CoordinationClient.response(outcome);
       case Answered<?> left ->
-          Answer.error(
+          Response.error(
               409, "the lock is still held by another lease: this lease has left the queue");
       default -> CoordinationClient.response(new Unknown<>("the lease could not leave the queue"));
     };
   }
 
   /** The ticket came from the client, so it may be another lease's. */
-  private CompletionStage<Answer> confirmOwner(Lock.Acquired acquired) {
+  private CompletionStage<Response> confirmOwner(Lock.Acquired acquired) {
     return group
         .outcome(new Lock.Look(acquire.name()), group.timeout())
         .thenApply(
@@ -135,7 +135,7 @@ final class LockAcquisition {
               return view.holders().stream()
                       .anyMatch(
                           it -> it.token() == acquired.token() && it.lease() != acquire.lease())
-                  ? Answer.error(
+                  ? Response.error(
                       409,
                       "ticket %d does not belong to lease %d: use the ticket that this lease was given"
                           .formatted(givenTicket, acquire.lease()))

@@ -1,9 +1,9 @@
 package dev.troupe.node.endpoints;
 
-import dev.troupe.node.api.Answer;
-import dev.troupe.node.api.Asked;
 import dev.troupe.node.api.BadRequest;
 import dev.troupe.node.api.Endpoint;
+import dev.troupe.node.api.RequestParams;
+import dev.troupe.node.api.Response;
 import dev.troupe.transactions.outbox.Outbox;
 import dev.troupe.transactions.outbox.Outbox.DeadLetter;
 import dev.troupe.transactions.outbox.Outbox.Status;
@@ -20,35 +20,39 @@ public record OutboxEndpoints(ActorSystem<?> system) {
 
   static final List<Endpoint<OutboxEndpoints>> ENDPOINTS =
       List.of(
-          Endpoint.get("/outboxes", (desk, asked) -> desk.list()),
-          Endpoint.get("/outboxes/{name}", (desk, asked) -> desk.standing(asked)),
-          Endpoint.get(LETTERS, (desk, asked) -> desk.deadLetters(asked)),
-          Endpoint.post(LETTERS + "/{key}/redrive", (desk, asked) -> desk.revive(asked)),
-          Endpoint.post("/outboxes/{name}/redrive", (desk, asked) -> desk.redriveAll(asked)),
-          Endpoint.post("/outboxes/{name}/reset", (desk, asked) -> desk.resetOffset(asked)),
-          Endpoint.delete(LETTERS + "/{key}?reason=refunded", (desk, asked) -> desk.drop(asked)));
+          Endpoint.get("/outboxes", (endpoints, params) -> endpoints.list()),
+          Endpoint.get("/outboxes/{name}", (endpoints, params) -> endpoints.standing(params)),
+          Endpoint.get(LETTERS, (endpoints, params) -> endpoints.deadLetters(params)),
+          Endpoint.post(
+              LETTERS + "/{key}/redrive", (endpoints, params) -> endpoints.revive(params)),
+          Endpoint.post(
+              "/outboxes/{name}/redrive", (endpoints, params) -> endpoints.redriveAll(params)),
+          Endpoint.post(
+              "/outboxes/{name}/reset", (endpoints, params) -> endpoints.resetOffset(params)),
+          Endpoint.delete(
+              LETTERS + "/{key}?reason=refunded", (endpoints, params) -> endpoints.drop(params)));
 
-  private CompletionStage<Answer> list() {
+  private CompletionStage<Response> list() {
     return CompletableFuture.completedFuture(
-        Answer.of(200, "outboxes", List.copyOf(Outbox.all(system).keySet())));
+        Response.of(200, "outboxes", List.copyOf(Outbox.all(system).keySet())));
   }
 
-  private Outbox outbox(Asked asked) {
-    Outbox outbox = Outbox.all(system).get(asked.part("name"));
+  private Outbox outbox(RequestParams params) {
+    Outbox outbox = Outbox.all(system).get(params.part("name"));
     if (outbox == null) {
       throw new BadRequest(
           "this node has the outboxes %s, not '%s'"
-              .formatted(Outbox.all(system).keySet(), asked.part("name")));
+              .formatted(Outbox.all(system).keySet(), params.part("name")));
     }
     return outbox;
   }
 
-  private CompletionStage<Answer> standing(Asked asked) {
-    return ActorClient.told(outbox(asked).status(), OutboxEndpoints::standing);
+  private CompletionStage<Response> standing(RequestParams params) {
+    return ActorClient.respond(outbox(params).status(), OutboxEndpoints::standing);
   }
 
-  private static Answer standing(Status now) {
-    return Answer.of(
+  private static Response standing(Status now) {
+    return Response.of(
         200,
         "lagMillis",
         now.lag().toMillis(),
@@ -64,15 +68,16 @@ public record OutboxEndpoints(ActorSystem<?> system) {
         now.problem().orElse(null));
   }
 
-  private CompletionStage<Answer> deadLetters(Asked asked) {
-    return ActorClient.told(
-        outbox(asked).deadLetters(),
+  private CompletionStage<Response> deadLetters(RequestParams params) {
+    return ActorClient.respond(
+        outbox(params).deadLetters(),
         letters ->
-            Answer.of(200, "deadLetters", letters.stream().map(OutboxEndpoints::letter).toList()));
+            Response.of(
+                200, "deadLetters", letters.stream().map(OutboxEndpoints::letter).toList()));
   }
 
   private static Map<String, Object> letter(DeadLetter letter) {
-    return Answer.object(
+    return Response.object(
         "key",
         letter.message().key(),
         "sequence",
@@ -89,36 +94,38 @@ public record OutboxEndpoints(ActorSystem<?> system) {
         letter.behind());
   }
 
-  private CompletionStage<Answer> revive(Asked asked) {
-    return decided(asked, outbox(asked).retry(asked.part("key")), "it is sent again");
+  private CompletionStage<Response> revive(RequestParams params) {
+    return decided(params, outbox(params).retry(params.part("key")), "it is sent again");
   }
 
-  private CompletionStage<Answer> redriveAll(Asked asked) {
-    return ActorClient.told(outbox(asked).retryAll(), count -> Answer.of(200, "redriven", count));
+  private CompletionStage<Response> redriveAll(RequestParams params) {
+    return ActorClient.respond(
+        outbox(params).retryAll(), count -> Response.of(200, "redriven", count));
   }
 
-  private CompletionStage<Answer> resetOffset(Asked asked) {
-    return ActorClient.told(outbox(asked).resetOffset(), done -> Answer.of(200, "reset", true));
+  private CompletionStage<Response> resetOffset(RequestParams params) {
+    return ActorClient.respond(
+        outbox(params).resetOffset(), done -> Response.of(200, "reset", true));
   }
 
-  private CompletionStage<Answer> drop(Asked asked) {
+  private CompletionStage<Response> drop(RequestParams params) {
     String why =
-        asked
+        params
             .query("reason")
             .filter(reason -> !reason.isBlank())
             .orElseThrow(
                 () -> new BadRequest("reason: give a reason for dropping the dead letter"));
-    return decided(asked, outbox(asked).drop(asked.part("key"), why), "it is dropped");
+    return decided(params, outbox(params).drop(params.part("key"), why), "it is dropped");
   }
 
-  private static CompletionStage<Answer> decided(
-      Asked asked, CompletionStage<Boolean> decision, String done) {
-    String key = asked.part("key");
-    return ActorClient.told(
+  private static CompletionStage<Response> decided(
+      RequestParams params, CompletionStage<Boolean> decision, String done) {
+    String key = params.part("key");
+    return ActorClient.respond(
         decision,
         found ->
             found
-                ? Answer.of(200, "key", key, "done", done)
-                : Answer.error(404, "there is no dead letter of " + key));
+                ? Response.of(200, "key", key, "done", done)
+                : Response.error(404, "there is no dead letter of " + key));
   }
 }

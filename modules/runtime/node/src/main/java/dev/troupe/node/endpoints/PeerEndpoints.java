@@ -7,8 +7,8 @@ import dev.troupe.core.node.Peers;
 import dev.troupe.membership.heartbeat.Heartbeat;
 import dev.troupe.membership.heartbeat.Heartbeat.PeerView;
 import dev.troupe.membership.heartbeat.Heartbeat.View;
-import dev.troupe.node.api.Answer;
 import dev.troupe.node.api.Endpoint;
+import dev.troupe.node.api.Response;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +21,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 public final class PeerEndpoints {
 
   static final List<Endpoint<PeerEndpoints>> ENDPOINTS =
-      List.of(Endpoint.get("/peers", (peers, asked) -> peers.answer()));
+      List.of(Endpoint.get("/peers", (peers, params) -> peers.answer()));
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
@@ -47,14 +47,14 @@ public final class PeerEndpoints {
   /**
    * Returns 200 with the view, 404 if heartbeats are disabled, or 503 if the actor is not ready.
    */
-  public CompletionStage<Answer> answer() {
+  public CompletionStage<Response> answer() {
     if (!beats) {
       return CompletableFuture.completedFuture(
-          Answer.error(404, self + " monitors no peers: troupe.heartbeat.nodes names no nodes"));
+          Response.error(404, self + " monitors no peers: troupe.heartbeat.nodes names no nodes"));
     }
     return peers
         .find(self)
-        .<CompletionStage<Answer>>map(
+        .<CompletionStage<Response>>map(
             keeper ->
                 Asks.get(system)
                     .ask(keeper, Heartbeat.GetView::new, TIMEOUT)
@@ -62,12 +62,12 @@ public final class PeerEndpoints {
         .orElseGet(() -> CompletableFuture.completedFuture(busy()));
   }
 
-  private static Answer busy() {
-    return Answer.error(503, "the heartbeat did not answer in time; ask again");
+  private static Response busy() {
+    return Response.error(503, "the heartbeat did not answer in time; ask again");
   }
 
-  private static Answer answer(View view) {
-    return Answer.of(
+  private static Response answer(View view) {
+    return Response.of(
         200,
         "node",
         view.node().name(),
@@ -85,7 +85,7 @@ public final class PeerEndpoints {
 
   private static Map<String, Object> peer(PeerView peer) {
     var standing = peer.standing();
-    return Answer.object(
+    return Response.object(
         "peer",
         peer.peer().name(),
         "level",

@@ -14,17 +14,17 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.ProtocolKey;
-import dev.troupe.node.api.Answer;
-import dev.troupe.node.api.Asked;
 import dev.troupe.node.api.BadRequest;
 import dev.troupe.node.api.Endpoint;
+import dev.troupe.node.api.RequestParams;
+import dev.troupe.node.api.Response;
 import dev.troupe.node.registers.Register;
 import dev.troupe.node.registers.Register.Command;
 import dev.troupe.node.registers.Register.CompareAndSet;
 import dev.troupe.node.registers.Register.Delete;
 import dev.troupe.node.registers.Register.Fenced;
 import dev.troupe.node.registers.Register.Put;
-import dev.troupe.node.registers.RegisterForm;
+import dev.troupe.node.registers.RegisterCodec;
 import dev.troupe.node.registers.Registers;
 import dev.troupe.node.registers.RegistersSettings;
 import java.time.Duration;
@@ -57,50 +57,51 @@ public final class RegisterEndpoints {
       List.of(
           Endpoint.get(
               "/registers/{key}?read=linearizable|lease|bounded:500ms|local",
-              (desk, asked) -> desk.get(asked.part("key"), asked.query("read"))),
+              (endpoints, params) -> endpoints.get(params.part("key"), params.query("read"))),
           Endpoint.idempotentWith(
               Endpoint.put(
                   "/registers/{key}?session=1&sequence=1&token=1",
                   NewValue.class,
-                  (desk, asked, form) ->
-                      desk.change(asked, new Put(asked.part("key"), desk.value(form.value())))),
+                  (endpoints, params, form) ->
+                      endpoints.change(
+                          params, new Put(params.part("key"), endpoints.value(form.value())))),
               "session",
               USE_A_SESSION),
           Endpoint.idempotentWith(
               Endpoint.post(
                   "/registers/{key}/compare-and-set?session=1&sequence=2&token=1",
                   Exchange.class,
-                  (desk, asked, form) ->
-                      desk.change(
-                          asked,
+                  (endpoints, params, form) ->
+                      endpoints.change(
+                          params,
                           new CompareAndSet(
-                              asked.part("key"),
+                              params.part("key"),
                               Optional.ofNullable(form.expect()),
-                              desk.value(form.value())))),
+                              endpoints.value(form.value())))),
               "session",
               USE_A_SESSION),
           Endpoint.idempotentWith(
               Endpoint.delete(
                   "/registers/{key}?session=1&sequence=3&token=1",
-                  (desk, asked) -> desk.change(asked, new Delete(asked.part("key")))),
+                  (endpoints, params) -> endpoints.change(params, new Delete(params.part("key")))),
               "session",
               USE_A_SESSION),
           Endpoint.idempotent(
               Endpoint.post(
                   "/registers-sessions",
-                  (desk, asked) ->
-                      desk.told(
+                  (endpoints, params) ->
+                      endpoints.told(
                           replyTo -> new OpenSession(0, replyTo), RegisterEndpoints::opened))));
 
   /** Lets the reply to the forwarder's own timeout arrive first. */
   private static final Duration GRACE = Duration.ofSeconds(1);
 
   private static final ProtocolKey<Request> FORWARDER = Forwarder.key(Registers.GROUP);
-  private static final RegisterForm FORM = new RegisterForm();
+  private static final RegisterCodec FORM = new RegisterCodec();
   private static final Pattern BOUND = Pattern.compile("bounded:(\\d{1,9})(ms|s)");
 
   private final NodeContext node;
-  private final ActorClient inquiry;
+  private final ActorClient actors;
   private final RegistersSettings limits;
 
   /**
@@ -109,21 +110,21 @@ public final class RegisterEndpoints {
   public RegisterEndpoints(ActorSystem<?> system, NodeContext node, RegistersSettings limits) {
     this.node = node;
     this.limits = limits;
-    this.inquiry =
-        new ActorClient(system, node, limits.patience().plus(GRACE)).lookFor(FORWARDER, node.id());
+    this.actors =
+        new ActorClient(system, node, limits.patience().plus(GRACE)).discover(FORWARDER, node.id());
   }
 
-  private CompletionStage<Answer> get(String key, Optional<String> read) {
+  private CompletionStage<Response> get(String key, Optional<String> read) {
     usable(limits.faultOfKey(key));
     var policy = policy(read.orElse("linearizable"));
     var query = new Bytes(FORM.bytes(new Register.Get(key)));
     return told(replyTo -> new Read(0, policy, query, replyTo), reply -> read(key, reply));
   }
 
-  private CompletionStage<Answer> change(Asked asked, Command wanted) {
+  private CompletionStage<Response> change(RequestParams params, Command wanted) {
     usable(limits.faultOfKey(wanted.key()));
-    var place = place(asked);
-    long token = asked.number("token", 1, Long.MAX_VALUE, 0);
+    var place = place(params);
+    long token = params.number("token", 1, Long.MAX_VALUE, 0);
     var command = token == 0 ? wanted : new Fenced(token, wanted);
     var bytes = new Bytes(FORM.bytes(command));
     return told(
@@ -136,14 +137,14 @@ public final class RegisterEndpoints {
    */
   private record Place(long session, long sequence) {}
 
-  private static Place place(Asked asked) {
-    return asked.query("session").or(() -> asked.query("sequence")).isEmpty()
+  private static Place place(RequestParams params) {
+    return params.query("session").or(() -> params.query("sequence")).isEmpty()
         ? new Place(Propose.NO_SESSION, 0)
-        : new Place(number("session", asked), number("sequence", asked));
+        : new Place(number("session", params), number("sequence", params));
   }
 
-  private static long number(String name, Asked asked) {
-    return asked
+  private static long number(String name, RequestParams params) {
+    return params
         .query(name)
         .filter(it -> it.matches("[1-9]\\d{0,17}"))
         .map(Long::parseLong)
@@ -151,13 +152,13 @@ public final class RegisterEndpoints {
             () ->
                 new BadRequest(
                     "%s: a whole number from 1, not '%s'; send both session and sequence, or neither"
-                        .formatted(name, asked.query(name).orElse(""))));
+                        .formatted(name, params.query(name).orElse(""))));
   }
 
-  private CompletionStage<Answer> told(
-      Function<ActorRef<Reply>, Request> request, Function<Reply, Answer> answer) {
-    return ActorClient.told(
-        inquiry.ask(FORWARDER, node.id(), "the group of registers", request), answer);
+  private CompletionStage<Response> told(
+      Function<ActorRef<Reply>, Request> request, Function<Reply, Response> answer) {
+    return ActorClient.respond(
+        actors.ask(FORWARDER, node.id(), "the group of registers", request), answer);
   }
 
   private String value(String value) {
@@ -192,34 +193,35 @@ public final class RegisterEndpoints {
     };
   }
 
-  private static Answer read(String key, Reply reply) {
+  private static Response read(String key, Reply reply) {
     if (!(reply instanceof Value(long id, long index, var result))) {
-      return GroupAnswers.otherwise(reply);
+      return GroupResponses.otherwise(reply);
     }
     return ((Register.Value) FORM.message(result.array()))
         .value()
-        .map(value -> Answer.of(200, "key", key, "value", value, "index", index))
-        .orElseGet(() -> Answer.of(404, "key", key, "index", index, "error", "there is no value"));
+        .map(value -> Response.of(200, "key", key, "value", value, "index", index))
+        .orElseGet(
+            () -> Response.of(404, "key", key, "index", index, "error", "there is no value"));
   }
 
-  private static Answer changed(String key, Reply reply) {
+  private static Response changed(String key, Reply reply) {
     if (reply instanceof Refused refused && refused.lasting() && !refused.conflict()) {
-      return Answer.error(400, refused.why());
+      return Response.error(400, refused.why());
     }
     if (!(reply instanceof Applied(long id, long index, var result))) {
-      return GroupAnswers.otherwise(reply);
+      return GroupResponses.otherwise(reply);
     }
     return switch ((Register.Answer) FORM.message(result.array())) {
-      case Register.Done done -> Answer.of(200, "key", key, "index", index);
+      case Register.Done done -> Response.of(200, "key", key, "index", index);
       case Register.Different(var present) -> {
-        var body = Answer.object("key", key);
+        var body = Response.object("key", key);
         present.ifPresent(value -> body.put("value", value));
         body.put("index", index);
         body.put("error", "the value is not the expected one: nothing was changed");
-        yield new Answer(409, body);
+        yield new Response(409, body);
       }
       case Register.Stale(long highest) ->
-          Answer.of(
+          Response.of(
               409,
               "key",
               key,
@@ -228,13 +230,13 @@ public final class RegisterEndpoints {
               "error",
               "stale fencing token: this key has already seen token %d, so nothing was changed"
                   .formatted(highest));
-      case Register.Refused(String why) -> Answer.error(400, why);
+      case Register.Refused(String reason) -> Response.error(400, reason);
     };
   }
 
-  private static Answer opened(Reply reply) {
+  private static Response opened(Reply reply) {
     return reply instanceof SessionOpened(long id, long session)
-        ? Answer.of(200, "session", session)
-        : GroupAnswers.otherwise(reply);
+        ? Response.of(200, "session", session)
+        : GroupResponses.otherwise(reply);
   }
 }

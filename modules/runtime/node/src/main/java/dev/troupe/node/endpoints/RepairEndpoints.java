@@ -2,9 +2,9 @@ package dev.troupe.node.endpoints;
 
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.node.api.Answer;
 import dev.troupe.node.api.BadRequest;
 import dev.troupe.node.api.Endpoint;
+import dev.troupe.node.api.Response;
 import dev.troupe.replication.antientropy.AntiEntropy;
 import dev.troupe.replication.antientropy.AntiEntropy.GetProgress;
 import dev.troupe.replication.antientropy.AntiEntropy.Progress;
@@ -21,13 +21,14 @@ public final class RepairEndpoints {
 
   static final List<Endpoint<RepairEndpoints>> ENDPOINTS =
       List.of(
-          Endpoint.idempotent(Endpoint.post("/repair", (desk, asked) -> desk.ask(Repair::new))),
-          Endpoint.get("/repair", (desk, asked) -> desk.ask(GetProgress::new)));
+          Endpoint.idempotent(
+              Endpoint.post("/repair", (endpoints, params) -> endpoints.ask(Repair::new))),
+          Endpoint.get("/repair", (endpoints, params) -> endpoints.ask(GetProgress::new)));
 
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private final NodeId self;
-  private final ActorClient inquiry;
+  private final ActorClient actors;
   private final boolean isHome;
 
   /**
@@ -35,22 +36,23 @@ public final class RepairEndpoints {
    */
   public RepairEndpoints(ActorSystem<?> system, NodeContext node, boolean isHome) {
     this.self = node.id();
-    this.inquiry = new ActorClient(system, node, PATIENCE);
+    this.actors = new ActorClient(system, node, TIMEOUT);
     this.isHome = isHome;
     if (isHome) {
-      inquiry.lookFor(AntiEntropy.KEY, self);
+      actors.discover(AntiEntropy.KEY, self);
     }
   }
 
-  private CompletionStage<Answer> ask(Function<ActorRef<Progress>, AntiEntropy.Command> question) {
+  private CompletionStage<Response> ask(
+      Function<ActorRef<Progress>, AntiEntropy.Command> question) {
     if (!isHome) {
       throw new BadRequest(
           "%s stores no keys: ask one of the nodes in troupe.store.nodes".formatted(self));
     }
-    return ActorClient.told(
-        inquiry.ask(AntiEntropy.KEY, self, "anti-entropy", question),
+    return ActorClient.respond(
+        actors.ask(AntiEntropy.KEY, self, "anti-entropy", question),
         progress ->
-            Answer.of(
+            Response.of(
                 200,
                 "node",
                 self.name(),

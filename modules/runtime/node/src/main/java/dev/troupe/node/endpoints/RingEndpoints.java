@@ -5,10 +5,10 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.coordination.Coordination;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.node.api.Answer;
-import dev.troupe.node.api.Asked;
 import dev.troupe.node.api.BadRequest;
 import dev.troupe.node.api.Endpoint;
+import dev.troupe.node.api.RequestParams;
+import dev.troupe.node.api.Response;
 import dev.troupe.replication.partition.Partitioning;
 import dev.troupe.replication.partition.Partitioning.GetRing;
 import dev.troupe.replication.partition.Partitioning.Join;
@@ -28,23 +28,23 @@ public final class RingEndpoints {
 
   static final List<Endpoint<RingEndpoints>> ENDPOINTS =
       List.of(
-          Endpoint.get("/ring", (desk, asked) -> desk.get()),
+          Endpoint.get("/ring", (endpoints, params) -> endpoints.get()),
           Endpoint.idempotent(
-              Endpoint.post("/ring/{node}", (desk, asked) -> desk.join(node(asked)))),
+              Endpoint.post("/ring/{node}", (endpoints, params) -> endpoints.join(node(params)))),
           Endpoint.idempotent(
               Endpoint.delete(
                   "/ring/{node}?gone=false",
-                  (desk, asked) -> desk.leave(node(asked), asked.flag("gone")))));
+                  (endpoints, params) -> endpoints.leave(node(params), params.flag("gone")))));
 
   /** Equal to the time for which a node retries a change of the ring. */
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private static final String STILL_VOTING =
       "Nodes %s were removed from the ring but are still voters of the group coordination, and the ring cannot change without a majority of its voters. Do not stop them yet: a node that stays in the ring and does not vote takes over each vote within seconds. If this warning remains, add a node to the ring, or remove the voter with DELETE /groups/coordination/members/NODE.";
 
   private final NodeId self;
-  private final ActorClient inquiry;
-  private final ActorClient glance;
+  private final ActorClient actors;
+  private final ActorClient statusClient;
   private final boolean isAgreed;
 
   /**
@@ -52,55 +52,55 @@ public final class RingEndpoints {
    */
   public RingEndpoints(ActorSystem<?> system, NodeContext node, boolean isAgreed) {
     this.self = node.id();
-    this.inquiry = new ActorClient(system, node, PATIENCE);
-    this.glance = new ActorClient(system, node, Duration.ofSeconds(1));
+    this.actors = new ActorClient(system, node, TIMEOUT);
+    this.statusClient = new ActorClient(system, node, Duration.ofSeconds(1));
     this.isAgreed = isAgreed;
     if (isAgreed) {
-      inquiry.lookFor(Partitioning.KEY, self);
-      glance.lookFor(Forwarder.key(Coordination.GROUP), self);
+      actors.discover(Partitioning.KEY, self);
+      statusClient.discover(Forwarder.key(Coordination.GROUP), self);
     }
   }
 
-  private static NodeId node(Asked asked) {
+  private static NodeId node(RequestParams params) {
     try {
-      return new NodeId(asked.part("node"));
+      return new NodeId(params.part("node"));
     } catch (IllegalArgumentException e) {
       throw new BadRequest("node: " + e.getMessage());
     }
   }
 
-  private CompletionStage<Answer> get() {
+  private CompletionStage<Response> get() {
     check();
     return ask(GetRing::new);
   }
 
-  private CompletionStage<Answer> join(NodeId node) {
+  private CompletionStage<Response> join(NodeId node) {
     check();
-    return inquiry
-        .isHeardOf(Partitioning.KEY, node)
+    return actors
+        .isDiscovered(Partitioning.KEY, node)
         .thenCompose(
             heard ->
                 heard
                     ? ask(to -> new Join(node, to))
                     : CompletableFuture.completedFuture(
-                        Answer.error(
+                        Response.error(
                             404,
                             "No store node named %s was discovered: start it first"
                                 .formatted(node))));
   }
 
-  private CompletionStage<Answer> leave(NodeId node, boolean gone) {
+  private CompletionStage<Response> leave(NodeId node, boolean gone) {
     check();
     var answer =
-        inquiry
+        actors
             .ask(Partitioning.KEY, self, "the ring", GetRing::new)
             .thenCompose(
                 ring ->
                     ring.kept().stream().anyMatch(kept -> kept.node().equals(node))
                         ? ask(to -> new Leave(node, gone, to))
                         : CompletableFuture.completedFuture(
-                            Answer.error(404, "%s is not in the ring".formatted(node))));
-    return ActorClient.told(answer, Function.identity());
+                            Response.error(404, "%s is not in the ring".formatted(node))));
+    return ActorClient.respond(answer, Function.identity());
   }
 
   private void check() {
@@ -111,12 +111,12 @@ public final class RingEndpoints {
     }
   }
 
-  private CompletionStage<Answer> ask(Function<ActorRef<Ring>, Partitioning.Command> question) {
+  private CompletionStage<Response> ask(Function<ActorRef<Ring>, Partitioning.Command> question) {
     var answer =
-        inquiry
+        actors
             .ask(Partitioning.KEY, self, "the ring", question)
             .thenCompose(ring -> leavingVoters(ring).thenApply(voters -> answer(ring, voters)));
-    return ActorClient.told(answer, Function.identity());
+    return ActorClient.respond(answer, Function.identity());
   }
 
   /**
@@ -132,7 +132,7 @@ public final class RingEndpoints {
       return CompletableFuture.completedFuture(leaving);
     }
     CompletionStage<ReplicatedLog.Reply> status =
-        glance.look(
+        statusClient.query(
             Forwarder.key(Coordination.GROUP),
             self,
             Coordination.GROUP,
@@ -144,12 +144,12 @@ public final class RingEndpoints {
                 : List.of());
   }
 
-  private static Answer answer(Ring ring, List<NodeId> leavingVoters) {
+  private static Response answer(Ring ring, List<NodeId> leavingVoters) {
     var nodes =
         ring.kept().stream()
             .map(
                 kept ->
-                    Answer.object(
+                    Response.object(
                         "node",
                         kept.node().name(),
                         "part",
@@ -158,7 +158,7 @@ public final class RingEndpoints {
                         kept.partitions()))
             .toList();
     var answer =
-        Answer.of(200, "partitions", ring.partitions(), "moving", ring.moving(), "nodes", nodes);
+        Response.of(200, "partitions", ring.partitions(), "moving", ring.moving(), "nodes", nodes);
     if (!leavingVoters.isEmpty()) {
       answer.fields().put("warning", STILL_VOTING.formatted(leavingVoters));
     }

@@ -7,7 +7,7 @@ import dev.troupe.consensus.state.Outcome.Refused;
 import dev.troupe.consensus.state.Outcome.Unknown;
 import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.node.api.Answer;
+import dev.troupe.node.api.Response;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -28,7 +28,7 @@ public record StateMachineClient(
   }
 
   /** Maps the reply, or the lack of one, to the response. */
-  public <R> CompletionStage<Answer> ask(Ask<R> ask, Function<R, Answer> answer) {
+  public <R> CompletionStage<Response> ask(Ask<R> ask, Function<R, Response> answer) {
     var found = node.discovery().peers(StateGroup.key(group)).find(node.id());
     if (found.isEmpty()) {
       return CompletableFuture.completedFuture(nothing(client + " is not found"));
@@ -38,19 +38,19 @@ public record StateMachineClient(
             outcome ->
                 switch (outcome) {
                   case Answered<R>(R reply) -> answer.apply(reply);
-                  case Refused<R>(String why) -> Answer.error(409, why);
-                  case NotDone<R>(String why) -> nothing(why);
-                  case Unknown<R>(String why) ->
-                      Answer.of(
+                  case Refused<R>(String reason) -> Response.error(409, reason);
+                  case NotDone<R>(String reason) -> nothing(reason);
+                  case Unknown<R>(String reason) ->
+                      Response.of(
                           504,
                           "outcome",
                           "unknown",
                           "error",
-                          why + ": it may or may not have acted; repeat the request as it is");
+                          reason + ": it may or may not have acted; repeat the request as it is");
                 });
   }
 
-  private static Answer nothing(String why) {
-    return Answer.error(503, why + ": nothing was done, try again");
+  private static Response nothing(String reason) {
+    return Response.error(503, reason + ": nothing was done, try again");
   }
 }

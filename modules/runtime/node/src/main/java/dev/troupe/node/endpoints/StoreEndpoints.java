@@ -3,10 +3,10 @@ package dev.troupe.node.endpoints;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.node.api.Answer;
-import dev.troupe.node.api.Asked;
 import dev.troupe.node.api.BadRequest;
 import dev.troupe.node.api.Endpoint;
+import dev.troupe.node.api.RequestParams;
+import dev.troupe.node.api.Response;
 import dev.troupe.replication.store.Content;
 import dev.troupe.replication.store.Level;
 import dev.troupe.replication.store.Store;
@@ -41,17 +41,17 @@ public final class StoreEndpoints {
 
   static final List<Endpoint<StoreEndpoints>> ENDPOINTS =
       List.of(
-          Endpoint.get("/store", (desk, asked) -> desk.home()),
+          Endpoint.get("/store", (endpoints, params) -> endpoints.home()),
           Endpoint.get(
               "/store/{key}?level=one|zone|sloppy|quorum|all&session=SESSION",
-              (desk, asked) ->
-                  asked.query("session").isPresent()
-                      ? desk.sessions().get(asked, asked.query("session").get())
-                      : desk.get(asked.part("key"), asked.query("level"))),
+              (endpoints, params) ->
+                  params.query("session").isPresent()
+                      ? endpoints.sessions().get(params, params.query("session").get())
+                      : endpoints.get(params.part("key"), params.query("level"))),
           Endpoint.notIdempotent(
               Endpoint.put(
                   "/store/{key}?level=one|zone|sloppy|quorum|all&token=1&session=SESSION",
-                  StoreForm.class,
+                  StoreBody.class,
                   StoreEndpoints::put),
               "Omit the header. A retry may add a sibling with the same value, which a write with the context of a later read replaces"),
           Endpoint.idempotent(
@@ -63,16 +63,16 @@ public final class StoreEndpoints {
   private static final Duration GRACE = Duration.ofSeconds(1);
 
   private final NodeContext node;
-  private final Optional<ActorClient> inquiry;
+  private final Optional<ActorClient> actors;
 
   /**
    * @param timeout the store's timeout; empty if this cluster has no store
    */
   public StoreEndpoints(ActorSystem<?> system, NodeContext node, Optional<Duration> timeout) {
     this.node = node;
-    this.inquiry =
+    this.actors =
         timeout.map(
-            time -> new ActorClient(system, node, time.plus(GRACE)).lookFor(Store.KEY, node.id()));
+            time -> new ActorClient(system, node, time.plus(GRACE)).discover(Store.KEY, node.id()));
   }
 
   /**
@@ -82,39 +82,39 @@ public final class StoreEndpoints {
    * @param level {@code one}, {@code zone}, {@code sloppy}, {@code quorum} (default) or {@code all}
    * @throws BadRequest if a parameter is invalid
    */
-  public CompletionStage<Answer> get(String key, Optional<String> level) {
-    return ActorClient.told(look(key, level(level)), StoreEndpoints::read);
+  public CompletionStage<Response> get(String key, Optional<String> level) {
+    return ActorClient.respond(look(key, level(level)), StoreEndpoints::read);
   }
 
   private StoreSessionEndpoints sessions() {
     return new StoreSessionEndpoints(store(), node.id());
   }
 
-  private CompletionStage<Answer> put(Asked asked, StoreForm form) {
-    var session = asked.query("session");
+  private CompletionStage<Response> put(RequestParams params, StoreBody form) {
+    var session = params.query("session");
     if (session.isPresent()) {
       var value = Optional.of(value(form));
-      return sessions().write(asked, session.get(), value, Optional.ofNullable(form.context()));
+      return sessions().write(params, session.get(), value, Optional.ofNullable(form.context()));
     }
-    return asked.query("token").isPresent()
-        ? putFenced(asked, form)
-        : put(asked.part("key"), asked.query("level"), form);
+    return params.query("token").isPresent()
+        ? putFenced(params, form)
+        : put(params.part("key"), params.query("level"), form);
   }
 
-  private CompletionStage<Answer> delete(Asked asked) {
-    var session = asked.query("session");
-    var context = asked.query("context");
+  private CompletionStage<Response> delete(RequestParams params) {
+    var session = params.query("session");
+    var context = params.query("context");
     if (session.isPresent()) {
-      return sessions().write(asked, session.get(), Optional.empty(), context);
+      return sessions().write(params, session.get(), Optional.empty(), context);
     }
-    return asked.query("token").isPresent()
-        ? write(asked, context.orElse(""), Optional.empty())
-        : delete(asked.part("key"), asked.query("level"), context);
+    return params.query("token").isPresent()
+        ? write(params, context.orElse(""), Optional.empty())
+        : delete(params.part("key"), params.query("level"), context);
   }
 
   private CompletionStage<GetReply> look(String key, Level level) {
     return store()
-        .look(
+        .query(
             Store.KEY,
             node.id(),
             "the store",
@@ -122,11 +122,11 @@ public final class StoreEndpoints {
   }
 
   /** Returns how many of this node's partitions are still being copied, and from which nodes. */
-  public CompletionStage<Answer> home() {
-    return ActorClient.told(
-        store().look(Store.KEY, node.id(), "the store", Store.GetHome::new),
+  public CompletionStage<Response> home() {
+    return ActorClient.respond(
+        store().query(Store.KEY, node.id(), "the store", Store.GetHome::new),
         home ->
-            Answer.of(
+            Response.of(
                 200,
                 "node",
                 node.id().name(),
@@ -144,29 +144,30 @@ public final class StoreEndpoints {
    * @param level as for {@link #get}
    * @throws BadRequest if a parameter is invalid
    */
-  public CompletionStage<Answer> put(String key, Optional<String> level, StoreForm form) {
-    Level asked = level(level);
+  public CompletionStage<Response> put(String key, Optional<String> level, StoreBody form) {
+    Level params = level(level);
     var context = StoreContext.parse(key, form.context());
     var value = value(form);
-    return write(key, context, seen -> replyTo -> new Store.Put(key, value, seen, asked, replyTo));
+    return write(key, context, seen -> replyTo -> new Store.Put(key, value, seen, params, replyTo));
   }
 
-  private CompletionStage<Answer> putFenced(Asked asked, StoreForm form) {
-    return write(asked, form.context(), Optional.of(value(form)));
+  private CompletionStage<Response> putFenced(RequestParams params, StoreBody form) {
+    return write(params, form.context(), Optional.of(value(form)));
   }
 
   /**
    * A fenced write needs no checksum, since the store limits its context to what a quorum knows.
    */
-  private CompletionStage<Answer> write(Asked asked, String context, Optional<Bytes> value) {
-    String key = asked.part("key");
-    Level level = level(asked.query("level"));
+  private CompletionStage<Response> write(
+      RequestParams params, String context, Optional<Bytes> value) {
+    String key = params.part("key");
+    Level level = level(params.query("level"));
     if (level == Level.ONE) {
       throw new BadRequest("level: a write with a token needs quorum or all");
     }
     var seen = StoreContext.parse(key, context).seen();
-    long token = asked.number("token", 1, Long.MAX_VALUE, 0);
-    return ActorClient.told(
+    long token = params.number("token", 1, Long.MAX_VALUE, 0);
+    return ActorClient.respond(
         store()
             .ask(
                 Store.KEY,
@@ -177,7 +178,7 @@ public final class StoreEndpoints {
         reply ->
             switch (reply) {
               case StaleToken(var same, long highest) ->
-                  Answer.of(
+                  Response.of(
                       409,
                       "key",
                       key,
@@ -186,12 +187,12 @@ public final class StoreEndpoints {
                       "error",
                       "Nothing was written: the key has the higher fencing token %d, so another client holds the lock now."
                           .formatted(highest));
-              case NotBegun(var why) -> read(why);
+              case NotBegun(var reason) -> read(reason);
               case Tried(var outcome) -> written(outcome);
             });
   }
 
-  private static Bytes value(StoreForm form) {
+  private static Bytes value(StoreBody form) {
     if (form.value() == null) {
       throw new BadRequest("value: required, as a string. To delete the key, use DELETE.");
     }
@@ -204,13 +205,13 @@ public final class StoreEndpoints {
    * @param context as returned by a read
    * @throws BadRequest if a parameter is invalid
    */
-  public CompletionStage<Answer> delete(
+  public CompletionStage<Response> delete(
       String key, Optional<String> level, Optional<String> context) {
-    Level asked = level(level);
+    Level params = level(level);
     return write(
         key,
         StoreContext.parse(key, context.orElse(null)),
-        seen -> replyTo -> new Store.Delete(key, seen, asked, replyTo));
+        seen -> replyTo -> new Store.Delete(key, seen, params, replyTo));
   }
 
   private interface Write {
@@ -221,13 +222,13 @@ public final class StoreEndpoints {
    * A context without a checksum may cover writes that have not happened yet, and would hide them.
    * So it is limited to what a quorum of the key's replicas knows.
    */
-  private CompletionStage<Answer> write(
+  private CompletionStage<Response> write(
       String key, StoreContext context, Function<VersionVector, Write> write) {
     if (context.checked() || context.seen().equals(VersionVector.EMPTY)) {
       return write(write.apply(context.seen()));
     }
     var known = look(key, Level.QUORUM);
-    return ActorClient.told(
+    return ActorClient.respond(
         known.thenCompose(
             reply ->
                 reply instanceof Found(var same, var siblings, var homes)
@@ -236,13 +237,13 @@ public final class StoreEndpoints {
         Function.identity());
   }
 
-  private CompletionStage<Answer> write(Write write) {
-    return ActorClient.told(
+  private CompletionStage<Response> write(Write write) {
+    return ActorClient.respond(
         store().ask(Store.KEY, node.id(), "the store", write::of), StoreEndpoints::written);
   }
 
   private ActorClient store() {
-    return inquiry.orElseThrow(
+    return actors.orElseThrow(
         () -> new BadRequest("This cluster has no store: troupe.store.nodes is empty."));
   }
 
@@ -256,7 +257,7 @@ public final class StoreEndpoints {
     throw new BadRequest("level: one, zone, sloppy, quorum or all, not " + level);
   }
 
-  static Answer read(GetReply reply) {
+  static Response read(GetReply reply) {
     return switch (reply) {
       case Found(var key, var siblings, var homes) -> {
         List<String> values =
@@ -265,7 +266,7 @@ public final class StoreEndpoints {
                 .flatMap(Optional::stream)
                 .map(Bytes::text)
                 .toList();
-        yield Answer.of(
+        yield Response.of(
             values.isEmpty() ? 404 : 200,
             "key",
             key,
@@ -277,7 +278,7 @@ public final class StoreEndpoints {
             names(homes));
       }
       case NotEnough(var key, var homes, var needed, var copying) ->
-          Answer.of(
+          Response.of(
               503,
               "error",
               "%d of the key's replicas responded, but this level needs %d%s. Retry, or use a lower level."
@@ -292,16 +293,16 @@ public final class StoreEndpoints {
               "copying",
               names(copying));
       case Overloaded(var limit) -> overloaded(limit);
-      case Refused(var why) -> Answer.error(400, why);
+      case Refused(var reason) -> Response.error(400, reason);
     };
   }
 
-  static Answer written(PutReply reply) {
+  static Response written(PutReply reply) {
     return switch (reply) {
       case Written(var key, var dot, var homes) ->
-          Answer.of(200, "key", key, "write", dot.toString(), "acknowledged", names(homes));
+          Response.of(200, "key", key, "write", dot.toString(), "acknowledged", names(homes));
       case NotEnough(var key, var homes, var needed, var none) ->
-          Answer.of(
+          Response.of(
               504,
               "outcome",
               "unknown",
@@ -311,7 +312,7 @@ public final class StoreEndpoints {
               "acknowledged",
               names(homes));
       case Unknown(var key, var silent) ->
-          Answer.of(
+          Response.of(
               504,
               "outcome",
               "unknown",
@@ -319,7 +320,7 @@ public final class StoreEndpoints {
               silent
                   + " did not respond. The write may still become visible; read before you write again.");
       case Overloaded(var limit) -> overloaded(limit);
-      case Refused(var why) -> Answer.error(400, why);
+      case Refused(var reason) -> Response.error(400, reason);
     };
   }
 
@@ -327,8 +328,8 @@ public final class StoreEndpoints {
     return nodes.stream().map(NodeId::name).toList();
   }
 
-  private static Answer overloaded(int limit) {
-    return Answer.error(
+  private static Response overloaded(int limit) {
+    return Response.error(
         429,
         limit
             + " requests are already in flight on this node (troupe.store.max-requests). Nothing was done; retry later.");

@@ -2,9 +2,9 @@ package dev.troupe.node.endpoints;
 
 import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.node.api.Answer;
-import dev.troupe.node.api.Asked;
 import dev.troupe.node.api.BadRequest;
+import dev.troupe.node.api.RequestParams;
+import dev.troupe.node.api.Response;
 import dev.troupe.replication.session.Session;
 import dev.troupe.replication.store.Level;
 import dev.troupe.replication.store.Store;
@@ -22,15 +22,15 @@ import org.apache.pekko.actor.typed.ActorRef;
  */
 record StoreSessionEndpoints(ActorClient store, NodeId self) {
 
-  CompletionStage<Answer> get(Asked asked, String text) {
-    var session = session(asked, text);
-    Level level = StoreEndpoints.level(asked.query("level"));
-    return ActorClient.told(
-        store.look(
+  CompletionStage<Response> get(RequestParams params, String text) {
+    var session = session(params, text);
+    Level level = StoreEndpoints.level(params.query("level"));
+    return ActorClient.respond(
+        store.query(
             Store.KEY,
             self,
             "the store",
-            (ActorRef<GetReply> to) -> session.get(asked.part("key"), level, to)),
+            (ActorRef<GetReply> to) -> session.get(params.part("key"), level, to)),
         reply -> with(StoreEndpoints.read(reply), session.after(reply)));
   }
 
@@ -38,26 +38,26 @@ record StoreSessionEndpoints(ActorClient store, NodeId self) {
    * @param value empty to delete the key
    * @param context must be empty
    */
-  CompletionStage<Answer> write(
-      Asked asked, String text, Optional<Bytes> value, Optional<String> context) {
+  CompletionStage<Response> write(
+      RequestParams params, String text, Optional<Bytes> value, Optional<String> context) {
     if (!context.orElse("").isBlank()) {
       throw new BadRequest("context: must be empty with a session, which carries its own context");
     }
-    var session = session(asked, text);
-    String key = asked.part("key");
-    Level level = StoreEndpoints.level(asked.query("level"));
+    var session = session(params, text);
+    String key = params.part("key");
+    Level level = StoreEndpoints.level(params.query("level"));
     Function<ActorRef<PutReply>, Store.Command> write =
         to ->
             value.isPresent()
                 ? session.put(key, value.get(), level, to)
                 : session.delete(key, level, to);
-    return ActorClient.told(
+    return ActorClient.respond(
         store.ask(Store.KEY, self, "the store", write),
         reply -> with(StoreEndpoints.written(reply), session.after(reply)));
   }
 
-  private static Session session(Asked asked, String text) {
-    if (asked.query("token").isPresent()) {
+  private static Session session(RequestParams params, String text) {
+    if (params.query("token").isPresent()) {
       throw new BadRequest("session: cannot be combined with a token; omit one of them");
     }
     try {
@@ -67,7 +67,7 @@ record StoreSessionEndpoints(ActorClient store, NodeId self) {
     }
   }
 
-  private static Answer with(Answer answer, Session session) {
+  private static Response with(Response answer, Session session) {
     answer.fields().put("session", session.text());
     return answer;
   }

@@ -114,10 +114,10 @@ public final class Formation {
                 }));
   }
 
-  private Behavior<Message> end(String why) {
+  private Behavior<Message> end(String reason) {
     var shutdown = CoordinatedShutdown.get(context.getSystem());
     if (shutdown.getShutdownReason().isEmpty()) {
-      log.warning("{}: this node exits, and rejoins when it is restarted", why);
+      log.warning("{}: this node exits, and rejoins when it is restarted", reason);
     }
     shutdown.run(CoordinatedShutdown.clusterDowningReason());
     return Behaviors.stopped();

@@ -2,12 +2,12 @@ package dev.troupe.node.http;
 
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.node.api.Answer;
 import dev.troupe.node.api.BadRequest;
 import dev.troupe.node.api.Endpoint;
 import dev.troupe.node.api.Endpoints;
 import dev.troupe.node.api.Endpoints.Call;
 import dev.troupe.node.api.Json;
+import dev.troupe.node.api.Response;
 import dev.troupe.node.endpoints.EndpointSettings;
 import dev.troupe.node.endpoints.NodeEndpoints;
 import dev.troupe.node.metrics.Metrics;
@@ -39,9 +39,9 @@ public final class Api {
       List.of(
           Endpoint.get(
               "/",
-              (self, asked) ->
+              (self, params) ->
                   CompletableFuture.completedFuture(
-                      Answer.of(200, "node", self.name(), "paths", listed()))));
+                      Response.of(200, "node", self.name(), "paths", listed()))));
 
   private final ActorSystem<?> system;
   private final Endpoints endpoints;
@@ -99,7 +99,7 @@ public final class Api {
       request.discardEntityBytes(system);
       return CompletableFuture.completedFuture(
           response(
-              Answer.error(
+              Response.error(
                   403, "cross-origin requests from %s are not allowed".formatted(stranger.get()))));
     }
     if (!LongPolls.matches(target)) {
@@ -150,28 +150,28 @@ public final class Api {
         .reduce((one, other) -> one + ", " + other);
   }
 
-  private HttpResponse refused(BadRequest why, String target) {
-    var response = response(why.answer());
-    return why.answer().status() == 405
+  private HttpResponse refused(BadRequest reason, String target) {
+    var response = response(reason.answer());
+    return reason.answer().status() == 405
         ? response.addHeader(
             RawHeader.create("Allow", String.join(", ", endpoints.methods(target))))
         : response;
   }
 
-  private Answer failed(Call call, String method, String target, Throwable failure) {
+  private Response failed(Call call, String method, String target, Throwable failure) {
     Throwable cause = Guard.cause(failure);
     if (cause instanceof EntityStreamSizeException) {
       var limit = call.limit();
-      return Answer.error(
+      return Response.error(
           413, "the body: at most %d bytes here; %s".formatted(limit.bytes(), limit.why()));
     }
     system.log().error("{} {} failed", method, target, cause);
-    return Answer.error(500, "internal error: see this node's log");
+    return Response.error(500, "internal error: see this node's log");
   }
 
-  static HttpResponse response(Answer answer) {
+  static HttpResponse response(Response answer) {
     var response = HttpResponse.create().withStatus(answer.status());
-    return answer.body() instanceof Answer.Page(var type, var content)
+    return answer.body() instanceof Response.Page(var type, var content)
         ? response.withEntity(ContentTypes.parse(type), content)
         : response.withEntity(ContentTypes.APPLICATION_JSON, Json.bytes(answer));
   }

@@ -2,9 +2,9 @@ package dev.troupe.node.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.troupe.node.api.Answer;
 import dev.troupe.node.api.Endpoints;
 import dev.troupe.node.api.Json;
+import dev.troupe.node.api.Response;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
@@ -82,7 +82,7 @@ final class ChangeStream {
     return request.getHeader(name).map(HttpHeader::value);
   }
 
-  private CompletionStage<Answer> ask(String after) {
+  private CompletionStage<Response> ask(String after) {
     return endpoints.ask("GET", target + "after=" + after, new byte[0]);
   }
 
@@ -91,8 +91,8 @@ final class ChangeStream {
    * EventSource} gives up on that, but reconnects indefinitely to a stream that ends.
    */
   private CompletionStage<HttpResponse> response(String from, LongPolls longPolls) {
-    CompletionStage<Answer> first = ask(from);
-    CompletionStage<Optional<Answer>> late =
+    CompletionStage<Response> first = ask(from);
+    CompletionStage<Optional<Response>> late =
         Patterns.after(
             FIRST_ANSWER, system, () -> CompletableFuture.completedFuture(Optional.empty()));
     return first
@@ -120,7 +120,7 @@ final class ChangeStream {
    * @param after the latest revision that was sent; empty after the last event
    * @param asked a request that is already in flight
    */
-  private record Position(String after, Optional<CompletionStage<Answer>> asked) {
+  private record Position(String after, Optional<CompletionStage<Response>> asked) {
 
     CompletionStage<Optional<Pair<Position, String>>> next(ChangeStream stream) {
       return after.isEmpty()
@@ -132,7 +132,7 @@ final class ChangeStream {
     }
   }
 
-  private CompletionStage<Pair<Position, String>> told(String after, Answer answer) {
+  private CompletionStage<Pair<Position, String>> told(String after, Response answer) {
     JsonNode body = json(answer);
     if (answer.status() == 200) {
       var text = new StringBuilder(":\n\n"); // a keep-alive comment
@@ -162,7 +162,7 @@ final class ChangeStream {
     return Patterns.after(RETRY_DELAY, system, () -> CompletableFuture.completedFuture(again));
   }
 
-  private static JsonNode json(Answer answer) {
+  private static JsonNode json(Response answer) {
     try {
       return JSON.readTree(Json.bytes(answer));
     } catch (IOException e) {

@@ -1,6 +1,6 @@
 package dev.troupe.node.http;
 
-import dev.troupe.node.api.Answer;
+import dev.troupe.node.api.Response;
 import dev.troupe.resilience.deadline.Deadline;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -32,17 +32,17 @@ final class ClientDeadline {
     try {
       left = Deadline.parse(system, header).left();
     } catch (IllegalArgumentException e) {
-      return refused(Answer.error(400, e.getMessage()));
+      return refused(Response.error(400, e.getMessage()));
     }
     if (left.isZero()) {
       return refused(
-          Answer.error(503, "%s has passed: nothing was done".formatted(Deadline.HEADER)));
+          Response.error(503, "%s has passed: nothing was done".formatted(Deadline.HEADER)));
     }
     return left.compareTo(longest) >= 0 ? route : Directives.withRequestTimeout(left, () -> route);
   }
 
   /** Drains the body, so that the connection can be reused. */
-  private Route refused(Answer answer) {
+  private Route refused(Response answer) {
     return Directives.extractRequest(
         request -> {
           request.discardEntityBytes(system);

@@ -3,8 +3,8 @@ package dev.troupe.node.http;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.node.api.Answer;
 import dev.troupe.node.api.Endpoint;
+import dev.troupe.node.api.Response;
 import dev.troupe.node.endpoints.EndpointSettings;
 import dev.troupe.node.endpoints.GroupEndpoints;
 import dev.troupe.node.metrics.Metrics;
@@ -17,11 +17,14 @@ final class ClusterEndpoints {
 
   static final List<Endpoint<ClusterEndpoints>> ENDPOINTS =
       List.of(
-          Endpoint.get("/health", (desk, asked) -> completedFuture(desk.health())),
-          Endpoint.get("/ready", (desk, asked) -> desk.view.waitingFor().thenApply(desk::ready)),
+          Endpoint.get("/health", (endpoints, params) -> completedFuture(endpoints.health())),
           Endpoint.get(
-              "/members", (desk, asked) -> completedFuture(new Answer(200, desk.view.members()))),
-          Endpoint.get("/metrics", (desk, asked) -> desk.metrics()));
+              "/ready",
+              (endpoints, params) -> endpoints.view.waitingFor().thenApply(endpoints::ready)),
+          Endpoint.get(
+              "/members",
+              (endpoints, params) -> completedFuture(new Response(200, endpoints.view.members()))),
+          Endpoint.get("/metrics", (endpoints, params) -> endpoints.metrics()));
 
   private final NodeContext node;
   private final ClusterView view;
@@ -36,12 +39,12 @@ final class ClusterEndpoints {
     this.metrics = metrics;
   }
 
-  private Answer health() {
-    return Answer.of(200, "node", node.id().name(), "status", "up");
+  private Response health() {
+    return Response.of(200, "node", node.id().name(), "status", "up");
   }
 
-  private Answer ready(List<String> missing) {
-    return Answer.of(
+  private Response ready(List<String> missing) {
+    return Response.of(
         missing.isEmpty() ? 200 : 503,
         "node",
         node.id().name(),
@@ -51,13 +54,13 @@ final class ClusterEndpoints {
         missing);
   }
 
-  private CompletionStage<Answer> metrics() {
+  private CompletionStage<Response> metrics() {
     return groups
         .hosted()
         .thenApply(
             hosted -> {
               metrics.groups(hosted);
-              return new Answer(200, new Answer.Page(Metrics.CONTENT_TYPE, metrics.scrape()));
+              return new Response(200, new Response.Page(Metrics.CONTENT_TYPE, metrics.scrape()));
             });
   }
 }

@@ -4,7 +4,7 @@ import dev.troupe.coordination.Coordination;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.node.Application;
-import dev.troupe.node.api.Answer;
+import dev.troupe.node.api.Response;
 import dev.troupe.node.endpoints.EndpointSettings;
 import dev.troupe.node.endpoints.GroupProbe;
 import dev.troupe.replication.store.Level;
@@ -117,7 +117,7 @@ final class ClusterView {
     var members = new ArrayList<Map<String, Object>>();
     for (Member member : cluster.state().getMembers()) {
       members.add(
-          Answer.object(
+          Response.object(
               "node",
               idOf(member),
               "address",

@@ -1,7 +1,7 @@
 package dev.troupe.node.http;
 
 import com.typesafe.config.Config;
-import dev.troupe.node.api.Answer;
+import dev.troupe.node.api.Response;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -59,6 +59,6 @@ final class LongPolls {
     String reason =
         "%d requests are already waiting on this node. Nothing was done. Retry later, use another node, or raise %s"
             .formatted(limit, MAX_CONNECTIONS);
-    return Api.response(Answer.error(429, reason)).addHeader(Connection.create("close"));
+    return Api.response(Response.error(429, reason)).addHeader(Connection.create("close"));
   }
 }

@@ -2,7 +2,7 @@ package dev.troupe.node.http;
 
 import com.typesafe.config.Config;
 import dev.troupe.core.settings.Keys;
-import dev.troupe.node.api.Answer;
+import dev.troupe.node.api.Response;
 import dev.troupe.node.endpoints.GroupEndpoints;
 import java.time.Duration;
 import java.util.List;
@@ -50,7 +50,7 @@ public final class RequestTimeout {
 
   /** Responds to a timeout with 504. Pekko's default of 503 would claim that nothing was done. */
   static Route told(Route route) {
-    var late = Answer.unknown("this node did not answer in time");
+    var late = Response.unknown("this node did not answer in time");
     var close = Connection.create("close"); // Pekko closes it without saying so
     return Directives.withRequestTimeoutResponse(
         request -> Api.response(late).addHeader(close), () -> route);

@@ -1,6 +1,6 @@
 package dev.troupe.node.http;
 
-import dev.troupe.node.api.Answer;
+import dev.troupe.node.api.Response;
 import org.apache.pekko.event.LoggingAdapter;
 import org.apache.pekko.http.ParsingErrorHandler;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -21,11 +21,11 @@ public final class UnreadableRequest extends ParsingErrorHandler {
   @Override
   public HttpResponse handle(
       StatusCode status, ErrorInfo error, LoggingAdapter log, ServerSettings settings) {
-    String why =
+    String reason =
         status.intValue() == URI_TOO_LONG
             ? "the address: at most %d characters are allowed in a URL. A non-ASCII character takes six or more when percent-encoded"
                 .formatted(settings.parserSettings().maxUriLength())
             : error.summary();
-    return Api.response(Answer.error(status.intValue(), why));
+    return Api.response(Response.error(status.intValue(), reason));
   }
 }

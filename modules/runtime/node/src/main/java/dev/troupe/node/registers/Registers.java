@@ -40,7 +40,7 @@ public record Registers(
   /** Returns an empty state machine for a member. */
   public static StateMachine machine(RegistersSettings limits) {
     var empty = new Registers(limits, TreePMap.empty(), TreePMap.empty());
-    return new TypedMachine<>(new StateGroup<>(GROUP, empty, new RegisterForm()), Trace.none());
+    return new TypedMachine<>(new StateGroup<>(GROUP, empty, new RegisterCodec()), Trace.none());
   }
 
   private Registers with(PSortedMap<String, String> others) {

@@ -12,7 +12,7 @@
  *
  * <p><b>Protocol.</b> {@link dev.troupe.node.registers.Register}: {@code Put}, {@code
  * CompareAndSet}, {@code Delete} and {@code Get}, encoded by {@link
- * dev.troupe.node.registers.RegisterForm}. {@link dev.troupe.node.endpoints.RegisterEndpoints}
+ * dev.troupe.node.registers.RegisterCodec}. {@link dev.troupe.node.endpoints.RegisterEndpoints}
  * serves them over HTTP.
  *
  * <p><b>Persisted.</b> By the replicated log: commands as entries, and all keys as its snapshot.

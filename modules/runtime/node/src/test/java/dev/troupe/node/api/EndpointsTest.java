@@ -23,16 +23,19 @@ class EndpointsTest {
       List.of(
           get(
               "/keys/{key}?from=1&all=false",
-              (desk, asked) ->
-                  told(asked.part("key") + asked.number("from", 1, 9, 1) + asked.flag("all"))),
-          put("/keys/{key}", Value.class, (desk, asked, body) -> told(desk + body.value())),
-          delete("/keys/{key}", (desk, asked) -> told("gone")),
-          get("/keys", (desk, asked) -> told("all")));
+              (endpoints, params) ->
+                  told(params.part("key") + params.number("from", 1, 9, 1) + params.flag("all"))),
+          put(
+              "/keys/{key}",
+              Value.class,
+              (endpoints, params, body) -> told(endpoints + body.value())),
+          delete("/keys/{key}", (endpoints, params) -> told("gone")),
+          get("/keys", (endpoints, params) -> told("all")));
 
   private final Endpoints endpoints = Endpoints.none().with(ROWS, "desk ");
 
-  private static CompletionStage<Answer> told(String what) {
-    return CompletableFuture.completedFuture(Answer.of(200, "told", what));
+  private static CompletionStage<Response> told(String what) {
+    return CompletableFuture.completedFuture(Response.of(200, "told", what));
   }
 
   private String ask(String method, String target, String body) {
@@ -108,7 +111,8 @@ class EndpointsTest {
 
   @Test
   void idempotencyKeyIsRejectedUnlessARetryIsSafe() {
-    Endpoint<String> count = Endpoint.post("/count?session=1", (handler, asked) -> told("counted"));
+    Endpoint<String> count =
+        Endpoint.post("/count?session=1", (handler, params) -> told("counted"));
     assertThat(withKey(count, "/count"))
         .startsWith("400 Idempotency-Key")
         .contains("Omit the header");

@@ -3,8 +3,8 @@ package dev.troupe.node.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.troupe.node.endpoints.CoordinationForms.Writes;
-import dev.troupe.node.endpoints.Description;
+import dev.troupe.node.endpoints.CoordinationBodies.Writes;
+import dev.troupe.node.endpoints.ProfileBody;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,9 +32,9 @@ class JsonTest {
     assertRefused(
         InvoiceRequest.class, invoice.formatted("d83c"), "customer: ", "send the whole character");
     String profile = "{\"properties\":{\"zone\":\"\\udf83\"}}";
-    assertRefused(Description.class, profile, "properties/zone: ", "send the whole character");
+    assertRefused(ProfileBody.class, profile, "properties/zone: ", "send the whole character");
     assertRefused(
-        Description.class, "{\"properties\":{\"\\udf83\":\"a\"}}", "send the whole character");
+        ProfileBody.class, "{\"properties\":{\"\\udf83\":\"a\"}}", "send the whole character");
   }
 
   /** The error names the field and its value, and mentions no Java internals. */

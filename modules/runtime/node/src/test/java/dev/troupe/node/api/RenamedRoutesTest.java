@@ -23,13 +23,13 @@ class RenamedRoutesTest {
                       "/jobs/{queue}/{job}/redrive", (any, request) -> echo(request.parts()))),
               "");
 
-  private static CompletionStage<Answer> echo(Object received) {
-    return CompletableFuture.completedFuture(Answer.of(200, "received", received.toString()));
+  private static CompletionStage<Response> echo(Object received) {
+    return CompletableFuture.completedFuture(Response.of(200, "received", received.toString()));
   }
 
   private String send(String method, String target, String body) {
     byte[] json = body.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
-    Answer answer = endpoints.ask(method, target, json).toCompletableFuture().join();
+    Response answer = endpoints.ask(method, target, json).toCompletableFuture().join();
     return answer.status() + " " + answer.fields().values();
   }
 

@@ -20,8 +20,8 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.TransferLeadership;
 import dev.troupe.consensus.replicatedlog.Rules;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.TestNode;
-import dev.troupe.node.api.Answer;
-import dev.troupe.node.endpoints.GroupEndpoints.As;
+import dev.troupe.node.api.Response;
+import dev.troupe.node.endpoints.GroupEndpoints.MemberRole;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +46,7 @@ class GroupEndpointsTest {
   private final ActorTestKit kit = ActorTestKit.create();
   private final TestNode.Directory directory = new TestNode.Directory();
   private final TestNode node = new TestNode("n1", directory, 1);
-  private final GroupEndpoints desk = new GroupEndpoints(kit.system(), node, List.of("jobs"));
+  private final GroupEndpoints endpoints = new GroupEndpoints(kit.system(), node, List.of("jobs"));
   private final List<Request> done = new ArrayList<>();
 
   @AfterEach
@@ -106,7 +106,7 @@ class GroupEndpointsTest {
     }
   }
 
-  private static Answer hear(CompletionStage<Answer> answer) {
+  private static Response hear(CompletionStage<Response> answer) {
     try {
       return answer.toCompletableFuture().get(5, TimeUnit.SECONDS);
     } catch (Exception e) {
@@ -116,23 +116,23 @@ class GroupEndpointsTest {
 
   @Test
   void groupThatIsNotHereIsNotFound() throws Exception {
-    assertThat(hear(desk.status("jobs")).status()).isEqualTo(404);
-    assertThat(hear(desk.status("no name")).status()).isEqualTo(404);
-    assertThat(hear(desk.transfer("jobs", N2)).status()).isEqualTo(404);
-    assertThat(hear(desk.remove("jobs", N2)).status()).isEqualTo(404);
-    assertThat(desk.hosted().toCompletableFuture().get(5, TimeUnit.SECONDS)).isEmpty();
+    assertThat(hear(endpoints.status("jobs")).status()).isEqualTo(404);
+    assertThat(hear(endpoints.status("no name")).status()).isEqualTo(404);
+    assertThat(hear(endpoints.transfer("jobs", N2)).status()).isEqualTo(404);
+    assertThat(hear(endpoints.remove("jobs", N2)).status()).isEqualTo(404);
+    assertThat(endpoints.hosted().toCompletableFuture().get(5, TimeUnit.SECONDS)).isEmpty();
   }
 
   @Test
   void memberIsAddedToTheLeadersCurrentMembership() {
     member(N1, Optional.of(N2), Members.of(List.of(N1, N2)));
     member(N2, Optional.of(N2), Members.of(List.of(N1, N2), List.of(N3)));
-    var answer = hear(desk.add("jobs", N3, As.VOTER, true));
+    var answer = hear(endpoints.add("jobs", N3, MemberRole.VOTER, true));
     assertThat(answer.status()).isEqualTo(200);
     assertThat(answer.fields())
         .containsEntry("voters", List.of("n1", "n2", "n3"))
         .containsEntry("learners", List.of());
-    hear(desk.remove("jobs", N1));
+    hear(endpoints.remove("jobs", N1));
     assertThat(((ChangeMembers) done.getLast()).voters()).containsExactly(N2);
     assertThat(((ChangeMembers) done.getLast()).learners()).containsExactly(N3);
   }
@@ -141,30 +141,30 @@ class GroupEndpointsTest {
   @Test
   void undiscoveredNodeIsNotAdded() {
     member(N1, Optional.of(N1), Members.of(List.of(N1)));
-    var answer = hear(desk.add("jobs", new NodeId("N2"), As.LEARNER, false));
+    var answer = hear(endpoints.add("jobs", new NodeId("N2"), MemberRole.LEARNER, false));
     assertThat(answer.status()).isEqualTo(409);
     assertThat((String) answer.fields().get("error")).contains("'N2'", "allow_unknown=true");
     assertThat(done).isEmpty();
     member(N2, Optional.of(N1), Members.of(List.of(N1)));
-    assertThat(hear(desk.add("jobs", N2, As.LEARNER, false)).status()).isEqualTo(200);
+    assertThat(hear(endpoints.add("jobs", N2, MemberRole.LEARNER, false)).status()).isEqualTo(200);
   }
 
   @Test
   void rulesAreReadAsTheSettingsHaveThem() throws Exception {
     member(N1, Optional.of(N1), Members.of(List.of(N1, N2, N3)));
     var quorum = new ObjectMapper().readTree("{\"kind\": \"flexible\", \"second\": 2}");
-    hear(desk.rules("jobs", new RulesForm(quorum, 9, 8, new TreeMap<>())));
+    hear(endpoints.rules("jobs", new RulesBody(quorum, 9, 8, new TreeMap<>())));
     var asked = ((ChangeRules) done.getLast()).rules();
     assertThat(asked)
         .isEqualTo(
             new Rules(Optional.of((NamedRule) QuorumRule.flexible(2)), 9, 8, new TreeMap<>()));
     assertThat(
             new ObjectMapper()
-                .valueToTree(((Optional<?>) RulesForm.shown(asked).get("quorum")).get())
+                .valueToTree(((Optional<?>) RulesBody.shown(asked).get("quorum")).get())
                 .toString())
         .isEqualTo(quorum.toString());
     var four = new ObjectMapper().readTree("{\"kind\": \"flexible\", \"second\": 4}");
-    var answer = hear(desk.rules("jobs", new RulesForm(four, 9, 8, new TreeMap<>())));
+    var answer = hear(endpoints.rules("jobs", new RulesBody(four, 9, 8, new TreeMap<>())));
     assertThat(answer.status()).isEqualTo(400);
     assertThat((String) answer.fields().get("error")).contains("quorum.second = 4");
   }
@@ -172,7 +172,7 @@ class GroupEndpointsTest {
   @Test
   void lastVoterCannotBeRemoved() {
     member(N1, Optional.of(N1), Members.of(List.of(N1)));
-    var answer = hear(desk.remove("jobs", N1));
+    var answer = hear(endpoints.remove("jobs", N1));
     assertThat(answer.status()).isEqualTo(400);
     assertThat((String) answer.fields().get("error")).contains("the last voter");
     assertThat(done).isEmpty();
@@ -181,9 +181,9 @@ class GroupEndpointsTest {
   @Test
   void changesAreRejectedWithoutALeader() {
     member(N1, Optional.empty(), Members.of(List.of(N1, N2)));
-    assertThat(hear(desk.add("jobs", N3, As.LEARNER, true)).status()).isEqualTo(503);
-    assertThat(hear(desk.transfer("jobs", N2)).status()).isEqualTo(503);
-    assertThat(hear(desk.status("jobs")).fields())
+    assertThat(hear(endpoints.add("jobs", N3, MemberRole.LEARNER, true)).status()).isEqualTo(503);
+    assertThat(hear(endpoints.transfer("jobs", N2)).status()).isEqualTo(503);
+    assertThat(hear(endpoints.status("jobs")).fields())
         .containsEntry("role", "follower")
         .containsEntry("commit", 5L)
         .containsEntry("leader", Optional.empty());
@@ -192,7 +192,7 @@ class GroupEndpointsTest {
   @Test
   void leaderRejectionIsReturnedWithItsReason() {
     member(N1, Optional.of(N1), Members.of(List.of(N1, N2)));
-    assertThat(hear(desk.transfer("jobs", N2))).isEqualTo(Answer.error(503, "not now"));
+    assertThat(hear(endpoints.transfer("jobs", N2))).isEqualTo(Response.error(503, "not now"));
     assertThat(done).singleElement().isInstanceOf(TransferLeadership.class);
   }
 
@@ -208,9 +208,9 @@ class GroupEndpointsTest {
           answer(request, N2, Optional.of(N2), Members.of(List.of(N1, N2), learners));
         });
     var n4 = new NodeId("n4");
-    assertThat(hear(desk.add("jobs", n4, As.LEARNER, true)))
-        .isEqualTo(Answer.error(409, "changed meanwhile"));
-    var answer = hear(desk.add("jobs", n4, As.LEARNER, true));
+    assertThat(hear(endpoints.add("jobs", n4, MemberRole.LEARNER, true)))
+        .isEqualTo(Response.error(409, "changed meanwhile"));
+    var answer = hear(endpoints.add("jobs", n4, MemberRole.LEARNER, true));
     assertThat(answer.status()).isEqualTo(200);
     assertThat(answer.fields()).containsEntry("learners", List.of("n3", "n4"));
   }
@@ -220,7 +220,7 @@ class GroupEndpointsTest {
   void leaderThatMissesTheStatusQueryGetsNoChange() {
     member(N1, Optional.of(N2), Members.of(List.of(N1, N2)));
     announce(N2, request -> {});
-    var answer = hear(desk.remove("jobs", N1));
+    var answer = hear(endpoints.remove("jobs", N1));
     assertThat(answer.status()).isEqualTo(503);
     assertThat((String) answer.fields().get("error")).contains("nothing was done");
   }

@@ -7,8 +7,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.TestNode;
-import dev.troupe.node.api.Answer;
 import dev.troupe.node.api.BadRequest;
+import dev.troupe.node.api.Response;
 import dev.troupe.replication.hints.HintedStore;
 import dev.troupe.replication.hints.HintsSettings;
 import dev.troupe.replication.store.StoreSettings;
@@ -37,7 +37,7 @@ class StoreEndpointsTest {
               .withFallback(ConfigFactory.load()));
   private final TestNode.Directory directory = new TestNode.Directory();
   private final TestNode node = new TestNode("n1", directory, 1);
-  private final StoreEndpoints desk =
+  private final StoreEndpoints endpoints =
       new StoreEndpoints(kit.system(), node, Optional.of(Duration.ofMillis(200)));
   private final HintEndpoints hints =
       new HintEndpoints(kit.system(), node, List.of(new NodeId("n1"), new NodeId("n2")));
@@ -68,9 +68,9 @@ class StoreEndpointsTest {
     var store = StoreSettings.from(config);
     var others = HintsSettings.from(config);
     kit.spawn(HintedStore.create(node, store, others, false));
-    var alone = awaitAnswer(503, "copying", () -> desk.get("no key", ONE));
+    var alone = awaitAnswer(503, "copying", () -> endpoints.get("no key", ONE));
     assertThat(alone.fields().get("copying")).isEqualTo(List.of("n1"));
-    assertThat(hear(desk.home()).fields())
+    assertThat(hear(endpoints.home()).fields())
         .containsEntry("copying", 64)
         .containsEntry("from", List.of("n2"));
     var other = new TestNode("n2", directory, 2);
@@ -83,14 +83,14 @@ class StoreEndpointsTest {
                   .isEqualTo(store.ring().partitions());
               return null;
             });
-    assertThat(hear(desk.home()).fields())
+    assertThat(hear(endpoints.home()).fields())
         .containsEntry("copying", 0)
         .containsEntry("from", List.of());
     return there;
   }
 
-  private Answer awaitAnswer(
-      int status, String naming, Supplier<CompletionStage<Answer>> question) {
+  private Response awaitAnswer(
+      int status, String naming, Supplier<CompletionStage<Response>> question) {
     return kit.createTestProbe()
         .awaitAssert(
             Duration.ofSeconds(20),
@@ -102,7 +102,7 @@ class StoreEndpointsTest {
             });
   }
 
-  private static Answer hear(CompletionStage<Answer> answer) {
+  private static Response hear(CompletionStage<Response> answer) {
     try {
       return answer.toCompletableFuture().get(20, TimeUnit.SECONDS);
     } catch (Exception e) {
@@ -110,21 +110,21 @@ class StoreEndpointsTest {
     }
   }
 
-  private Answer put(String key, String value, Optional<String> context, Optional<String> level) {
-    return hear(desk.put(key, level, new StoreForm(value, context.orElse(""))));
+  private Response put(String key, String value, Optional<String> context, Optional<String> level) {
+    return hear(endpoints.put(key, level, new StoreBody(value, context.orElse(""))));
   }
 
   @Test
   void siblingsAreAListAndAWriteWithTheirContextReplacesThem() {
     start("");
-    assertThat(hear(desk.get("cart", ONE)).status()).isEqualTo(404);
+    assertThat(hear(endpoints.get("cart", ONE)).status()).isEqualTo(404);
     assertThat(put("cart", "milk", NONE, ONE).status()).isEqualTo(200);
     put("cart", "eggs", NONE, ONE);
-    var both = hear(desk.get("cart", ONE));
+    var both = hear(endpoints.get("cart", ONE));
     assertThat(both.fields().get("values")).isEqualTo(List.of("milk", "eggs"));
     var context = Optional.of((String) both.fields().get("context"));
     put("cart", "milk and eggs", context, ONE);
-    assertThat(hear(desk.get("cart", ONE)).fields().get("values"))
+    assertThat(hear(endpoints.get("cart", ONE)).fields().get("values"))
         .isEqualTo(List.of("milk and eggs"));
   }
 
@@ -132,9 +132,9 @@ class StoreEndpointsTest {
   void deletedKeyIsNotFoundAndReturnsItsContext() {
     start("");
     put("cart", "milk", NONE, ONE);
-    var context = Optional.of((String) hear(desk.get("cart", ONE)).fields().get("context"));
-    assertThat(hear(desk.delete("cart", ONE, context)).status()).isEqualTo(200);
-    var gone = hear(desk.get("cart", ONE));
+    var context = Optional.of((String) hear(endpoints.get("cart", ONE)).fields().get("context"));
+    assertThat(hear(endpoints.delete("cart", ONE, context)).status()).isEqualTo(200);
+    var gone = hear(endpoints.get("cart", ONE));
     assertThat(gone.status()).isEqualTo(404);
     assertThat(gone.fields().get("values")).isEqualTo(List.of());
     assertThat((String) gone.fields().get("context")).startsWith("n1~");
@@ -147,7 +147,7 @@ class StoreEndpointsTest {
     assertThat(few.status()).isEqualTo(504);
     assertThat((String) few.fields().get("error")).contains("may still become visible");
     assertThat(few.fields().get("acknowledged")).isEqualTo(List.of("n1"));
-    assertThat(hear(desk.get("cart", NONE)).status()).isEqualTo(503);
+    assertThat(hear(endpoints.get("cart", NONE)).status()).isEqualTo(503);
     kit.createTestProbe()
         .awaitAssert(
             () -> {
@@ -162,7 +162,7 @@ class StoreEndpointsTest {
     start("");
     put("cart", "milk", NONE, ONE);
     put("other", "ale", NONE, ONE);
-    String context = (String) hear(desk.get("cart", ONE)).fields().get("context");
+    String context = (String) hear(endpoints.get("cart", ONE)).fields().get("context");
     for (String[] it :
         new String[][] {
           {"other", context}, {"cart", context.replace("=", "=9")}, {"cart", context + "0"}
@@ -172,7 +172,8 @@ class StoreEndpointsTest {
           .withMessageContaining("was not returned by a read of '" + it[0] + "'");
     }
     assertThat(put("cart", "milk, eggs", Optional.of(context), ONE).status()).isEqualTo(200);
-    assertThat(hear(desk.get("cart", ONE)).fields().get("values")).isEqualTo(List.of("milk, eggs"));
+    assertThat(hear(endpoints.get("cart", ONE)).fields().get("values"))
+        .isEqualTo(List.of("milk, eggs"));
   }
 
   /** As reads gave it before there was one; it can as well be made up. */
@@ -180,11 +181,11 @@ class StoreEndpointsTest {
   void contextWithoutChecksumCannotHideFutureWrites() {
     startBoth("");
     put("cart", "milk", NONE, ONE);
-    String context = (String) hear(desk.get("cart", ONE)).fields().get("context");
+    String context = (String) hear(endpoints.get("cart", ONE)).fields().get("context");
     String made = context.replaceAll("=.*", "=") + Long.MAX_VALUE;
     assertThat(put("cart", "eggs", Optional.of(made), ONE).status()).isEqualTo(200);
     assertThat(put("cart", "ale", NONE, ONE).status()).isEqualTo(200);
-    var read = hear(desk.get("cart", ONE));
+    var read = hear(endpoints.get("cart", ONE));
     assertThat(read.fields().get("values")).isEqualTo(List.of("eggs", "ale"));
     assertThat((String) read.fields().get("context")).contains("=3:");
   }
@@ -194,10 +195,10 @@ class StoreEndpointsTest {
     start("max-value-bytes = 10");
     assertThat(put("cart", "more than ten bytes", NONE, ONE).status()).isEqualTo(400);
     assertThatExceptionOfType(BadRequest.class)
-        .isThrownBy(() -> desk.get("cart", Optional.of("most")))
+        .isThrownBy(() -> endpoints.get("cart", Optional.of("most")))
         .withMessageContaining("one, zone, sloppy, quorum or all");
     assertThatExceptionOfType(BadRequest.class)
-        .isThrownBy(() -> desk.delete("cart", ONE, Optional.of("x")))
+        .isThrownBy(() -> endpoints.delete("cart", ONE, Optional.of("x")))
         .withMessageContaining("not a valid context entry");
   }
 

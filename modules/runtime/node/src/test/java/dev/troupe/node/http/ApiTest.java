@@ -8,10 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.node.api.Answer;
 import dev.troupe.node.api.Endpoint;
 import dev.troupe.node.api.Endpoints;
 import dev.troupe.node.api.Endpoints.BodyLimit;
+import dev.troupe.node.api.Response;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -38,23 +38,25 @@ class ApiTest {
   record Payment(String client, long sequence, long cents) {}
 
   /** Payments that wait for their answers. */
-  private static final BlockingQueue<CompletableFuture<Answer>> PAID = new LinkedBlockingQueue<>();
+  private static final BlockingQueue<CompletableFuture<Response>> PAID =
+      new LinkedBlockingQueue<>();
 
   private static final List<Endpoint<String>> ROWS =
       List.of(
           put(
               "/keys/{key}",
               Value.class,
-              (desk, asked, body) ->
+              (endpoints, params, body) ->
                   CompletableFuture.completedFuture(
-                      Answer.of(200, "key", asked.part("key"), "length", body.value().length()))),
+                      Response.of(
+                          200, "key", params.part("key"), "length", body.value().length()))),
           keyed(
               post(
                   "/payments",
                   Payment.class,
-                  (desk, asked, paid) ->
+                  (endpoints, params, paid) ->
                       CompletableFuture.completedFuture(
-                          Answer.of(
+                          Response.of(
                               paid.cents() == 0 ? 422 : 200,
                               "key",
                               paid.client() + "/" + paid.sequence()))),
@@ -64,15 +66,15 @@ class ApiTest {
               post(
                   "/slow",
                   Payment.class,
-                  (desk, asked, paid) -> {
-                    var answer = new CompletableFuture<Answer>();
+                  (endpoints, params, paid) -> {
+                    var answer = new CompletableFuture<Response>();
                     PAID.add(answer);
                     return answer;
                   }),
               "client",
               "sequence"),
-          get("/silent", (desk, asked) -> new CompletableFuture<>()),
-          get("/broken", (desk, asked) -> CompletableFuture.failedFuture(new Error("seen"))));
+          get("/silent", (endpoints, params) -> new CompletableFuture<>()),
+          get("/broken", (endpoints, params) -> CompletableFuture.failedFuture(new Error("seen"))));
 
   private static ActorTestKit kit;
   private static ServerBinding server;
@@ -184,11 +186,11 @@ class ApiTest {
     assertThat(repeated.statusCode()).isEqualTo(409);
     assertThat(repeated.body()).contains("\\\"a\\\" is still in progress");
     var other = slow("\"b\"");
-    paid.complete(Answer.of(200, "paid", 1));
-    PAID.take().complete(Answer.of(200, "paid", 2));
+    paid.complete(Response.of(200, "paid", 1));
+    PAID.take().complete(Response.of(200, "paid", 2));
     assertThat(first.get().body() + other.get().body()).isEqualTo("{\"paid\":1}{\"paid\":2}");
     var later = slow("\"a\"");
-    PAID.take().complete(Answer.of(200, "paid", 1));
+    PAID.take().complete(Response.of(200, "paid", 1));
     assertThat(later.get().statusCode()).isEqualTo(200);
   }
 

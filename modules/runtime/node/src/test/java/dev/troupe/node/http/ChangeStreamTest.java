@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
-import dev.troupe.node.api.Answer;
 import dev.troupe.node.api.Endpoint;
 import dev.troupe.node.api.Endpoints;
+import dev.troupe.node.api.Response;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -30,27 +30,27 @@ import org.junit.jupiter.api.Test;
 class ChangeStreamTest {
 
   /** A write of two keys at a time; those up to 5 are forgotten, and there are none after 8. */
-  private static Answer changes(long after) {
+  private static Response changes(long after) {
     if (after == QUIET) {
-      return Answer.of(200, "events", List.of(), "up_to", 151);
+      return Response.of(200, "events", List.of(), "up_to", 151);
     }
     if (after < 5) {
-      return Answer.error(409, "forgotten");
+      return Response.error(409, "forgotten");
     }
     return after < 8
-        ? Answer.of(
+        ? Response.of(
             200, "events", List.of(Map.of("key", "a"), Map.of("key", "b")), "up_to", after + 1)
-        : Answer.error(409, "the end");
+        : Response.error(409, "the end");
   }
 
   private static final long QUIET = 100;
   private static final long COMPACTED_LATER = 200;
   private static final long WAITS = 300;
-  private static final CompletableFuture<Answer> NEXT_WRITE = new CompletableFuture<>();
+  private static final CompletableFuture<Response> NEXT_WRITE = new CompletableFuture<>();
 
-  private static CompletionStage<Answer> watch(long after) {
+  private static CompletionStage<Response> watch(long after) {
     if (after == COMPACTED_LATER) {
-      return new CompletableFuture<Answer>()
+      return new CompletableFuture<Response>()
           .completeOnTimeout(changes(0), 20, TimeUnit.MILLISECONDS);
     }
     return after == WAITS ? NEXT_WRITE : CompletableFuture.completedFuture(changes(after));
@@ -72,9 +72,10 @@ class ChangeStreamTest {
         List.of(
             Endpoint.get(
                 "/changes?prefix=a&after=0&limit=100",
-                (desk, asked) -> watch(asked.number("after", 0, Long.MAX_VALUE, 0))),
+                (endpoints, params) -> watch(params.number("after", 0, Long.MAX_VALUE, 0))),
             Endpoint.get(
-                "/health", (desk, asked) -> CompletableFuture.completedFuture(Answer.of(200))));
+                "/health",
+                (endpoints, params) -> CompletableFuture.completedFuture(Response.of(200))));
     server =
         Http.get(kit.system())
             .newServerAt("127.0.0.1", 0)

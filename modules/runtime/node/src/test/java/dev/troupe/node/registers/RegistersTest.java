@@ -32,7 +32,7 @@ class RegistersTest {
       new RegistersSettings(3, 4, 8, Duration.ofSeconds(1));
   private static final Optional<String> NOTHING = Optional.empty();
 
-  private static final RegisterForm FORM = new RegisterForm();
+  private static final RegisterCodec FORM = new RegisterCodec();
 
   private final StateMachine registers = Registers.machine(LIMITS);
 

@@ -21,7 +21,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 /** Measures the store and Distributed Data in turn, and writes the results to the given file. */
 public final class DistributedDataMain {
 
-  static final Duration PATIENCE = Duration.ofSeconds(10);
+  static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** The number of keys per client. */
   static final int KEYS = 20;

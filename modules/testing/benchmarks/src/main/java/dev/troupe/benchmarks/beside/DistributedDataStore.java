@@ -20,7 +20,7 @@ import org.apache.pekko.cluster.ddata.typed.javadsl.Replicator.WriteMajority;
 /** Pekko Distributed Data, with durable last-write-wins registers and majority consistency. */
 record DistributedDataStore(List<ActorSystem<?>> systems, String value) implements ReplicatedStore {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** The replicator starts on first use, so start it on every node. */
   DistributedDataStore {
@@ -47,7 +47,7 @@ record DistributedDataStore(List<ActorSystem<?>> systems, String value) implemen
                   new Update<>(
                       key,
                       LWWRegister.create(self, ""),
-                      new WriteMajority(PATIENCE),
+                      new WriteMajority(TIMEOUT),
                       to,
                       before -> before.withValue(self, value)));
       return reply instanceof UpdateSuccess;
@@ -63,7 +63,7 @@ record DistributedDataStore(List<ActorSystem<?>> systems, String value) implemen
     return () -> {
       var key = key(number, turn[0]++);
       GetResponse<LWWRegister<String>> reply =
-          asker.ask(replicator, to -> new Get<>(key, new ReadMajority(PATIENCE), to));
+          asker.ask(replicator, to -> new Get<>(key, new ReadMajority(TIMEOUT), to));
       return reply instanceof GetSuccess;
     };
   }

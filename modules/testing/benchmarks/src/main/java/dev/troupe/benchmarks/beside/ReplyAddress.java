@@ -49,7 +49,7 @@ final class ReplyAddress {
   @SuppressWarnings("unchecked") // the reply address was handed out as an ActorRef<R>
   <Q, R> R ask(ActorRef<Q> target, Function<ActorRef<R>, Q> question) throws Exception {
     target.tell(question.apply(line.address().narrow()));
-    Object answer = line.answers().poll(DistributedDataMain.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    Object answer = line.answers().poll(DistributedDataMain.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     if (answer == null) {
       line = Mailbox.of(system);
       throw new TimeoutException(target + " did not answer");

@@ -28,7 +28,7 @@ final class ChurnRun implements AutoCloseable {
 
   private static final Duration LOOK = Duration.ofMillis(500);
   private static final Duration QUIET = Duration.ofSeconds(12);
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final Duration OVERLOADED = Duration.ofMinutes(10);
 
   private final Case run;
@@ -129,7 +129,7 @@ final class ChurnRun implements AutoCloseable {
    */
   private Optional<Duration> untilAllAgree(boolean last) {
     Duration start = simulation.time();
-    Duration limit = last ? PATIENCE : Case.PAUSE;
+    Duration limit = last ? TIMEOUT : Case.PAUSE;
     Optional<Duration> when = Optional.empty();
     while (simulation.time().minus(start).compareTo(limit) < 0 && !(last && when.isPresent())) {
       look();

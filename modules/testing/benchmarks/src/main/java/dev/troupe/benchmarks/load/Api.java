@@ -19,10 +19,10 @@ import java.time.Duration;
  */
 public record Api(URI node, HttpClient client) {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   public Api(URI node) {
-    this(node, Tooling.httpClient(PATIENCE));
+    this(node, Tooling.httpClient(TIMEOUT));
   }
 
   /** A node's response. */
@@ -43,7 +43,7 @@ public record Api(URI node, HttpClient client) {
   }
 
   private Said send(HttpRequest.Builder request) throws IOException, InterruptedException {
-    var response = client.send(request.timeout(PATIENCE).build(), BodyHandlers.ofString());
+    var response = client.send(request.timeout(TIMEOUT).build(), BodyHandlers.ofString());
     return new Said(response.statusCode(), JSON.readTree(response.body()));
   }
 
@@ -53,7 +53,7 @@ public record Api(URI node, HttpClient client) {
    * @param line the prefix of its lines: the name, and optionally labels
    */
   public double figure(String line) throws IOException, InterruptedException {
-    var request = HttpRequest.newBuilder(node.resolve("/metrics")).timeout(PATIENCE).build();
+    var request = HttpRequest.newBuilder(node.resolve("/metrics")).timeout(TIMEOUT).build();
     String figures = client.send(request, BodyHandlers.ofString()).body();
     return figures
         .lines()

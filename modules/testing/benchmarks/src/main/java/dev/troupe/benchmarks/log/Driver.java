@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 final class Driver {
 
   static final int COMMAND_BYTES = 256;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final Contestant contestant;
   private final AtomicLong failed = new AtomicLong();
@@ -37,9 +37,9 @@ final class Driver {
     Thread.sleep(time);
     over = true;
     long took = System.nanoTime() - begin;
-    if (!ended.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+    if (!ended.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
       throw new IllegalStateException(
-          "%d commands were not answered within %s".formatted(ended.getCount(), PATIENCE));
+          "%d commands were not answered within %s".formatted(ended.getCount(), TIMEOUT));
     }
     long[] nanos = chains.stream().flatMapToLong(chain -> Arrays.stream(chain.nanos())).toArray();
     return new Measured(nanos, failed.get(), Duration.ofNanos(took));

@@ -44,11 +44,11 @@ public final class TroupeByHttp implements Contestant {
   /** Three JVMs and the client's JVM all need JIT compilation at the same time. */
   static final Duration LONGER_WARM_UP = Duration.ofSeconds(45);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final int KEYS = 100;
 
   private final Jvms jvms;
-  private final HttpClient client = Tooling.httpClient(PATIENCE);
+  private final HttpClient client = Tooling.httpClient(TIMEOUT);
   private final URI leader;
   private final AtomicLong asked = new AtomicLong();
 
@@ -84,7 +84,7 @@ public final class TroupeByHttp implements Contestant {
     var body = JsonNodeFactory.instance.objectNode().put("value", value);
     var request =
         HttpRequest.newBuilder(leader.resolve("/registers/k" + asked.incrementAndGet() % KEYS))
-            .timeout(PATIENCE)
+            .timeout(TIMEOUT)
             .PUT(BodyPublishers.ofString(body.toString()))
             .build();
     client

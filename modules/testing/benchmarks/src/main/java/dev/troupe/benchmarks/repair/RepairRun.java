@@ -33,7 +33,7 @@ final class RepairRun implements AutoCloseable {
 
   private static final int BATCH = 500;
   private static final int PARTITIONS = 64;
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final Nodes nodes;
   private final Ring ring = new Ring(List.of(new NodeId("n0"), new NodeId("n1")), PARTITIONS, 2);
@@ -62,7 +62,7 @@ final class RepairRun implements AutoCloseable {
       throws Exception {
     ActorRef<Q> actor = nodes.find(at, protocol, ring.nodes().indexOf(home));
     return Asks.get(nodes.systems().get(at))
-        .<Q, R>ask(actor, asked, PATIENCE)
+        .<Q, R>ask(actor, asked, TIMEOUT)
         .toCompletableFuture()
         .get(5, TimeUnit.MINUTES);
   }

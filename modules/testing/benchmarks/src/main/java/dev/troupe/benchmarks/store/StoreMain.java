@@ -10,7 +10,7 @@ import java.util.List;
 public final class StoreMain {
 
   /** The store's default timeout. */
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private static final Duration WARM = Duration.ofSeconds(6);
   private static final Duration COLD = Duration.ofSeconds(30);
@@ -28,7 +28,7 @@ public final class StoreMain {
     Path file = Path.of(arguments[0]);
     Path folder = Path.of(arguments[1]);
     var table = new StoreTable(VALUE_BYTES, KEYS, ROUNDS, ROUND);
-    try (var store = StoreRun.start(folder, MOST, KEYS, VALUE_BYTES, PATIENCE, Jvms.FLAGS)) {
+    try (var store = StoreRun.start(folder, MOST, KEYS, VALUE_BYTES, TIMEOUT, Jvms.FLAGS)) {
       store.writes(MOST, COLD, 0, ROUND); // JIT warm-up
       measure(store, "all up", table);
       store.pause();

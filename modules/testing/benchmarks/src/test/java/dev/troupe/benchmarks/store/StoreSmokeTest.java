@@ -21,15 +21,14 @@ class StoreSmokeTest {
   private static final Duration SHORT = Duration.ofMillis(500);
 
   /** Generous, because the test checks that requests succeed, not how fast. */
-  private static final Duration PATIENCE = Duration.ofSeconds(8);
+  private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
   @TempDir Path folder;
 
   @Test
   void readsAndWritesSucceedWithOneReplicaDead() {
     try (var store =
-        StoreRun.start(
-            folder.resolve("run"), 4, 5, 1024, PATIENCE, ClusterSpec.DEFAULT_JVM_FLAGS)) {
+        StoreRun.start(folder.resolve("run"), 4, 5, 1024, TIMEOUT, ClusterSpec.DEFAULT_JVM_FLAGS)) {
       answered(store.writes(4, Duration.ZERO, 1, SHORT));
       answered(store.reads(4, Duration.ZERO, 1, SHORT));
       store.kill();

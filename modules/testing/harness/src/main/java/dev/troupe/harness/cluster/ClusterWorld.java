@@ -6,7 +6,7 @@ import dev.troupe.harness.injection.FaultyClocks.Change;
 import dev.troupe.harness.injection.FaultyDisk;
 import dev.troupe.harness.proxy.Endpoint;
 import dev.troupe.harness.proxy.FaultProxy;
-import dev.troupe.harness.proxy.LinkFigures;
+import dev.troupe.harness.proxy.LinkCounters;
 import dev.troupe.harness.world.DiskChange;
 import dev.troupe.harness.world.DiskCondition;
 import dev.troupe.harness.world.LinkRule;
@@ -136,7 +136,7 @@ public final class ClusterWorld implements World {
   }
 
   /** Returns the link's traffic since this world was opened. */
-  public LinkFigures figures(String from, String to) {
+  public LinkCounters figures(String from, String to) {
     return proxy.figures(from, to);
   }
 

@@ -75,7 +75,7 @@ public final class FaultProxy implements AutoCloseable {
   }
 
   /** Returns the link's counters. Also works after {@link #close}. */
-  public LinkFigures figures(String from, String to) {
+  public LinkCounters figures(String from, String to) {
     return find(from, to).figures();
   }
 

@@ -66,8 +66,8 @@ final class Link {
     relays.remove(relay);
   }
 
-  LinkFigures figures() {
-    return new LinkFigures(
+  LinkCounters figures() {
+    return new LinkCounters(
         connections.get(), refused.get(), reset.get(), bytes.get(), swallowed.get());
   }
 }

@@ -11,7 +11,7 @@
  *
  * <p>The proxy listens on each node's canonical address ({@link dev.troupe.harness.proxy.Endpoint})
  * and forwards to the socket that the node has bound. It identifies the sender by the source
- * address. {@link dev.troupe.harness.proxy.LinkFigures} counts a link's traffic. Internals: {@code
+ * address. {@link dev.troupe.harness.proxy.LinkCounters} counts a link's traffic. Internals: {@code
  * Link} (a rule and its connections), {@code Relay} (an incoming connection and its outgoing one),
  * {@code Flow} (one direction of a relay), and {@code Loop} (the single selector thread).
  *

@@ -196,8 +196,8 @@ final class ScheduledFault {
   }
 
   /** Marks the fault as missed because the fault phase has ended. */
-  void giveUp(String why) {
-    shortfall = why;
+  void giveUp(String reason) {
+    shortfall = reason;
     state = State.OVER;
   }
 

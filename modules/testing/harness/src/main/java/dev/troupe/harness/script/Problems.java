@@ -30,7 +30,9 @@ final class Problems {
   /** Reports an unknown name, with the known names and the nearest one. */
   void unknown(ConfigOrigin origin, String what, String name, Collection<String> known) {
     String guess =
-        Nearest.to(name, known).map(near -> "; did you mean '%s'?".formatted(near)).orElse("");
+        SpellingSuggestion.to(name, known)
+            .map(near -> "; did you mean '%s'?".formatted(near))
+            .orElse("");
     String all = known.isEmpty() ? "; none is known" : "; known: " + String.join(", ", known);
     add(origin, "%s '%s' is not known%s%s", what, name, guess, all);
   }

@@ -70,7 +70,7 @@ final class Section {
   }
 
   Optional<String> text(String key, String wanted) {
-    return read(key, wanted, v -> Values.text(v));
+    return read(key, wanted, Values::text);
   }
 
   /** A text that is one of the known names. */

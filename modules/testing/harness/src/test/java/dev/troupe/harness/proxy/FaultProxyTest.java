@@ -47,9 +47,9 @@ class FaultProxyTest {
     assertThat(ab.received(8)).isEqualTo("question");
     ab.answer("answer");
     assertThat(ab.answered(6)).isEqualTo("answer");
-    LinkFigures expected = new LinkFigures(1, 0, 0, 1 + 8 + 6, 0);
+    LinkCounters expected = new LinkCounters(1, 0, 0, 1 + 8 + 6, 0);
     await(() -> wires.proxy.figures("a", "b").equals(expected));
-    assertThat(wires.proxy.figures("b", "a")).isEqualTo(new LinkFigures(0, 0, 0, 0, 0));
+    assertThat(wires.proxy.figures("b", "a")).isEqualTo(new LinkCounters(0, 0, 0, 0, 0));
   }
 
   @Test
@@ -179,7 +179,7 @@ class FaultProxyTest {
 
     Streams.assertThatItIsReset(ab.far());
     Streams.assertThatItIsReset(ab.near());
-    assertThat(wires.proxy.figures("a", "b")).isEqualTo(new LinkFigures(1, 0, 1, 1, 4));
+    assertThat(wires.proxy.figures("a", "b")).isEqualTo(new LinkCounters(1, 0, 1, 1, 4));
     Wire again = wires.wire("a", "b");
     again.send("back");
     assertThat(again.received(4)).isEqualTo("back");
@@ -214,7 +214,7 @@ class FaultProxyTest {
     Streams.assertThatItIsReset(ab.near());
     Streams.assertThatItIsReset(ab.far());
     assertThatRefused("a", "b");
-    assertThat(wires.proxy.figures("a", "b")).isEqualTo(new LinkFigures(1, 1, 1, 1, 0));
+    assertThat(wires.proxy.figures("a", "b")).isEqualTo(new LinkCounters(1, 1, 1, 1, 0));
     cb.send("me too?");
     assertThat(cb.received(7)).isEqualTo("me too?");
 

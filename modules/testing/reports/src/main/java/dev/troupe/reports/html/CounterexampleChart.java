@@ -192,13 +192,13 @@ final class CounterexampleChart {
     return drawn.tip(arrow.why());
   }
 
-  private Optional<Svg> why(String why, double[] curve, Labels labels) {
+  private Optional<Svg> why(String reason, double[] curve, Labels labels) {
     for (double t : new double[] {0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8}) {
       double x = at(t, curve[0], curve[2], curve[4]);
       double y = at(t, curve[1], curve[3], curve[5]);
-      for (double left : new double[] {x + 6, x - 6 - Labels.length(why)}) {
-        if (labels.place(why, left, y, false)) {
-          return Optional.of(Svg.text("why", left, y + 4, why));
+      for (double left : new double[] {x + 6, x - 6 - Labels.length(reason)}) {
+        if (labels.place(reason, left, y, false)) {
+          return Optional.of(Svg.text("why", left, y + 4, reason));
         }
       }
     }

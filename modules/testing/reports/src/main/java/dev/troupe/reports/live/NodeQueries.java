@@ -95,8 +95,8 @@ final class NodeQueries implements AutoCloseable {
     }
   }
 
-  private static ObjectNode problem(String why) {
-    return JSON.createObjectNode().put("problem", why);
+  private static ObjectNode problem(String reason) {
+    return JSON.createObjectNode().put("problem", reason);
   }
 
   @Override

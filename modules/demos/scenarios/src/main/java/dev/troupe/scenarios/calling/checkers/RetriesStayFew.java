@@ -13,9 +13,9 @@ public final class RetriesStayFew extends NamedChecker {
 
   @Override
   public CheckResult check(History history) {
-    int calls = Called.in(history, false).size();
+    int calls = UserCall.in(history, false).size();
     long arrived =
-        Called.atEach(history, "arrived", 0, Long.MAX_VALUE).values().stream()
+        UserCall.atEach(history, "arrived", 0, Long.MAX_VALUE).values().stream()
             .mapToLong(Long::longValue)
             .max()
             .orElse(0);

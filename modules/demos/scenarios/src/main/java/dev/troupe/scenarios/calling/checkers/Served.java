@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
  * @param alone whether to check the calls that need only the first service, or the others
  * @param some selects among those calls
  */
-public record Served(String name, int least, boolean alone, UnaryOperator<List<Called>> some)
+public record Served(String name, int least, boolean alone, UnaryOperator<List<UserCall>> some)
     implements Checker {
 
   /** Checks the calls that need only the first service. */
@@ -28,14 +28,14 @@ public record Served(String name, int least, boolean alone, UnaryOperator<List<C
 
   /** Checks the last calls, after all faults have healed. */
   public static Served inTheEnd() {
-    return new Served("served-in-the-end", 90, false, Called::last);
+    return new Served("served-in-the-end", 90, false, UserCall::last);
   }
 
   @Override
   public CheckResult check(History history) {
-    List<Called> calls = some.apply(Called.in(history, alone));
+    List<UserCall> calls = some.apply(UserCall.in(history, alone));
     return atLeast(
-        name, least, Called.answered(calls), calls.size(), "%d of %d calls were answered");
+        name, least, UserCall.answered(calls), calls.size(), "%d of %d calls were answered");
   }
 
   /**

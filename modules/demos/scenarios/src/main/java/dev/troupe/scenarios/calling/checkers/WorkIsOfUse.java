@@ -16,17 +16,17 @@ public final class WorkIsOfUse extends NamedChecker {
 
   @Override
   public CheckResult check(History history) {
-    List<Called> calls = Called.last(Called.in(history, false));
+    List<UserCall> calls = UserCall.last(UserCall.in(history, false));
     if (calls.isEmpty()) {
       return unknown("no calls were made");
     }
-    calls = calls.stream().sorted(Comparator.comparingLong(Called::begun)).toList();
-    Called first = calls.getFirst();
+    calls = calls.stream().sorted(Comparator.comparingLong(UserCall::begun)).toList();
+    UserCall first = calls.getFirst();
     return Served.atLeast(
         name(),
         70,
-        Called.answered(calls),
-        Called.atEach(history, "worked", first.begun(), calls.getLast().begun())
+        UserCall.answered(calls),
+        UserCall.atEach(history, "worked", first.begun(), calls.getLast().begun())
             .getOrDefault(first.node(), 0L),
         "%d of the last %d calls that the first service processed were answered in time");
   }

@@ -20,7 +20,7 @@ public final class CountsRise extends NamedChecker {
   /** An increment, with its start and end in microseconds on the world's clock. */
   private record Addition(Call call, long begun, long done, long count) {
     static Addition of(Call call) {
-      Fields told = Seen.argument(call);
+      Fields told = CoordinationHistory.argument(call);
       long done = told.number("at");
       return new Addition(call, done - told.number("took"), done, told.number("count"));
     }
@@ -34,7 +34,7 @@ public final class CountsRise extends NamedChecker {
   public CheckResult check(History history) {
     Map<String, List<Addition>> counters = new TreeMap<>();
     for (Call call : history.calls("counted")) {
-      String counter = Seen.argument(call).text("of");
+      String counter = CoordinationHistory.argument(call).text("of");
       counters.computeIfAbsent(counter, any -> new ArrayList<>()).add(Addition.of(call));
     }
     int compared = 0;

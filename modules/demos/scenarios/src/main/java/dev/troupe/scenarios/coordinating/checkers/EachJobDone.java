@@ -21,13 +21,13 @@ public final class EachJobDone extends NamedChecker {
     for (Call complete : history.calls("complete")) {
       if (Values.possible(complete)) {
         (Values.ok(complete) ? done : perhaps)
-            .merge(Seen.argument(complete).text("payload"), 1, Integer::sum);
+            .merge(CoordinationHistory.argument(complete).text("payload"), 1, Integer::sum);
       }
     }
     var evidence = new ArrayList<String>();
-    var jobs = Seen.ok(history, "enqueue");
+    var jobs = CoordinationHistory.ok(history, "enqueue");
     for (Call enqueue : jobs) {
-      String payload = Seen.argument(enqueue).text("payload");
+      String payload = CoordinationHistory.argument(enqueue).text("payload");
       int times = done.getOrDefault(payload, 0);
       if (times == 0 && !perhaps.containsKey(payload)) {
         evidence.add("job %s was never completed".formatted(payload));
@@ -35,7 +35,7 @@ public final class EachJobDone extends NamedChecker {
         evidence.add("job %s was completed %d times".formatted(payload, times));
       }
     }
-    if (jobs.isEmpty() || Seen.ok(history, "drain").isEmpty()) {
+    if (jobs.isEmpty() || CoordinationHistory.ok(history, "drain").isEmpty()) {
       return unknown(
           "%d jobs were enqueued, but no worker saw the queue drain".formatted(jobs.size()));
     }

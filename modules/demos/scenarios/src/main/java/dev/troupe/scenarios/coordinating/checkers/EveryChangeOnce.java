@@ -20,11 +20,13 @@ public final class EveryChangeOnce extends NamedChecker {
   @Override
   public CheckResult check(History history) {
     var written = new TreeSet<Long>();
-    Seen.ok(history, "write").forEach(call -> written.add(Seen.result(call).number("revision")));
+    CoordinationHistory.ok(history, "write")
+        .forEach(call -> written.add(CoordinationHistory.result(call).number("revision")));
     var watchers = new TreeMap<String, List<Call>>();
-    for (Call look : Seen.ok(history, "watch")) {
+    for (Call look : CoordinationHistory.ok(history, "watch")) {
       watchers
-          .computeIfAbsent(Seen.argument(look).text("node"), any -> new ArrayList<>())
+          .computeIfAbsent(
+              CoordinationHistory.argument(look).text("node"), any -> new ArrayList<>())
           .add(look);
     }
     var evidence = new ArrayList<String>();
@@ -46,7 +48,7 @@ public final class EveryChangeOnce extends NamedChecker {
       }
       // It cannot have seen changes after its last poll.
       Call newest = watcher.getValue().getLast();
-      missing.tailSet(Seen.result(newest).number("up_to"), false).clear();
+      missing.tailSet(CoordinationHistory.result(newest).number("up_to"), false).clear();
       if (!missing.isEmpty()) {
         evidence.add(
             "%s never saw %d changes, the first of them revision %d"

@@ -32,7 +32,7 @@ public final class LockGoesOn extends NamedChecker {
               .formatted((end - since) / 1_000_000_000));
     }
     long longest = 0;
-    for (Call acquired : Seen.ok(history, "acquire")) {
+    for (Call acquired : CoordinationHistory.ok(history, "acquire")) {
       long at = acquired.completion().orElseThrow().timeNanos();
       longest = Math.max(longest, at - since);
       since = Math.max(since, at);

@@ -19,15 +19,15 @@ public final class NoUpdateLost extends NamedChecker {
 
   @Override
   public CheckResult check(History history) {
-    long least = Seen.ok(history, "add").size();
+    long least = CoordinationHistory.ok(history, "add").size();
     long most = history.calls("add").stream().filter(Values::possible).count();
-    List<Call> reads = Seen.ok(history, "read");
+    List<Call> reads = CoordinationHistory.ok(history, "read");
     if (least == 0 || reads.isEmpty()) {
       return unknown(
           "nothing to check: %d increments and %d reads succeeded".formatted(least, reads.size()));
     }
     Call last = reads.getLast();
-    long value = Seen.result(last).number("value");
+    long value = CoordinationHistory.result(last).number("value");
     String detail =
         "the final count is %d; it must be between %d and %d".formatted(value, least, most);
     return value < least || value > most

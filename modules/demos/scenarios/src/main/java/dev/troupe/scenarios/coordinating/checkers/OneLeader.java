@@ -20,7 +20,7 @@ public final class OneLeader extends NamedChecker {
   /** One term of leadership: its subject, its node and its start. */
   private record Tenure(String of, String node, long since) {
     static Tenure of(Call signed) {
-      Fields about = Seen.argument(signed);
+      Fields about = CoordinationHistory.argument(signed);
       return new Tenure(
           signed.argument().path("of").asText(), about.text("node"), about.number("since"));
     }
@@ -33,7 +33,7 @@ public final class OneLeader extends NamedChecker {
   @Override
   public CheckResult check(History history) {
     List<Call> signed = new ArrayList<>(history.calls("signed"));
-    signed.sort(Comparator.comparingLong(call -> Seen.argument(call).number("at")));
+    signed.sort(Comparator.comparingLong(call -> CoordinationHistory.argument(call).number("at")));
     Map<Tenure, Call> last = new LinkedHashMap<>();
     Map<String, Call> newest = new LinkedHashMap<>();
     for (Call call : signed) {

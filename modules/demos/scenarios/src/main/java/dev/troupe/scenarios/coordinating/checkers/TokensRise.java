@@ -15,7 +15,7 @@ public final class TokensRise extends NamedChecker {
 
   @Override
   public CheckResult check(History history) {
-    List<Call> acquired = Seen.ok(history, "acquire");
+    List<Call> acquired = CoordinationHistory.ok(history, "acquire");
     for (Call call : acquired) {
       for (Call before : acquired) {
         if (before.endedBefore(call) && token(before) >= token(call)) {
@@ -30,6 +30,6 @@ public final class TokensRise extends NamedChecker {
   }
 
   private static long token(Call acquire) {
-    return Seen.result(acquire).number("token");
+    return CoordinationHistory.result(acquire).number("token");
   }
 }

@@ -24,9 +24,9 @@ public final class WithinLimit extends NamedChecker {
     var window = new ArrayDeque<Long>();
     int most = 0;
     long limit = 0;
-    List<Call> granted = Seen.ok(history, "permit");
+    List<Call> granted = CoordinationHistory.ok(history, "permit");
     for (Call permit : granted) {
-      limit = Seen.argument(permit).number("per_second");
+      limit = CoordinationHistory.argument(permit).number("per_second");
       long at = permit.completion().orElseThrow().timeNanos();
       window.addLast(at);
       window.removeIf(earlier -> earlier <= at - WINDOW);

@@ -20,21 +20,21 @@ public final class AnswersAfterQuestions extends NamedChecker {
   public CheckResult check(History history) {
     var questions = new TreeMap<String, Call>();
     for (Call said : history.calls("said")) {
-      if (Dated.of(said).text("part").equals("question")) {
-        questions.put(Dated.of(said).text("about"), said);
+      if (TimestampHistory.of(said).text("part").equals("question")) {
+        questions.put(TimestampHistory.of(said).text("about"), said);
       }
     }
     List<String> evidence = new ArrayList<>();
     var sketch = new Sketch();
     int answered = 0;
     for (Call said : history.calls("said")) {
-      Fields answer = Dated.of(said);
+      Fields answer = TimestampHistory.of(said);
       Call question = questions.get(answer.text("about"));
       if (answer.text("part").equals("question") || question == null) {
         continue;
       }
       answered++;
-      if (answer.number("date") <= Dated.of(question).number("date")) {
+      if (answer.number("date") <= TimestampHistory.of(question).number("date")) {
         if (evidence.isEmpty()) {
           sketch.context(question).culprit(said);
         }

@@ -18,9 +18,9 @@ public final class DatesRise extends NamedChecker {
   public CheckResult check(History history) {
     var last = new TreeMap<String, Call>();
     for (Call said : history.calls("said")) {
-      Fields now = Dated.of(said);
+      Fields now = TimestampHistory.of(said);
       Call before = last.put(now.text("node"), said);
-      if (before != null && Dated.of(before).number("date") >= now.number("date")) {
+      if (before != null && TimestampHistory.of(before).number("date") >= now.number("date")) {
         String story = "the timestamps of %s did not increase".formatted(now.text("node"));
         return broken(story, new Sketch().context(before).culprit(said));
       }

@@ -18,7 +18,7 @@ public final class LaterIsLater extends NamedChecker {
   /** A write's start and end on the world's clock, and its timestamp, in microseconds. */
   private record Write(Call call, long begun, long done, long date) {
     static Write of(Call call) {
-      Fields written = Dated.of(call);
+      Fields written = TimestampHistory.of(call);
       long done = written.number("at");
       return new Write(call, done - written.number("took"), done, written.number("date"));
     }

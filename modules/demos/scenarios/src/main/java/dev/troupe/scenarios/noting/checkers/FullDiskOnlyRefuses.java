@@ -28,9 +28,9 @@ public final class FullDiskOnlyRefuses extends NamedChecker {
       if (new NotesReport(disk).isFull()) {
         full = Optional.of(disk);
       } else if (full.isPresent()) {
-        var judged = evaluate(history, full.get(), disk);
-        if (judged.isPresent()) {
-          return judged.get();
+        var checked = evaluate(history, full.get(), disk);
+        if (checked.isPresent()) {
+          return checked.get();
         }
         full = Optional.empty();
         times++;

@@ -29,7 +29,7 @@ public final class EachEffectOnce extends NamedChecker {
   @Override
   public CheckResult check(History history) {
     OrdersHistory seen = OrdersHistory.of(history);
-    return seen.judged(name(), read -> look(seen, read));
+    return seen.checked(name(), read -> look(seen, read));
   }
 
   private static Finding look(OrdersHistory seen, ShopRead read) {

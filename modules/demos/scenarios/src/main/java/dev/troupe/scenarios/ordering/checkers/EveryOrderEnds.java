@@ -29,7 +29,7 @@ public final class EveryOrderEnds extends NamedChecker {
 
   @Override
   public CheckResult check(History history) {
-    return OrdersHistory.of(history).judged(name(), EveryOrderEnds::look);
+    return OrdersHistory.of(history).checked(name(), EveryOrderEnds::look);
   }
 
   private static Finding look(ShopRead read) {

@@ -18,7 +18,7 @@ public final class NoParcelWithoutPayment extends NamedChecker {
 
   @Override
   public CheckResult check(History history) {
-    return OrdersHistory.of(history).judged(name(), NoParcelWithoutPayment::look);
+    return OrdersHistory.of(history).checked(name(), NoParcelWithoutPayment::look);
   }
 
   private static Finding look(ShopRead read) {

@@ -21,7 +21,7 @@ public final class NoPaymentWithoutParcel extends NamedChecker {
 
   @Override
   public CheckResult check(History history) {
-    return OrdersHistory.of(history).judged(name(), NoPaymentWithoutParcel::look);
+    return OrdersHistory.of(history).checked(name(), NoPaymentWithoutParcel::look);
   }
 
   private static Finding look(ShopRead read) {

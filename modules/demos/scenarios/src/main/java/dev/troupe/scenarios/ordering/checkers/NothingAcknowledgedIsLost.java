@@ -17,7 +17,7 @@ public final class NothingAcknowledgedIsLost extends NamedChecker {
   @Override
   public CheckResult check(History history) {
     OrdersHistory seen = OrdersHistory.of(history);
-    return seen.judged(name(), last -> look(seen));
+    return seen.checked(name(), last -> look(seen));
   }
 
   private static Finding look(OrdersHistory seen) {

@@ -58,7 +58,7 @@ record OrdersHistory(Map<String, List<Placement>> attempts, List<ShopRead> reads
    * Returns the verdict on the last read. Unknown if there is no read or no acknowledged order, or
    * if an acknowledgement came after the read was invoked.
    */
-  CheckResult judged(String name, Look look) {
+  CheckResult checked(String name, Look look) {
     if (reads.isEmpty()) {
       return CheckResult.unknown(name, "nothing to check: the shop was never read");
     }

@@ -42,10 +42,10 @@ public final class WritesGoOn extends NamedChecker {
 
   @Override
   public CheckResult check(History history) {
-    return new Judging(history).result();
+    return new Evaluation(history).result();
   }
 
-  private final class Judging {
+  private final class Evaluation {
     private final History history;
     private final FaultTimeline faults;
     private final List<String> nodes;
@@ -54,7 +54,7 @@ public final class WritesGoOn extends NamedChecker {
     private final TreeMap<Long, String> leaders = new TreeMap<>();
     private final long boundNanos;
 
-    Judging(History history) {
+    Evaluation(History history) {
       this.history = history;
       this.faults = FaultTimeline.of(history);
       var all = new TreeSet<String>();

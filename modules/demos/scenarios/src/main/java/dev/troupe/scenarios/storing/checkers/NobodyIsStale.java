@@ -29,11 +29,11 @@ public final class NobodyIsStale extends NamedChecker {
         if (write.call().endedBefore(look.call())) {
           stale(store.key(look.key()), look, write)
               .ifPresent(
-                  why -> {
+                  reason -> {
                     if (evidence.isEmpty()) {
                       sketch.context(write.call()).culprit(look.call());
                     }
-                    evidence.add("%s: %s".formatted(look, why));
+                    evidence.add("%s: %s".formatted(look, reason));
                   });
         }
       }

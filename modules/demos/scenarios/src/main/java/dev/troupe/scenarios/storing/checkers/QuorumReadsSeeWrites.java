@@ -22,7 +22,7 @@ public final class QuorumReadsSeeWrites extends NamedChecker {
     var store = StoreHistory.of(history);
     List<String> evidence = new ArrayList<>();
     Sketch sketch = new Sketch();
-    long judged = 0;
+    long checked = 0;
     for (ReadResult read : store.gets()) {
       if (!read.byQuorum()) {
         continue;
@@ -30,7 +30,7 @@ public final class QuorumReadsSeeWrites extends NamedChecker {
       var key = store.key(read.key());
       for (Written write : key.acknowledged()) {
         if (write.byQuorum() && write.call().endedBefore(read.call())) {
-          judged++;
+          checked++;
           if (!key.covers(read.values(), write.value())) {
             if (evidence.isEmpty()) {
               sketch.context(write.call()).culprit(read.call());
@@ -48,8 +48,8 @@ public final class QuorumReadsSeeWrites extends NamedChecker {
           evidence,
           sketch);
     }
-    return judged == 0
+    return checked == 0
         ? unknown("nothing to check: no quorum read followed a quorum write")
-        : holds("%d pairs of a write and a later read".formatted(judged));
+        : holds("%d pairs of a write and a later read".formatted(checked));
   }
 }

@@ -31,7 +31,7 @@ public final class TheDeadAreFound extends NamedChecker {
     var watched = WatchHistory.of(history);
     List<String> evidence = new ArrayList<>();
     int deaths = 0;
-    int judged = 0;
+    int checked = 0;
     long slowest = 0;
     for (String dead : watched.nodes()) {
       for (long death : watched.faults().deaths(dead)) {
@@ -43,7 +43,7 @@ public final class TheDeadAreFound extends NamedChecker {
         for (String observer : watched.others(dead)) {
           if (levels.of(observer, dead, death).level() == Level.HEALTHY
               && isJudged(watched, levels, dead, death, observer)) {
-            judged++;
+            checked++;
             var suspected = first(watched, observer, dead, death, Level.SUSPECT);
             var failed = first(watched, observer, dead, death, Level.FAILED);
             late(
@@ -72,7 +72,7 @@ public final class TheDeadAreFound extends NamedChecker {
     }
     String counted =
         "%d crashes, %d detections checked, the slowest after %s"
-            .formatted(deaths, judged, DetectorBounds.seconds(slowest));
+            .formatted(deaths, checked, DetectorBounds.seconds(slowest));
     return evidence.isEmpty()
         ? holds(counted)
         : broken(counted + ", %d late".formatted(evidence.size()), evidence);

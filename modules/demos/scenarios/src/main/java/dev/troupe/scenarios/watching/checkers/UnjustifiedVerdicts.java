@@ -22,9 +22,9 @@ record UnjustifiedVerdicts(String name, Predicate<Change> verdicts, long tolerat
     if (watched.nodes().isEmpty()) {
       return CheckResult.unknown(name, "nothing to check: no node was asked for its peers");
     }
-    List<Change> judged = watched.changes().stream().filter(verdicts).toList();
+    List<Change> checked = watched.changes().stream().filter(verdicts).toList();
     List<String> evidence = new ArrayList<>();
-    for (Change change : judged) {
+    for (Change change : checked) {
       long silence = silence(watched.hearing(change.peer(), change.node()), change.at());
       if (silence <= tolerated) {
         evidence.add(
@@ -34,11 +34,11 @@ record UnjustifiedVerdicts(String name, Predicate<Change> verdicts, long tolerat
     }
     return evidence.isEmpty()
         ? CheckResult.holds(
-            name, "%d verdicts, each about an unreachable peer".formatted(judged.size()))
+            name, "%d verdicts, each about an unreachable peer".formatted(checked.size()))
         : CheckResult.broken(
             name,
             "%d of %d verdicts were about a reachable peer"
-                .formatted(evidence.size(), judged.size()),
+                .formatted(evidence.size(), checked.size()),
             evidence);
   }
 

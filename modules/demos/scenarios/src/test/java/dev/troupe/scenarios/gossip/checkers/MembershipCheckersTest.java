@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Each checker on small stories: what breaks it, and what only looks like it. */
 class MembershipCheckersTest {
 
-  private static void judged(Checker checker, Story story, Verdict verdict) {
+  private static void checked(Checker checker, Story story, Verdict verdict) {
     var result = checker.check(story.history());
     assertThat(result.verdict()).as("%s", result).isEqualTo(verdict);
     assertThat(result.evidence().isEmpty()).isEqualTo(verdict != BROKEN);
@@ -25,7 +25,7 @@ class MembershipCheckersTest {
   // every-rumour-arrives
 
   private static void arrives(Story story, Verdict verdict) {
-    judged(new EveryRumourArrives(), story, verdict);
+    checked(new EveryRumourArrives(), story, verdict);
   }
 
   /** Told at 1 s, known to all but node-3 at once. */
@@ -105,7 +105,7 @@ class MembershipCheckersTest {
   // nobody-comes-back
 
   private static void back(Story story, Verdict verdict) {
-    judged(new NobodyComesBack(), story, verdict);
+    checked(new NobodyComesBack(), story, verdict);
   }
 
   @Test
@@ -144,7 +144,7 @@ class MembershipCheckersTest {
   // nobody-failed-needlessly
 
   private static void failed(Story story, Verdict verdict) {
-    judged(new NobodyFailedNeedlessly(), story, verdict);
+    checked(new NobodyFailedNeedlessly(), story, verdict);
   }
 
   @Test
@@ -193,7 +193,7 @@ class MembershipCheckersTest {
   // only-itself
 
   private static void itself(Story story, Verdict verdict) {
-    judged(new OnlyItself(), story, verdict);
+    checked(new OnlyItself(), story, verdict);
   }
 
   @Test
@@ -225,7 +225,7 @@ class MembershipCheckersTest {
   // views-agree
 
   private static void agree(Story story, Verdict verdict) {
-    judged(new ViewsAgree(), story, verdict);
+    checked(new ViewsAgree(), story, verdict);
   }
 
   @Test
@@ -260,7 +260,7 @@ class MembershipCheckersTest {
   // within-budget
 
   private static void budget(Story story, Verdict verdict) {
-    judged(new WithinBudget(), story, verdict);
+    checked(new WithinBudget(), story, verdict);
   }
 
   @Test

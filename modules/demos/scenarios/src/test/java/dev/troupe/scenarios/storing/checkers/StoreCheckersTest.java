@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class StoreCheckersTest {
 
-  private static void judged(Checker checker, Story story, Verdict verdict) {
+  private static void checked(Checker checker, Story story, Verdict verdict) {
     var result = checker.check(story.history());
     assertThat(result.verdict()).as("%s", result).isEqualTo(verdict);
     assertThat(result.evidence().isEmpty()).isEqualTo(verdict != BROKEN);
@@ -24,7 +24,7 @@ class StoreCheckersTest {
   // every-write-survives
 
   private static void survives(Story story, Verdict verdict) {
-    judged(new EveryWriteSurvives(), story, verdict);
+    checked(new EveryWriteSurvives(), story, verdict);
   }
 
   @Test
@@ -74,7 +74,7 @@ class StoreCheckersTest {
   // nobody-is-stale
 
   private static void stale(Story story, Verdict verdict) {
-    judged(new NobodyIsStale(), story, verdict);
+    checked(new NobodyIsStale(), story, verdict);
   }
 
   @Test
@@ -112,7 +112,7 @@ class StoreCheckersTest {
   // only-concurrent-siblings
 
   private static void siblings(Story story, Verdict verdict) {
-    judged(new OnlyConcurrentSiblings(), story, verdict);
+    checked(new OnlyConcurrentSiblings(), story, verdict);
   }
 
   @Test
@@ -127,7 +127,7 @@ class StoreCheckersTest {
   // nothing-invented
 
   private static void invented(Story story, Verdict verdict) {
-    judged(new NothingInvented(), story, verdict);
+    checked(new NothingInvented(), story, verdict);
   }
 
   @Test
@@ -144,7 +144,7 @@ class StoreCheckersTest {
   // quorum-reads-see-writes
 
   private static void quorums(Story story, Verdict verdict) {
-    judged(new QuorumReadsSeeWrites(), story, verdict);
+    checked(new QuorumReadsSeeWrites(), story, verdict);
   }
 
   @Test
@@ -166,7 +166,7 @@ class StoreCheckersTest {
   // no-item-lost
 
   private static void items(Story story, Verdict verdict) {
-    judged(new NoItemLost(), story, verdict);
+    checked(new NoItemLost(), story, verdict);
   }
 
   @Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Each checker on small stories: what breaks it, and what only looks like it. */
 class WatchCheckersTest {
 
-  private static void judged(Checker checker, Story story, Verdict verdict) {
+  private static void checked(Checker checker, Story story, Verdict verdict) {
     var result = checker.check(story.history());
     assertThat(result.verdict()).as("%s", result).isEqualTo(verdict);
     assertThat(result.evidence().isEmpty()).isEqualTo(verdict != BROKEN);
@@ -25,11 +25,11 @@ class WatchCheckersTest {
   // nobody-failed-needlessly
 
   private static void needless(Story story) {
-    judged(new NobodyFailedNeedlessly(), story, BROKEN);
+    checked(new NobodyFailedNeedlessly(), story, BROKEN);
   }
 
   private static void needed(Story story) {
-    judged(new NobodyFailedNeedlessly(), story, HOLDS);
+    checked(new NobodyFailedNeedlessly(), story, HOLDS);
   }
 
   @Test
@@ -115,7 +115,8 @@ class WatchCheckersTest {
   // nobody-suspected-needlessly
 
   private static void suspected(double at, Story story, Verdict verdict) {
-    judged(new NobodySuspectedNeedlessly(), story.verdict(at, 1, 2, "healthy", "suspect"), verdict);
+    checked(
+        new NobodySuspectedNeedlessly(), story.verdict(at, 1, 2, "healthy", "suspect"), verdict);
   }
 
   @Test
@@ -128,7 +129,7 @@ class WatchCheckersTest {
 
   @Test
   void existingSuspicionMayRemain() {
-    judged(
+    checked(
         new NobodySuspectedNeedlessly(),
         Story.calm().verdict(10, 1, 2, "failed", "suspect").verdict(11, 1, 2, "unknown", "suspect"),
         HOLDS);
@@ -151,16 +152,16 @@ class WatchCheckersTest {
 
   @Test
   void crashMustBeDetectedInTime() {
-    judged(FOUND, death(22, 25).allSay(40, "failed"), HOLDS);
-    judged(FOUND, death(23.1, 25).allSay(40, "failed"), BROKEN);
-    judged(FOUND, death(22, 26.1).allSay(40, "failed"), BROKEN);
-    judged(FOUND, Story.calm().fault(20, "crashed", 5).allSay(40, "healthy"), BROKEN);
+    checked(FOUND, death(22, 25).allSay(40, "failed"), HOLDS);
+    checked(FOUND, death(23.1, 25).allSay(40, "failed"), BROKEN);
+    checked(FOUND, death(22, 26.1).allSay(40, "failed"), BROKEN);
+    checked(FOUND, Story.calm().fault(20, "crashed", 5).allSay(40, "healthy"), BROKEN);
   }
 
   @Test
   void busyMachineHasItsSlackAndNoMore() {
-    judged(FOUND, death(23.9, 26.9).slack(1000).allSay(40, "failed"), HOLDS);
-    judged(FOUND, death(23.9, 27.1).slack(1000).allSay(40, "failed"), BROKEN);
+    checked(FOUND, death(23.9, 26.9).slack(1000).allSay(40, "failed"), HOLDS);
+    checked(FOUND, death(23.9, 27.1).slack(1000).allSay(40, "failed"), BROKEN);
   }
 
   @Test
@@ -169,17 +170,17 @@ class WatchCheckersTest {
     for (int node = 1; node <= 4; node++) {
       story.verdict(22, node, 5, "healthy", "failed");
     }
-    judged(FOUND, story.allSay(40, "failed"), HOLDS);
+    checked(FOUND, story.allSay(40, "failed"), HOLDS);
   }
 
   @Test
   void noCrashOfSixSecondsIsUnknown() {
-    judged(FOUND, Story.calm().allSay(40, "healthy"), UNKNOWN);
-    judged(
+    checked(FOUND, Story.calm().allSay(40, "healthy"), UNKNOWN);
+    checked(
         FOUND,
         Story.calm().fault(20, "crashed", 5).fault(25, "up", 5).allSay(40, "healthy"),
         UNKNOWN);
-    judged(FOUND, Story.calm().fault(20, "crashed", 5).allSay(25, "healthy"), UNKNOWN);
+    checked(FOUND, Story.calm().fault(20, "crashed", 5).allSay(25, "healthy"), UNKNOWN);
   }
 
   @Test
@@ -212,7 +213,7 @@ class WatchCheckersTest {
       for (int node = 2; node <= 4; node++) {
         story.fails(22.5, node, 5);
       }
-      judged(FOUND, story.allSay(40, "failed"), BROKEN);
+      checked(FOUND, story.allSay(40, "failed"), BROKEN);
     }
   }
 
@@ -222,19 +223,19 @@ class WatchCheckersTest {
 
   @Test
   void oneOfFourMayBeFailedAtOnceAndASecondMayNot() {
-    judged(CAPPED, Story.calm().fails(10, 1, 2), HOLDS);
-    judged(CAPPED, Story.calm().fails(10, 1, 2).fails(69, 1, 3), BROKEN);
-    judged(CAPPED, Story.calm().fails(10, 1, 2).fails(71, 1, 3), HOLDS);
-    judged(CAPPED, Story.calm().fails(10, 1, 2).fails(10, 2, 1), HOLDS);
+    checked(CAPPED, Story.calm().fails(10, 1, 2), HOLDS);
+    checked(CAPPED, Story.calm().fails(10, 1, 2).fails(69, 1, 3), BROKEN);
+    checked(CAPPED, Story.calm().fails(10, 1, 2).fails(71, 1, 3), HOLDS);
+    checked(CAPPED, Story.calm().fails(10, 1, 2).fails(10, 2, 1), HOLDS);
   }
 
   @Test
   void recoveredPeersAndEarlierIncarnationsDoNotCountAsEvictions() {
-    judged(
+    checked(
         CAPPED,
         Story.calm().fails(10, 1, 2).verdict(20, 1, 2, "failed", "healthy").fails(30, 1, 3),
         HOLDS);
-    judged(
+    checked(
         CAPPED,
         Story.calm().fails(10, 1, 2).fault(20, "crashed", 1).fault(21, "up", 1).fails(30, 1, 3),
         HOLDS);
@@ -242,8 +243,8 @@ class WatchCheckersTest {
 
   @Test
   void noPeerMayBeFailedWhileMostAreUnreachable() {
-    judged(CAPPED, vanish(3), BROKEN);
-    judged(CAPPED, vanish(2), HOLDS);
+    checked(CAPPED, vanish(3), BROKEN);
+    checked(CAPPED, vanish(2), HOLDS);
   }
 
   private static Story vanish(int peers) {
@@ -270,15 +271,15 @@ class WatchCheckersTest {
 
   @Test
   void repeatedSuspicionOfALatePeerIsFlapping() {
-    judged(FLAPPING, flap(Story.calm(), 20), HOLDS);
-    judged(FLAPPING, flap(Story.calm(), 20, 30), BROKEN);
-    judged(FLAPPING, flap(Story.calm().slow(5, 2, 1, 500, 500), 20, 30), BROKEN);
-    judged(FLAPPING, flap(Story.calm(), 20).verdict(30, 1, 3, "healthy", "suspect"), HOLDS);
+    checked(FLAPPING, flap(Story.calm(), 20), HOLDS);
+    checked(FLAPPING, flap(Story.calm(), 20, 30), BROKEN);
+    checked(FLAPPING, flap(Story.calm().slow(5, 2, 1, 500, 500), 20, 30), BROKEN);
+    checked(FLAPPING, flap(Story.calm(), 20).verdict(30, 1, 3, "healthy", "suspect"), HOLDS);
   }
 
   @Test
   void suspicionOfAPausedOrPartitionedPeerIsNotFlapping() {
-    judged(
+    checked(
         FLAPPING,
         flap(
             Story.calm()
@@ -297,8 +298,8 @@ class WatchCheckersTest {
 
   @Test
   void inTheEndAllMustBeHealthyByTheLastAnswer() {
-    judged(HEALTHY, Story.calm().allSay(30, "suspect").allSay(40, "healthy"), HOLDS);
-    judged(HEALTHY, Story.calm().allSay(30, "healthy").says(40, 3, "suspect"), BROKEN);
+    checked(HEALTHY, Story.calm().allSay(30, "suspect").allSay(40, "healthy"), HOLDS);
+    checked(HEALTHY, Story.calm().allSay(30, "healthy").says(40, 3, "suspect"), BROKEN);
   }
 
   @Test
@@ -307,12 +308,12 @@ class WatchCheckersTest {
     for (int node = 1; node <= 4; node++) {
       story.says(40, node, "healthy");
     }
-    judged(HEALTHY, story, HOLDS);
+    checked(HEALTHY, story, HOLDS);
   }
 
   @Test
   void answersFromBeforeTheLastFaultDoNotCount() {
-    judged(HEALTHY, Story.calm().fault(10, "paused", 5).fault(11, "resumed", 5), UNKNOWN);
+    checked(HEALTHY, Story.calm().fault(10, "paused", 5).fault(11, "resumed", 5), UNKNOWN);
   }
 
   // all

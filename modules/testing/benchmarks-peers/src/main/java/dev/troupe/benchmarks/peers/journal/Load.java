@@ -24,7 +24,7 @@ public final class Load {
   /** The number of events per entity. */
   public static final int EVENTS = 12;
 
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration WARM = Duration.ofSeconds(10);
   private static final Duration ROUND = Duration.ofSeconds(4);
   private static final String EVENT = "x".repeat(256);
@@ -55,7 +55,7 @@ public final class Load {
 
   private static CompletionStage<Integer> ask(
       ActorSystem<?> system, ActorRef<Entity.Command> entity, String text) {
-    return Asks.get(system).ask(entity, to -> new Entity.Command(text, to), PATIENCE);
+    return Asks.get(system).ask(entity, to -> new Entity.Command(text, to), TIMEOUT);
   }
 
   /**
