@@ -15,10 +15,10 @@ import java.util.TreeSet;
  * lacks the barrier, so once the other voters have it, none of those candidates can still win. Only
  * then does the leader record the new journal in the configuration.
  *
- * <p>Until then, neither the votes nor the acknowledgements of the new journal count. A deposed
- * leader that it follows can therefore commit nothing, and cannot re-admit it either: the voters
- * that must acknowledge the barrier include one that is in the later term. None of this depends on
- * clocks or message delays.
+ * <p>Until then, the votes of the new journal do not count, and its acknowledgements count only
+ * together with other voters that intersect every election quorum. A deposed leader that it follows
+ * can therefore commit nothing, and cannot re-admit it either: the voters that must acknowledge the
+ * barrier include one that is in the later term. None of this depends on clocks or message delays.
  *
  * <p>The set of voters never changes, so this works under every quorum rule, and a new leader can
  * start over at any point. It needs a leader, and journals without a vote cannot elect one.

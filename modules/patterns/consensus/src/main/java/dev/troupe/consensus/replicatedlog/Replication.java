@@ -1,5 +1,7 @@
 package dev.troupe.consensus.replicatedlog;
 
+import dev.troupe.consensus.quorum.Joint;
+import dev.troupe.consensus.quorum.Quorum;
 import dev.troupe.consensus.quorum.QuorumHealth;
 import dev.troupe.consensus.replicatedlog.Letter.Append;
 import dev.troupe.consensus.replicatedlog.Letter.Chunk;
@@ -254,23 +256,37 @@ final class Replication {
     return reached(own, Progress::acknowledged, Long.MIN_VALUE);
   }
 
+  /**
+   * Returns the value that a commit quorum has reached. A new journal has forgotten its term, so it
+   * would also acknowledge a deposed leader. It may therefore only complete a quorum whose other
+   * members intersect every election quorum. Otherwise a group that needs it for each commit could
+   * never re-admit it.
+   */
   private long reached(long own, ToLongFunction<Progress> value, long none) {
-    return server
-        .committing()
-        .reached(
-            node -> {
-              if (node.equals(server.self)) {
-                return own;
-              }
-              Progress follower = followers.get(node);
-              return follower != null && counts(follower) ? value.applyAsLong(follower) : none;
-            });
+    var admitted = byNode(own, it -> counts(it) ? value.applyAsLong(it) : none, none);
+    long safe = server.committing().reached(admitted);
+    long stored = server.committing().reached(byNode(own, value, none));
+    return stored == safe ? safe : Math.clamp(inEvery(server.electing(), admitted), safe, stored);
+  }
+
+  private ToLongFunction<NodeId> byNode(long own, ToLongFunction<Progress> value, long none) {
+    return node -> {
+      Progress follower = followers.get(node);
+      return node.equals(server.self) ? own : follower == null ? none : value.applyAsLong(follower);
+    };
   }
 
   /**
-   * Whether this follower counts towards a quorum. A voter with a new journal does not until it is
-   * re-admitted: it has forgotten its term, so it would also acknowledge a deposed leader.
+   * Returns the largest value that some member of every quorum has reached. The halves of a joint
+   * quorum count separately, because a candidate with another configuration needs only one of them.
    */
+  private static long inEvery(Quorum quorum, ToLongFunction<NodeId> value) {
+    return quorum instanceof Joint(Quorum before, Quorum after)
+        ? Math.min(inEvery(before, value), inEvery(after, value))
+        : ~quorum.reached(node -> ~value.applyAsLong(node)); // ~ reverses the order
+  }
+
+  /** Whether this follower is a voter with the journal that the configuration records. */
   private boolean counts(Progress follower) {
     return server.members().isVoter(follower.node(), follower.identity());
   }

@@ -44,11 +44,11 @@
  * in {@code voters} has confirmed that it is blank too. The first entry records the members, their
  * journals and the {@link dev.troupe.consensus.replicatedlog.Rules}.
  *
- * <p><b>Lost disks.</b> A voter that returns with an empty disk has a new journal, whose votes and
- * acknowledgements do not count. It logs a warning and lists itself in {@code Status.missing}. Once
- * it has caught up, the leader re-admits it automatically. If too many disks are lost to elect a
- * leader, {@code FoundAnew} forces a new cluster from the survivors. A lost disk that turns up
- * afterwards must not be started.
+ * <p><b>Lost disks.</b> A voter that returns with an empty disk has a new journal, whose votes do
+ * not count, and whose acknowledgements cannot keep a deposed leader in office. It logs a warning
+ * and lists itself in {@code Status.missing}. Once it has caught up, the leader re-admits it
+ * automatically. If too many disks are lost to elect a leader, {@code FoundAnew} forces a new
+ * cluster from the survivors. A lost disk that turns up afterwards must not be started.
  *
  * <p><b>Never restore a member from a backup.</b> An older copy of a disk has a valid identity but
  * has lost votes and acknowledged entries. A leader to which the member acknowledged those entries

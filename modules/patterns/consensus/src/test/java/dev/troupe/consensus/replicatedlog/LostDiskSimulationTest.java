@@ -81,6 +81,22 @@ class LostDiskSimulationTest {
         "quorum { kind = zones, zones { a = [n1], b = [n2], c = [n3] } }");
   }
 
+  /** The leader steps down while the voter is away, and the next one needs it to commit. */
+  @Test
+  void voterThatEveryCommitNeedsIsReadmittedByANewLeader() {
+    try (var sim = start("quorum { kind = flexible, second = 3 }")) {
+      write(sim);
+      var follower = followers(sim).getFirst();
+      follower.crash();
+      sim.runFor(Duration.ofSeconds(1));
+      follower.disk().replace();
+      follower.restart();
+      sim.runFor(Duration.ofSeconds(2));
+      write(sim);
+      assertThat(count(sim, "voter-readmitted")).isEqualTo(1);
+    }
+  }
+
   @Test
   void leaderThatStaysInOfficeReadmitsTwoEmptyDisks() {
     try (var sim = start("min-election-timeout = 1s, max-election-timeout = 2s")) {

@@ -63,6 +63,17 @@ class ReadmissionTest {
     assertThat(leader.wakeup().role()).isEqualTo(ReplicatedLog.Role.FOLLOWER);
   }
 
+  /** The leader alone prevents an election among the new voters, but not among the old ones. */
+  @Test
+  void newJournalCompletesAJointQuorumOnlyIfNeitherSetOfVotersCanElectWithoutTheEntry() {
+    MemberFixture.change(leader.accept("n3", 1), List.of("n1", "n3"), List.of());
+    leader.flush().store();
+    newJournalHas(2);
+    assertThat(leader.commit()).isEqualTo(1);
+    leader.accept("n2", 2);
+    assertThat(leader.commit()).isEqualTo(2);
+  }
+
   @Test
   void leaderStaysWithoutALeaseWhileAllVotersRespondWithNewJournals() {
     for (int beat = 0; beat < 6; beat++) {
