@@ -50,6 +50,9 @@ public interface StateMachine {
    * Returns whether this member may start a new group together with the other initial voters. It is
    * asked repeatedly while the member's log is blank. Return false while the group may exist
    * elsewhere; the member then waits for its leader.
+   *
+   * <p>This is not a veto. The member still confirms that it is blank, so the initial voters that
+   * return true start the group if they are an election quorum.
    */
   default boolean allowsBootstrap() {
     return true;
