@@ -199,7 +199,12 @@ class ArchitectureTest {
 
   /** State and storage classes are testable alone only if they do not refer back to their users. */
   @ParameterizedTest
-  @ValueSource(strings = {"transactions.outbox.OutboxState"})
+  @ValueSource(
+      strings = {
+        "consensus.replicatedlog.LogStore",
+        "resilience.breaker.BreakerState",
+        "transactions.outbox.OutboxState"
+      })
   void classIsPartOfNoCycle(String name) {
     assertThat(isInCycle(TROUPE.get("dev.troupe." + name))).isFalse();
   }

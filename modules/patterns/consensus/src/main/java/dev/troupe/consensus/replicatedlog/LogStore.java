@@ -104,7 +104,7 @@ final class LogStore extends PersistentActor<LogStore.Message, Event, StoredLog>
         switch (message) {
           case Store batch -> store(batch);
           case Saved(long sequenceNr, Snapshot snapshot) -> {
-            cut(log, snapshot);
+            log.compactTo(snapshot);
             retention().saved(sequenceNr, lastSequenceNumber(context));
             replicator.tell(new SnapshotSaved(snapshot.index()));
             yield Effect().none();
@@ -135,25 +135,18 @@ final class LogStore extends PersistentActor<LogStore.Message, Event, StoredLog>
   }
 
   private void save(StoredLog log, Taken snapshot) {
+    long sequenceNr = lastSequenceNumber(context);
+    ActorRef<Message> self = context.getSelf();
     var saving =
         SnapshotSaver.create(
             persistenceId(),
             snapshotPlugin,
-            lastSequenceNumber(context),
+            sequenceNr,
             log.image(),
             snapshot,
-            context.getSelf().narrow(),
+            saved -> self.tell(new Saved(sequenceNr, saved)),
             replicator);
     context.watch(context.spawnAnonymous(saving, DispatcherSelector.blocking()));
-  }
-
-  /** Truncates the log up to the snapshot, unless a newer snapshot has already done so. */
-  static StoredLog cut(StoredLog log, Snapshot snapshot) {
-    if (snapshot.index() > log.base()) {
-      log.keep(snapshot);
-      log.apply(new Event.Compacted(snapshot.index(), snapshot.term()));
-    }
-    return log;
   }
 
   @Override

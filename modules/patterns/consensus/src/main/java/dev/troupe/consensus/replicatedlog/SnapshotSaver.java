@@ -2,6 +2,7 @@ package dev.troupe.consensus.replicatedlog;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.consensus.replicatedlog.Internal.SnapshotFailed;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -25,7 +26,7 @@ final class SnapshotSaver {
    * @param snapshotPlugin the id of the snapshot store; empty for the system's default
    * @param sequenceNr the sequence number of the last event in the image
    * @param image the stored state, including the log before the snapshot
-   * @param log is notified of success
+   * @param onSaved receives the snapshot once it is durable
    * @param replicator is notified of failure
    */
   static Behavior<Response> create(
@@ -34,7 +35,7 @@ final class SnapshotSaver {
       long sequenceNr,
       StoredLog.Image image,
       Taken taken,
-      ActorRef<LogStore.Saved> log,
+      Consumer<Snapshot> onSaved,
       ActorRef<ReplicatedLog.Command> replicator) {
     return Behaviors.setup(
         context -> {
@@ -49,7 +50,7 @@ final class SnapshotSaver {
             return Behaviors.stopped();
           }
           var metadata = SnapshotMetadata.apply(id.id(), sequenceNr);
-          var form = LogStore.cut(StoredLog.of(image), snapshot).image();
+          var form = StoredLog.of(image).compactTo(snapshot).image();
           var self = Adapter.toClassic(context.getSelf());
           Persistence.get(context.getSystem())
               .snapshotStoreFor(snapshotPlugin, ConfigFactory.empty())
@@ -59,7 +60,7 @@ final class SnapshotSaver {
                 if (response instanceof SaveSnapshotFailure failure) {
                   replicator.tell(new SnapshotFailed(failure.cause().getMessage()));
                 } else {
-                  log.tell(new LogStore.Saved(sequenceNr, snapshot));
+                  onSaved.accept(snapshot);
                 }
                 return Behaviors.stopped();
               });

@@ -81,6 +81,15 @@ final class StoredLog {
     kept = Optional.of(taken);
   }
 
+  /** Truncates the log up to the snapshot, unless a newer snapshot has already done so. */
+  StoredLog compactTo(Snapshot taken) {
+    if (taken.index() > base()) {
+      keep(taken);
+      compact(taken.index());
+    }
+    return this;
+  }
+
   /**
    * @throws IllegalStateException if the event contradicts the state. The journal is then corrupt,
    *     and voting with it would be unsafe
