@@ -102,8 +102,11 @@ public final class MapEntries {
           maps == null
               ? provider.findValueSerializer(field.getType(), field)
               : maps.createContextual(provider, field);
-      // A field's own deserializer expects the ordinary encoding.
-      boolean hasOwnReader = field != null && field.getAnnotation(JsonDeserialize.class) != null;
+      // A deserializer of the field or of its class expects the ordinary encoding.
+      boolean hasOwnReader =
+          field != null
+              && (field.getAnnotation(JsonDeserialize.class) != null
+                  || field.getContextAnnotation(JsonDeserialize.class) != null);
       return own instanceof MapSerializer resolved && !hasOwnReader
           ? new Writer(resolved, field)
           : own;

@@ -2,8 +2,13 @@ package dev.troupe.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.util.Map;
@@ -43,13 +48,34 @@ class WireTest {
     KIT.serializationTestKit().verifySerialization(written, true);
   }
 
+  @JsonDeserialize(using = CustomReader.class)
+  record Custom(Map<String, String> byKey) {}
+
+  static final class CustomReader extends JsonDeserializer<Custom> {
+    @Override
+    public Custom deserialize(JsonParser from, DeserializationContext context) throws IOException {
+      var byKey = new TreeMap<String, String>();
+      for (var entry : context.readTree(from).get("byKey").properties()) {
+        byKey.put(entry.getKey(), entry.getValue().asText());
+      }
+      return new Custom(byKey);
+    }
+  }
+
+  /** Its deserializer would read an array of entries as an empty map, without an error. */
+  @Test
+  void classWithItsOwnDeserializerKeepsTheOrdinaryEncoding() throws IOException {
+    var mapper =
+        new ObjectMapper(Cbor.factory())
+            .registerModule(new SimpleModule().setSerializerModifier(new MapEntries.Writing()));
+    var written = new Custom(Map.of("key", "value"));
+    assertThat(mapper.readValue(mapper.writeValueAsBytes(written), Custom.class))
+        .isEqualTo(written);
+  }
+
   @Test
   void keysWhoseHashesCollideReadBack() {
-    var values = new TreeMap<String, String>();
-    for (int i = 0; i < 10_000; i++) {
-      values.put("app/settings/%03d/%03d/%03d".formatted(i / 900, i / 30 % 30, i % 30), "v");
-    }
-    assertReadsBack(values);
+    assertReadsBack(DifficultKeys.to("v"));
   }
 
   /** The lengths are those at which CBOR or Jackson's buffers change their encoding. */

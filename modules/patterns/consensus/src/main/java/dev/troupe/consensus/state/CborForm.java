@@ -12,7 +12,14 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Serializes a state's messages with {@link CborRecords}, and its snapshot as CBOR. */
+/**
+ * Serializes a state's messages with {@link CborRecords}, and its snapshot as CBOR.
+ *
+ * <p>From {@link FeatureLevel#LEVEL_2}, a snapshot stores a map with string keys as the array
+ * {@code [key, value, key, value]}, unless the map's field or the class that declares it has a
+ * {@code JsonDeserialize} annotation. A deserializer that parses the maps of other classes by hand
+ * must accept both encodings.
+ */
 public final class CborForm<S extends ReplicatedState<S>> implements StateForm<S> {
 
   private static final ObjectMapper WITH_ENTRIES =

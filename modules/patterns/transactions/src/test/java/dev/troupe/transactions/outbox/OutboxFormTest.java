@@ -2,6 +2,7 @@ package dev.troupe.transactions.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.core.DifficultKeys;
 import dev.troupe.core.StoredForms;
 import dev.troupe.transactions.outbox.OutboxState.Advanced;
 import dev.troupe.transactions.outbox.OutboxState.DeadLetterQueue;
@@ -91,5 +92,14 @@ class OutboxFormTest {
                 Optional.empty()),
             new Topic.Last(new TreeMap<>(Map.of("order|17", 3L)), new TreeMap<>()));
     assertThat(StoredForms.read(getClass(), "version-1.txt", expected)).isEqualTo(expected);
+  }
+
+  /** These keys stay field names: on a shared journal, a node of an older build may read them. */
+  @Test
+  void snapshotsWithLongAndSimilarKeysReadBack() {
+    var queues = DifficultKeys.to(new DeadLetterQueue(List.of(), Optional.empty()));
+    DifficultKeys.assertReadBack(
+        new Snapshot("12", 9, 8, List.of(), queues, List.of(), Optional.empty()),
+        new Topic.Last(DifficultKeys.to(3L), DifficultKeys.to(Instant.EPOCH)));
   }
 }

@@ -3,6 +3,7 @@ package dev.troupe.transactions.saga;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.troupe.core.DifficultKeys;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -50,5 +51,14 @@ class FactsTest {
     assertThat(copy.text("item")).isEqualTo("book");
     assertThat(facts.with("item", "lamp").text("item")).isEqualTo("lamp");
     assertThat(facts.text("item")).isEqualTo("book");
+  }
+
+  /** A parser's table of field names outlives one message, so the names of many sagas add up. */
+  @Test
+  void longestNameAndManySimilarNamesReadBack() {
+    DifficultKeys.assertReadBack(
+        DifficultKeys.to("").keySet().stream()
+            .map(name -> Facts.of(name.substring(0, Math.min(name.length(), Facts.MOST_BYTES)), ""))
+            .toArray(Facts[]::new));
   }
 }

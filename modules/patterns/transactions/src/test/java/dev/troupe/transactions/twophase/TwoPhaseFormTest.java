@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.consensus.state.StateForm;
+import dev.troupe.core.DifficultKeys;
 import dev.troupe.core.StoredForms;
+import dev.troupe.core.node.NodeId;
 import dev.troupe.transactions.twophase.Decision.Acknowledge;
 import dev.troupe.transactions.twophase.Decision.Commit;
 import dev.troupe.transactions.twophase.Decision.Decided;
@@ -107,5 +109,15 @@ class TwoPhaseFormTest {
     form.write(state.image(), snapshot);
     lines.add(HexFormat.of().formatHex(snapshot.toByteArray()));
     return String.join("\n", lines) + "\n";
+  }
+
+  @Test
+  void voteEventAndSnapshotWithLongAndSimilarKeysReadBack() {
+    var values = DifficultKeys.to("700");
+    var prepared = new Prepared("rent", "n4-1", values);
+    DifficultKeys.assertReadBack(
+        new Participant.Yes(new NodeId("n1"), values),
+        prepared,
+        new Snapshot(values, List.of(prepared), List.of(), List.of()));
   }
 }
