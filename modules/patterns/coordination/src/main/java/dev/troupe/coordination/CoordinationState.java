@@ -236,7 +236,7 @@ public record CoordinationState(
     return freesResources(command.get(), step.reply()) ? step : Step.refused(this, violation.get());
   }
 
-  private static Optional<Change<?>> decode(Bytes bytes) {
+  static Optional<Change<?>> decode(Bytes bytes) {
     try {
       return CODEC.message(bytes.array()) instanceof Change<?> change
               && !(change instanceof Requests.Once)

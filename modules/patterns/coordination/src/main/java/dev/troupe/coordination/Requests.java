@@ -3,6 +3,7 @@ package dev.troupe.coordination;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Ask.Change;
+import dev.troupe.consensus.state.QueueClass;
 import dev.troupe.coordination.lease.Lease;
 import dev.troupe.coordination.lock.Lock;
 import dev.troupe.core.Bytes;
@@ -24,6 +25,11 @@ public final class Requests {
     /** Wraps a command. */
     public static Once of(String key, Change<?> command) {
       return new Once(key, new Bytes(CoordinationState.CODEC.bytes(command)));
+    }
+
+    @Override
+    public QueueClass queueClass() {
+      return CoordinationState.decode(command).map(Change::queueClass).orElse(QueueClass.ORDINARY);
     }
 
     @Override
@@ -59,6 +65,11 @@ public final class Requests {
     @Override
     public int requiredFeatureLevel() {
       return FeatureLevel.LEVEL_2;
+    }
+
+    @Override
+    public QueueClass queueClass() {
+      return QueueClass.DRAINING;
     }
   }
 

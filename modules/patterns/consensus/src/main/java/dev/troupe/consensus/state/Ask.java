@@ -20,6 +20,11 @@ public interface Ask<R> {
     default int requiredFeatureLevel() {
       return FeatureLevel.INITIAL;
     }
+
+    /** Returns how this change waits when its node has many changes pending. */
+    default QueueClass queueClass() {
+      return QueueClass.ORDINARY;
+    }
   }
 
   /** The reply with which a state rejects any request. Nothing was changed. */

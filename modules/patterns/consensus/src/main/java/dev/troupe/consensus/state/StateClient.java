@@ -49,8 +49,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  */
 public final class StateClient extends AbstractBehavior<StateClient.Message> {
 
-  /** The maximum number of pending changes. More are rejected at once. */
-  private static final int MAX_CHANGES = 10_000;
+  private static final String NOT_SENT =
+      "the change timed out behind earlier ones, because the group is overloaded or has no leader";
 
   private static final Duration PAUSE = Duration.ofMillis(50);
 
@@ -120,11 +120,12 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
   private final ActorRef<ReplicatedLog.Reply> replies;
   private final ActorRef<StateKeeper.Reply> answers;
 
-  /** Changes have consecutive odd ids. All other requests have even ids. */
+  /** The changes in the window have consecutive odd ids. All other requests have even ids. */
   private final TreeMap<Long, Pending> changes = new TreeMap<>();
 
   private final TreeMap<Long, Pending> questions = new TreeMap<>();
   private final TreeSet<Long> unsent = new TreeSet<>();
+  private final Backlog<Pending> backlog = new Backlog<>();
   private long lastChange = -1;
   private long lastOther;
   private long session;
@@ -191,6 +192,8 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       case WaiterReplied(NotYet(long id)) -> again(id);
       case WaiterReplied(StateKeeper.Refused(long id, String why)) -> end(id, new Refused<>(why));
       case Retry(long id) -> again(id);
+      case TimedOut(long id) when backlog.contains(id) ->
+          tell(backlog.remove(id).asked, new NotDone<>(NOT_SENT));
       case TimedOut(long id) -> late(id);
       case WaiterStopped gone -> List.copyOf(questions.keySet()).forEach(this::again);
       case ContactLost lost -> List.copyOf(questions.keySet()).forEach(this::again);
@@ -212,40 +215,58 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       return;
     }
     var pending = new Pending(asked, bytes, node.monotonic().nanos());
-    if (!(asked.ask() instanceof Change<?>)) {
+    if (!(asked.ask() instanceof Change<?> change)) {
       lastOther += 2;
       questions.put(lastOther, pending);
       timers.startSingleTimer(new TimedOut(lastOther), new TimedOut(lastOther), asked.patience());
       again(lastOther);
-    } else if (changes.size() >= MAX_CHANGES) {
-      tell(
-          asked,
-          new NotDone<>(MAX_CHANGES + " changes are already pending on this node: retry later"));
-    } else {
-      lastChange += 2;
-      changes.put(lastChange, pending);
-      unsent.add(lastChange);
-      timers.startSingleTimer(new TimedOut(lastChange), new TimedOut(lastChange), asked.patience());
+    } else if (hasFreeSlot()) {
+      admit(pending, asked.patience());
       send();
+    } else if (backlog.offer(lastOther + 2, change.queueClass(), pending)) {
+      lastOther += 2;
+      timers.startSingleTimer(new TimedOut(lastOther), new TimedOut(lastOther), asked.patience());
+    } else {
+      String reason = Backlog.CAPACITY + " changes are already pending on this node: retry later";
+      tell(asked, new NotDone<>(reason));
     }
   }
 
-  /** Sends the unsent changes that fit the window, opening a session first if necessary. */
+  private boolean hasFreeSlot() {
+    return changes.isEmpty() || lastChange + 2 - changes.firstKey() < 2L * window;
+  }
+
+  /** Gives a change the next sequence number of the window. */
+  private void admit(Pending change, Duration timeout) {
+    lastChange += 2;
+    changes.put(lastChange, change);
+    unsent.add(lastChange);
+    timers.startSingleTimer(new TimedOut(lastChange), new TimedOut(lastChange), timeout);
+  }
+
+  /** Fills the window and sends its unsent changes, opening a session first if necessary. */
   private void send() {
+    while (!backlog.isEmpty() && hasFreeSlot()) {
+      long id = backlog.nextId();
+      timers.cancel(new TimedOut(id));
+      Pending next = backlog.remove(id);
+      long left = next.until - node.monotonic().nanos();
+      if (left > 0) {
+        admit(next, Duration.ofNanos(left));
+      } else {
+        tell(next.asked, new NotDone<>(NOT_SENT));
+      }
+    }
     if (session == 0 && !unsent.isEmpty() && opening == 0) {
       lastOther += 2;
       opening = lastOther;
       again(opening);
     }
-    while (session != 0 && !unsent.isEmpty() && isInWindow(unsent.first())) {
+    while (session != 0 && !unsent.isEmpty()) {
       long next = unsent.removeFirst();
       changes.get(next).session = session;
       again(next);
     }
-  }
-
-  private boolean isInWindow(long id) {
-    return id - changes.firstKey() < 2L * window;
   }
 
   private void again(long id) {

@@ -3,6 +3,7 @@ package dev.troupe.coordination.config;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Ask.Awaited;
 import dev.troupe.consensus.state.Ask.Change;
+import dev.troupe.consensus.state.QueueClass;
 import dev.troupe.coordination.lease.Lease;
 import java.util.List;
 import java.util.Objects;
@@ -26,6 +27,13 @@ public final class Key {
     public Write {
       when = List.copyOf(when);
       then = List.copyOf(then);
+    }
+
+    @Override
+    public QueueClass queueClass() {
+      return then.stream().allMatch(operation -> operation.value().isEmpty())
+          ? QueueClass.DRAINING
+          : QueueClass.ORDINARY;
     }
   }
 

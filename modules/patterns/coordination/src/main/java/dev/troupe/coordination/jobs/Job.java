@@ -3,6 +3,7 @@ package dev.troupe.coordination.jobs;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Ask.Awaited;
 import dev.troupe.consensus.state.Ask.Change;
+import dev.troupe.consensus.state.QueueClass;
 import dev.troupe.coordination.lease.Lease;
 import java.util.List;
 
@@ -12,7 +13,17 @@ public final class Job {
   private Job() {}
 
   /** A command that changes jobs. */
-  public sealed interface Command<R> extends Change<R> {}
+  public sealed interface Command<R> extends Change<R> {
+    @Override
+    default QueueClass queueClass() {
+      return switch (this) {
+        case Enqueue enqueue -> QueueClass.ORDINARY;
+        case Revive revive -> QueueClass.ORDINARY;
+        case Extend extend -> QueueClass.RENEWAL;
+        default -> QueueClass.DRAINING;
+      };
+    }
+  }
 
   /**
    * Adds a job.

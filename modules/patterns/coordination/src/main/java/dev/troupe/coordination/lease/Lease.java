@@ -2,6 +2,7 @@ package dev.troupe.coordination.lease;
 
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Ask.Change;
+import dev.troupe.consensus.state.QueueClass;
 import java.util.List;
 
 /**
@@ -42,6 +43,11 @@ public final class Lease {
     public Renew {
       leases = List.copyOf(leases);
     }
+
+    @Override
+    public QueueClass queueClass() {
+      return QueueClass.RENEWAL;
+    }
   }
 
   /**
@@ -52,7 +58,12 @@ public final class Lease {
   public record Renewed(List<Long> ended) {}
 
   /** Ends a lease immediately. */
-  public record Revoke(long lease) implements Command<Revoked> {}
+  public record Revoke(long lease) implements Command<Revoked> {
+    @Override
+    public QueueClass queueClass() {
+      return QueueClass.DRAINING;
+    }
+  }
 
   /**
    * The reply to {@link Revoke}.

@@ -3,6 +3,7 @@ package dev.troupe.coordination.lock;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Ask.Awaited;
 import dev.troupe.consensus.state.Ask.Change;
+import dev.troupe.consensus.state.QueueClass;
 import dev.troupe.coordination.lease.Lease;
 import java.util.List;
 
@@ -80,7 +81,12 @@ public final class Lock {
   }
 
   /** Releases one acquisition by this lease, or removes the lease from the queue. */
-  public record Release(String name, long lease) implements Command<Released> {}
+  public record Release(String name, long lease) implements Command<Released> {
+    @Override
+    public QueueClass queueClass() {
+      return QueueClass.DRAINING;
+    }
+  }
 
   /**
    * The reply to {@link Release}.

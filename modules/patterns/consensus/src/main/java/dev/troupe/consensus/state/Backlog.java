@@ -1,0 +1,53 @@
+package dev.troupe.consensus.state;
+
+import java.util.TreeMap;
+
+/** The changes that wait for a place in a client's window; see {@link QueueClass}. */
+final class Backlog<T> {
+
+  /** The maximum number of waiting changes of each class. */
+  static final int CAPACITY = 10_000;
+
+  private record Waiting<T>(QueueClass queueClass, T change) {}
+
+  private final TreeMap<Long, Waiting<T>> renewals = new TreeMap<>();
+  private final TreeMap<Long, Waiting<T>> others = new TreeMap<>();
+  private final int[] sizes = new int[QueueClass.values().length];
+  private boolean lastWasRenewal;
+
+  /**
+   * Adds a change, or returns false if its class is full.
+   *
+   * @param id higher than all earlier ids
+   */
+  boolean offer(long id, QueueClass queueClass, T change) {
+    if (sizes[queueClass.ordinal()] == CAPACITY) {
+      return false;
+    }
+    sizes[queueClass.ordinal()]++;
+    var queue = queueClass == QueueClass.RENEWAL ? renewals : others;
+    queue.put(id, new Waiting<>(queueClass, change));
+    return true;
+  }
+
+  boolean isEmpty() {
+    return renewals.isEmpty() && others.isEmpty();
+  }
+
+  boolean contains(long id) {
+    return renewals.containsKey(id) || others.containsKey(id);
+  }
+
+  /** Chooses the change to send next. Renewals and the others take turns, so neither starves. */
+  long nextId() {
+    lastWasRenewal = others.isEmpty() || !renewals.isEmpty() && !lastWasRenewal;
+    return (lastWasRenewal ? renewals : others).firstKey();
+  }
+
+  /** Removes a change that this backlog contains. */
+  T remove(long id) {
+    Waiting<T> waiting = (renewals.containsKey(id) ? renewals : others).remove(id);
+    sizes[waiting.queueClass().ordinal()]--;
+    return waiting.change();
+  }
+}
