@@ -94,6 +94,15 @@ class ModelTest {
         .containsKeys("disk lost", "blank disk lost", "members-changed", "voter-readmitted");
   }
 
+  /** Until it is re-admitted, the new journal completes each commit quorum. */
+  @Tag("slow")
+  @Test
+  void invariantsHoldWhenDisksAreLostThatEveryCommitNeeds() {
+    var all = "quorum { kind = flexible, second = 3 }";
+    assertThat(sweep(seeds(100), FIVE, all, FaultProfile.BAD_WITH_LOST_DISKS))
+        .containsKeys("disk lost", "voter-readmitted");
+  }
+
   /** n1 and either n2 or n3 are enough; without n1 it takes all the others but one. */
   @Tag("slow")
   @Test
