@@ -99,7 +99,7 @@ class OutboxFormTest {
   void snapshotsWithLongAndSimilarKeysReadBack() {
     var queues = DifficultKeys.to(new DeadLetterQueue(List.of(), Optional.empty()));
     DifficultKeys.assertReadBack(
-        new Snapshot("12", 9, 8, List.of(), queues, List.of(), Optional.empty()),
+        new Snapshot("12", 9, 8, List.of(), queues, List.of(), Optional.empty(), Optional.empty()),
         new Topic.Last(DifficultKeys.to(3L), DifficultKeys.to(Instant.EPOCH)));
   }
 }
