@@ -52,6 +52,7 @@ class SagaSwarmTest {
 
   @SimulationTest(
       seeds = 30,
+      also = 7100160,
       mustReach = {
         "COMPLETED",
         "COMPENSATED",

@@ -187,6 +187,8 @@ final class SagaWorkload implements Workload {
               .filter(it -> !it.status().ended() && !orders.get(it.id()).isProbe)
               .forEach(it -> operate(it.id(), true));
       case Saga.StartExpired it -> sim.reached("start expired");
+      // It was parked for another reason before its definition was edited.
+      case Saga.NotRegistered it when deployment.editedInPlace -> operate(it.id(), true);
       case Saga.OperatorReply it -> {}
       default -> throw new AssertionError("unexpected reply " + reply);
     }
