@@ -70,7 +70,7 @@
     <java-diff-utils.version>4.16</java-diff-utils.version>
     <jmh.version>1.37</jmh.version>
     <!-- scripts/test sets these for its tiers. -->
-    <tests.excluded>known-failure</tests.excluded>
+    <tests.excluded>cluster</tests.excluded>
     <tests.forks>2</tests.forks>
     <tests.unit.skip>${skipTests}</tests.unit.skip>
     <tests.cluster.skip>${skipTests}</tests.cluster.skip>
@@ -424,7 +424,7 @@
               <id>default-test</id>
               <configuration>
                 <skipTests>${tests.unit.skip}</skipTests>
-                <excludedGroups>cluster | ${tests.excluded}</excludedGroups>
+                <excludedGroups>${tests.excluded}</excludedGroups>
                 <forkCount>${tests.forks}</forkCount>
               </configuration>
             </execution>
@@ -585,18 +585,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <!-- A test that is selected by name runs even if it is a known failure, so that its seeds can be replayed. -->
-      <id>named-tests</id>
-      <activation>
-        <property>
-          <name>test</name>
-        </property>
-      </activation>
-      <properties>
-        <tests.excluded>cluster</tests.excluded>
-      </properties>
-    </profile>
     <profile>
       <!-- For scripts/benchmark, and for the benchmarks' own tests. -->
       <id>benchmarks</id>
