@@ -165,6 +165,9 @@ final class Following implements Role {
   /** Truncates the log only if it has an entry of another term at this index (Raft §5.3). */
   private void take(Entry entry) {
     Log log = server.log;
+    if (entry.index() <= log.base() && entry.term() > log.term(log.base())) {
+      server.requireUncommitted(entry.index()); // terms never decrease, so the snapshot has another
+    }
     if (entry.index() <= log.base() || log.has(entry.index(), entry.term())) {
       return;
     }

@@ -236,6 +236,9 @@ final class Leading implements Role {
   }
 
   private void count(Progress follower, AppendAnswer answer, long now) {
+    if (answer.match() > server.log.lastIndex()) {
+      return; // the group has lost entries that this follower committed; the next entry stops it
+    }
     follower.answered(answer.sentAt(), answer.answeredAt(), now);
     if (answer.accepted()) {
       follower.accepted(answer.match(), replication.lastSentAt(), now);

@@ -3,6 +3,8 @@ package dev.troupe.coordination.swarm;
 import dev.troupe.coordination.lease.Lease;
 import dev.troupe.simulation.EnvironmentFault;
 import dev.troupe.simulation.Nemesis;
+import dev.troupe.simulation.Simulation;
+import dev.troupe.simulation.SimulationFailure;
 import dev.troupe.simulation.Swarm;
 import dev.troupe.simulation.junit.SimulationTest;
 import java.time.Duration;
@@ -29,46 +31,57 @@ class CoordinationSwarmTest {
   @Tag("slow")
   @SimulationTest(
       seeds = 12,
+      also = {7301035, 7301093},
       mustReach = {"leader-changed", "limit-reached", "compacted", "paged", "job-retried"})
   void survivesEverything(long seed) {
-    run(seed, Swarm.of(seed));
-  }
-
-  private static void run(long seed, Swarm swarm) {
+    var swarm = Swarm.of(seed);
     var cluster = new Cluster(seed, swarm);
     try (var sim = cluster.simulation()) {
-      var workloads = new ArrayList<Workload>();
-      add(workloads, swarm.enabled("election"), () -> new ElectionWorkload(cluster));
-      add(workloads, swarm.enabled("leases"), () -> new LeaseWorkload(cluster));
-      add(workloads, swarm.enabled("keys"), () -> new KeyWorkload(cluster));
-      add(workloads, swarm.enabled("registry", 0.3), () -> new RegistryWorkload(cluster));
-      add(workloads, swarm.enabled("jobs"), () -> new JobWorkload(cluster));
-      add(workloads, swarm.enabled("rate-limit", 0.3), () -> new RateLimitWorkload(cluster));
-      add(workloads, swarm.enabled("hostile", 0.4), () -> new HostileWorkload(cluster));
-      cluster.awaitHealth(RECOVERY);
-
-      swarm.injectFaults(
-          sim,
-          Nemesis.chaos().until(Duration.ofSeconds(20)).lasting(Duration.ofSeconds(3)),
-          EnumSet.allOf(EnvironmentFault.class));
-      for (int tick = 0; tick < 40; tick++) {
-        workloads.forEach(Workload::step);
-        sim.runFor(TICK);
-        cluster.skipIdleTime();
+      try {
+        run(swarm, cluster, sim);
+      } catch (SimulationFailure failure) {
+        // Raft cannot survive a member that votes from an old copy of its disk. It must say so.
+        if (sim.timesReached(EnvironmentFault.OLD_DISK.name()) == 0
+            || !failure.getMessage().contains("The group has lost committed entries")) {
+          throw failure;
+        }
+        sim.reached("loss-reported");
       }
-      sim.runUntilFaultsEnd();
-
-      cluster.replaceUnreadableDisks();
-      cluster.awaitHealth(RECOVERY);
-      workloads.forEach(workload -> workload.verify(RECOVERY));
-
-      cluster.stopApplications();
-      cluster.restartOneByOne(RECOVERY);
-      workloads.forEach(Workload::verifyDurable);
-      cluster.eventually(
-          RECOVERY, "all leases have expired", new Lease.Browse(0, 10), page -> page.total() == 0);
-      sim.awaitDiskUseWithin(RECOVERY, node -> MAX_DISK_BYTES);
     }
+  }
+
+  private static void run(Swarm swarm, Cluster cluster, Simulation sim) {
+    var workloads = new ArrayList<Workload>();
+    add(workloads, swarm.enabled("election"), () -> new ElectionWorkload(cluster));
+    add(workloads, swarm.enabled("leases"), () -> new LeaseWorkload(cluster));
+    add(workloads, swarm.enabled("keys"), () -> new KeyWorkload(cluster));
+    add(workloads, swarm.enabled("registry", 0.3), () -> new RegistryWorkload(cluster));
+    add(workloads, swarm.enabled("jobs"), () -> new JobWorkload(cluster));
+    add(workloads, swarm.enabled("rate-limit", 0.3), () -> new RateLimitWorkload(cluster));
+    add(workloads, swarm.enabled("hostile", 0.4), () -> new HostileWorkload(cluster));
+    cluster.awaitHealth(RECOVERY);
+
+    swarm.injectFaults(
+        sim,
+        Nemesis.chaos().until(Duration.ofSeconds(20)).lasting(Duration.ofSeconds(3)),
+        EnumSet.allOf(EnvironmentFault.class));
+    for (int tick = 0; tick < 40; tick++) {
+      workloads.forEach(Workload::step);
+      sim.runFor(TICK);
+      cluster.skipIdleTime();
+    }
+    sim.runUntilFaultsEnd();
+
+    cluster.replaceUnreadableDisks();
+    cluster.awaitHealth(RECOVERY);
+    workloads.forEach(workload -> workload.verify(RECOVERY));
+
+    cluster.stopApplications();
+    cluster.restartOneByOne(RECOVERY);
+    workloads.forEach(Workload::verifyDurable);
+    cluster.eventually(
+        RECOVERY, "all leases have expired", new Lease.Browse(0, 10), page -> page.total() == 0);
+    sim.awaitDiskUseWithin(RECOVERY, node -> MAX_DISK_BYTES);
   }
 
   private static void add(List<Workload> workloads, boolean enabled, Supplier<Workload> workload) {
