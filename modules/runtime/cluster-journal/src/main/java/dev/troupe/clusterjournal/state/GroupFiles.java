@@ -139,6 +139,9 @@ public final class GroupFiles {
     if (isAwaitingRepair) {
       return; // the repair is adding files that no snapshot names
     }
+    if (!awaited.isEmpty() && LsmTree.lastIndex(awaited) <= LsmTree.lastIndex(saved)) {
+      awaited = List.of(); // the member caught up from the log instead
+    }
     var kept = new ArrayList<>(awaited);
     retained.forEach(kept::addAll);
     if (!retained.contains(repaired) && storage.list().contains(REPAIR)) {
