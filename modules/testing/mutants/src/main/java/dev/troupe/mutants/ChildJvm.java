@@ -14,8 +14,7 @@ import java.util.stream.Collectors;
 /** A JVM with a time limit that runs a killer as Surefire would run its module's tests. */
 final class ChildJvm implements AutoCloseable {
 
-  private static final Spawner SPAWNER = new Spawner();
-
+  private final Spawner spawner;
   private final Process process;
   private final AtomicBoolean late = new AtomicBoolean();
 
@@ -43,10 +42,17 @@ final class ChildJvm implements AutoCloseable {
 
   /** Starts the JVM, and kills it if it is still running after the limit. */
   static ChildJvm start(ProcessBuilder java, Duration limit) {
-    return new ChildJvm(SPAWNER.start(java), limit);
+    var spawner = new Spawner();
+    try {
+      return new ChildJvm(spawner, spawner.start(java), limit);
+    } catch (RuntimeException e) {
+      spawner.close();
+      throw e;
+    }
   }
 
-  private ChildJvm(Process process, Duration limit) {
+  private ChildJvm(Spawner spawner, Process process, Duration limit) {
+    this.spawner = spawner;
     this.process = process;
     CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS)
         .execute(
@@ -72,5 +78,6 @@ final class ChildJvm implements AutoCloseable {
   public void close() {
     process.descendants().forEach(ProcessHandle::destroyForcibly);
     process.destroyForcibly();
+    spawner.close();
   }
 }

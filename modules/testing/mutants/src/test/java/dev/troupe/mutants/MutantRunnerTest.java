@@ -111,8 +111,6 @@ class MutantRunnerTest {
             Verdict.Caught.class, caught -> assertThat(caught.by()).isEqualTo("time-out"));
     assertThat(runMutant("hangs-unannounced", Duration.ofSeconds(5)).verdict())
         .isInstanceOf(Verdict.TimedOut.class);
-    // But for the shell that would end them if this JVM died.
-    assertThat(ProcessHandle.current().descendants().map(it -> it.info().command().orElse("")))
-        .noneMatch(command -> command.endsWith("java"));
+    assertThat(ProcessHandle.current().descendants()).isEmpty();
   }
 }

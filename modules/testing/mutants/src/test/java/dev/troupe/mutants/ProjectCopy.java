@@ -42,6 +42,7 @@ public final class ProjectCopy {
       Files.createDirectories(link.getParent());
       Files.createSymbolicLink(link, HOME.resolve(linked));
     }
+    Files.createDirectories(folder.resolve("modules/cli/target")); // the command writes runs there
     Path patches = folder.resolve("modules/patterns/time/src/test/mutants/sample");
     Files.createDirectories(patches);
     for (String name : names) {
