@@ -1,5 +1,6 @@
 package dev.troupe.simulation;
 
+import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.log.storage.Storage;
 import dev.troupe.simulation.network.Packet;
@@ -16,6 +17,11 @@ record NodeEnvironment(Simulation simulation, SimulatedNode node)
   @Override
   public NodeId id() {
     return node.id();
+  }
+
+  @Override
+  public NodeContext context() {
+    return node;
   }
 
   @Override

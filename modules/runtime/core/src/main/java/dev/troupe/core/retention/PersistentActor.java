@@ -83,6 +83,23 @@ public abstract class PersistentActor<C, E, S> extends EventSourcedBehavior<C, E
     };
   }
 
+  /** Uses the embedded journal if the application has configured none. */
+  @Override
+  public String journalPluginId() {
+    return usesEmbeddedJournal() ? "troupe.journal" : "";
+  }
+
+  @Override
+  public String snapshotPluginId() {
+    return usesEmbeddedJournal() ? "troupe.snapshot-store" : "";
+  }
+
+  private boolean usesEmbeddedJournal() {
+    var config = context.getSystem().settings().config();
+    return config.getString("pekko.persistence.journal.plugin").isEmpty()
+        && config.hasPath("troupe.journal.class");
+  }
+
   @Override
   public final EventHandler<S, E> eventHandler() {
     return retention().counting(applyEvent());

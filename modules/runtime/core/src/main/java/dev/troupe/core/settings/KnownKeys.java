@@ -48,6 +48,7 @@ public final class KnownKeys {
           "ledger",
           "mailing",
           "node",
+          "node-name",
           "orders",
           "outbox",
           "paxos",
@@ -63,7 +64,8 @@ public final class KnownKeys {
           "shop",
           "snapshot-store",
           "store",
-          "two-phase");
+          "two-phase",
+          "voters");
 
   /** System properties that scripts and tests set. A loaded configuration includes them. */
   private static final List<String> PROPERTIES =

@@ -4,7 +4,11 @@ import com.typesafe.config.Config;
 import dev.troupe.core.Wire;
 import dev.troupe.core.clock.ClockStamp;
 import dev.troupe.core.clock.HybridClock;
+import dev.troupe.core.extension.NodeSetup;
 import dev.troupe.core.live.ClockSetup;
+import dev.troupe.core.live.ClusterDiscovery;
+import dev.troupe.core.live.LiveNode;
+import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.journal.JournalFailureSetup;
 import dev.troupe.journal.JournalStorageSetup;
@@ -51,6 +55,9 @@ public final class Incarnation extends Label implements Host {
   public interface Environment {
 
     NodeId id();
+
+    /** Returns the node's clocks, randomness and trace. */
+    NodeContext context();
 
     long monotonicNanos();
 
@@ -119,12 +126,20 @@ public final class Incarnation extends Label implements Host {
             JacksonObjectMapperProviderSetup.create(node.sharedState().mappers(config)),
             new JournalStorageSetup(plugin -> folder(folderOf(plugin)), node::monotonicNanos),
             new ClockSetup(node::monotonicNanos),
+            new NodeSetup(made -> isInCluster ? withClusterDiscovery(made) : node.context()),
             new DiskSetup(this::folder),
             node.sharedState().database(),
             new JournalFailureSetup(cause -> node.ended(this, "its journal failed: " + cause)));
     ActorSystemSetup setup =
         isInCluster ? common : common.and(new ReceptionistSetup(node::receptionist));
     loop.as(this, () -> start(guardian, isInCluster ? SystemConfig.CLUSTER : systemName, setup));
+  }
+
+  /** In a cluster, Troupe's extensions find each other through Pekko, as they do on real nodes. */
+  private NodeContext withClusterDiscovery(ActorSystem<?> made) {
+    var own = node.context();
+    return new LiveNode(
+        own.id(), own.monotonic(), own.wall(), new ClusterDiscovery(made, own.id()), own.trace());
   }
 
   /**

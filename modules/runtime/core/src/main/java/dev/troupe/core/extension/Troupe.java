@@ -1,0 +1,156 @@
+package dev.troupe.core.extension;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.core.live.LiveNode;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.core.settings.Keys;
+import dev.troupe.core.settings.SettingsException;
+import dev.troupe.core.trace.Trace;
+import java.util.List;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.ExtensionId;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apiguardian.api.API;
+
+/**
+ * The Pekko extension that holds this node's identity: {@code troupe.node-name} and {@code
+ * troupe.voters}. The extensions of the patterns build on it. Thread-safe.
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public final class Troupe implements Extension {
+
+  private static final String NAME = "troupe.node-name";
+  private static final String VOTERS = "troupe.voters";
+
+  private static final ExtensionId<Troupe> ID =
+      new ExtensionId<>() {
+        @Override
+        public Troupe createExtension(ActorSystem<?> system) {
+          return new Troupe(system);
+        }
+      };
+
+  private enum Reason implements CoordinatedShutdown.Reason {
+    ESSENTIAL_ACTOR_STOPPED
+  }
+
+  private final ActorSystem<?> system;
+  private final NodeContext node;
+  private final List<String> voters;
+
+  private Troupe(ActorSystem<?> system) {
+    this.system = system;
+    var keys = new Keys(system.settings().config());
+    this.node =
+        system
+            .settings()
+            .setup()
+            .get(NodeSetup.class)
+            .map(setup -> setup.nodeOf(system))
+            .orElseGet(() -> LiveNode.of(name(keys), system, Trace.none()));
+    var listed = keys.texts(VOTERS);
+    listed.forEach(voter -> nodeId(keys, VOTERS, voter));
+    boolean isAlone = listed.isEmpty() && system.address().hasLocalScope();
+    this.voters = isAlone ? List.of(node.id().name()) : listed;
+    if (voters.equals(List.of(node.id().name()))) {
+      system
+          .log()
+          .warn(
+              "Troupe runs as the single node '{}', which is for development: nothing is replicated. List three nodes in {} to tolerate a failure",
+              node.id(),
+              VOTERS);
+    }
+  }
+
+  /**
+   * Returns the extension, and starts it on first use.
+   *
+   * @throws SettingsException if a setting is invalid; the message names the key
+   */
+  public static Troupe get(ActorSystem<?> system) {
+    return ID.apply(system);
+  }
+
+  /** Returns this node's name, clocks and trace, which the actor protocols take as an argument. */
+  public NodeContext node() {
+    return node;
+  }
+
+  /**
+   * Returns the system's configuration, with the voters in each of these node lists that is empty.
+   *
+   * @throws SettingsException if such a list is empty on a cluster node that has no voters. Each
+   *     node would otherwise decide alone
+   */
+  @API(status = API.Status.INTERNAL)
+  public Config configWithVoters(String... nodeLists) {
+    Config config = system.settings().config();
+    for (String key : nodeLists) {
+      if (config.getStringList(key).isEmpty()) {
+        if (voters.isEmpty()) {
+          throw SettingsException.of(
+              config, VOTERS, "list the nodes that store the data, the same on all nodes");
+        }
+        config = config.withValue(key, ConfigValueFactory.fromIterable(voters));
+      }
+    }
+    return config;
+  }
+
+  /**
+   * Starts an actor that the node cannot work without. If it stops, for example because its disk
+   * failed, the actor system shuts down, so that other nodes take over.
+   */
+  @API(status = API.Status.INTERNAL)
+  public <M> ActorRef<M> spawnEssential(Behavior<M> behavior, String name) {
+    var actor = system.systemActorOf(behavior, "troupe-" + name, Props.empty());
+    Behavior<Void> watcher =
+        Behaviors.setup(
+            context -> {
+              context.watch(actor);
+              return Behaviors.receive(Void.class)
+                  .onSignal(Terminated.class, stopped -> shutDownAfter(name))
+                  .build();
+            });
+    system.systemActorOf(
+        Behaviors.supervise(watcher).onFailure(SupervisorStrategy.resume()),
+        "troupe-watcher-" + name,
+        Props.empty());
+    return actor;
+  }
+
+  private Behavior<Void> shutDownAfter(String name) {
+    var shutdown = CoordinatedShutdown.get(system);
+    if (shutdown.getShutdownReason().isEmpty()) {
+      system
+          .log()
+          .error(
+              "Troupe's actor '{}' has stopped, so this node shuts down. See the errors above",
+              name);
+      shutdown.runAll(Reason.ESSENTIAL_ACTOR_STOPPED);
+    }
+    return Behaviors.stopped();
+  }
+
+  private NodeId name(Keys keys) {
+    String name = keys.config().getString(NAME);
+    return nodeId(keys, NAME, name.isEmpty() ? system.address().getHost().orElse("local") : name);
+  }
+
+  private static NodeId nodeId(Keys keys, String key, String name) {
+    try {
+      return new NodeId(name);
+    } catch (IllegalArgumentException e) {
+      throw keys.refuse(key, e.getMessage());
+    }
+  }
+}
