@@ -52,7 +52,7 @@ class SagaSwarmTest {
 
   @SimulationTest(
       seeds = 30,
-      also = 7100160,
+      also = {7100160, 8100217},
       mustReach = {
         "COMPLETED",
         "COMPENSATED",

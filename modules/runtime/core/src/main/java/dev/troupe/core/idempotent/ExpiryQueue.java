@@ -78,9 +78,9 @@ final class ExpiryQueue {
     return since.isBefore(stamp(run, at).minus(window));
   }
 
-  /** Returns whether this time is more than a window before the newest timestamp of every run. */
-  boolean startsRun(Instant at) {
-    return !runs.isEmpty() && runContinuedBy(at) == runs.size();
+  /** Returns whether this time starts a new run, or returns to an earlier one. */
+  boolean leavesRun(Instant at) {
+    return !runs.isEmpty() && runContinuedBy(at) != runs.size() - 1;
   }
 
   /** Returns the timestamp of the last key. */

@@ -76,8 +76,8 @@ public final class Sessions<A> {
     Session<A> session = clients.get(key.client());
     if (session == null) {
       // A rejected request records no time. So after a clock correction one client is admitted
-      // beyond the limit: without its timestamp, replies dated in the future would never age.
-      return !isFull() || mayForgetOne(at) || ages.startsRun(at) ? new Unseen<>() : new Full<>();
+      // beyond the limit: without its timestamp, replies dated by the wrong clock would never age.
+      return !isFull() || mayForgetOne(at) || ages.leavesRun(at) ? new Unseen<>() : new Full<>();
     }
     A first = session.answers.get(key.sequence());
     if (first != null) {

@@ -209,6 +209,20 @@ class SessionsTest {
   }
 
   @Test
+  void tableFilledWhileTheClockWasBehindAdmitsClientsAfterOneWindow() {
+    sessions.answered(new RequestKey("client-0", 1), "ok", START);
+    for (int i = 0; i < 10; i++) {
+      sessions.answered(new RequestKey("client-" + i, 2), "ok", START.minus(Duration.ofDays(365)));
+    }
+    assertThat(sessions.find(RequestKey.of("a"), START)).isEqualTo(new Sessions.Unseen<>());
+    sessions.answered(RequestKey.of("a"), "ok", START);
+    Instant windowEnd = START.plus(HOUR.window());
+    assertThat(sessions.find(RequestKey.of("b"), windowEnd)).isEqualTo(new Sessions.Full<>());
+    assertThat(sessions.find(RequestKey.of("b"), windowEnd.plusNanos(1)))
+        .isEqualTo(new Sessions.Unseen<>());
+  }
+
+  @Test
   void replyCachedWhileTheClockWasBehindKeepsItsWholeWindow() {
     sessions.answered(RequestKey.of("first"), "ok", START);
     sessions.answered(RequestKey.of("behind"), "kept", START.minus(Duration.ofDays(365)));
