@@ -267,6 +267,19 @@ class ArchitectureTest {
 
   /** By default, the stash drops messages beyond 4,096 during a write, including timer messages. */
   @Test
+  void persistentActorsHandleFailedChildrenThroughTheirBaseClass() {
+    noClasses()
+        .that()
+        .areAssignableTo("dev.troupe.core.retention.PersistentActor")
+        .and()
+        .doNotHaveSimpleName("PersistentActor")
+        .should()
+        .dependOnClassesThat()
+        .haveSimpleName("ChildFailed")
+        .check(TROUPE);
+  }
+
+  @Test
   void eventSourcedActorsSetTheirStashCapacity() {
     classes()
         .that()

@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.PersistenceId;
@@ -151,12 +149,11 @@ final class LogStore extends PersistentActor<LogStore.Message, Event, StoredLog>
 
   @Override
   protected SignalHandlerBuilder<StoredLog> onSignals(SignalHandlerBuilder<StoredLog> signals) {
-    return signals
-        .onSignal(RecoveryCompleted.instance(), log -> replicator.tell(new Recovered(log.image())))
-        .onSignal(
-            ChildFailed.class,
-            (log, saving) -> replicator.tell(new SnapshotFailed(saving.cause().toString())))
-        .onSignal(Terminated.class, (log, saving) -> {}); // it has reported its result
+    return onChildTerminated(
+            signals,
+            log -> {}, // the saver has reported its result
+            cause -> replicator.tell(new SnapshotFailed(cause.toString())))
+        .onSignal(RecoveryCompleted.instance(), log -> replicator.tell(new Recovered(log.image())));
   }
 
   @Override

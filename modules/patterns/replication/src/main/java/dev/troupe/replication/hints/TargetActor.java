@@ -20,8 +20,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.ChildFailed;
-import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -125,13 +123,7 @@ final class TargetActor extends PersistentActor<Command, Wire, TargetState> {
   /** A page fails only if the disk does. That fails this actor, and with it the node. */
   @Override
   protected SignalHandlerBuilder<TargetState> onSignals(SignalHandlerBuilder<TargetState> signals) {
-    return signals
-        .onSignal(
-            ChildFailed.class,
-            (state, failed) -> {
-              throw new IllegalStateException(failed.getRef().path() + " failed", failed.cause());
-            })
-        .onSignal(Terminated.class, (state, closed) -> {});
+    return onChildTerminated(signals, state -> {}, this::failWithChild);
   }
 
   private Effect<Wire, TargetState> handle(TargetState state, Command command) {

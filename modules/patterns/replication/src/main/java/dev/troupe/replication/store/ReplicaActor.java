@@ -34,8 +34,6 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.ChildFailed;
-import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.PersistenceId;
@@ -139,10 +137,8 @@ final class ReplicaActor extends PersistentActor<Command, Event, ReplicaState> {
   @Override
   protected SignalHandlerBuilder<ReplicaState> onSignals(
       SignalHandlerBuilder<ReplicaState> signals) {
-    return signals
-        .onSignal(RecoveryCompleted.class, (state, done) -> open(state))
-        .onSignal(ChildFailed.class, (state, failed) -> ReplicaHost.fail(failed))
-        .onSignal(Terminated.class, (state, copier) -> copy(state));
+    return onChildTerminated(signals, this::copy, this::failWithChild)
+        .onSignal(RecoveryCompleted.class, (state, done) -> open(state));
   }
 
   /**

@@ -47,6 +47,7 @@ class StoreSwarmTest {
 
   @SimulationTest(
       seeds = 8,
+      also = {8200221, 8200456, 8200789},
       mustReach = {
         "Written",
         "Found",

@@ -1,7 +1,10 @@
 package dev.troupe.core.retention;
 
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import org.apache.pekko.actor.typed.ChildFailed;
+import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
@@ -41,6 +44,28 @@ public abstract class PersistentActor<C, E, S> extends EventSourcedBehavior<C, E
   /** Adds this actor's signal handlers. {@code SnapshotCompleted} is already handled. */
   protected SignalHandlerBuilder<S> onSignals(SignalHandlerBuilder<S> signals) {
     return signals;
+  }
+
+  /**
+   * Adds the handlers for watched children. Use this instead of one handler per signal: in this
+   * builder the last match wins, so one for {@code Terminated} would hide {@code ChildFailed}.
+   */
+  protected final SignalHandlerBuilder<S> onChildTerminated(
+      SignalHandlerBuilder<S> signals, Consumer<S> stopped, Consumer<Throwable> failed) {
+    return signals.onSignal(
+        Terminated.class,
+        (state, child) -> {
+          if (child instanceof ChildFailed failure) {
+            failed.accept(failure.cause());
+          } else {
+            stopped.accept(state);
+          }
+        });
+  }
+
+  /** Fails this actor because a child failed. */
+  protected final void failWithChild(Throwable cause) {
+    throw new IllegalStateException("a child of " + context.getSelf().path() + " failed", cause);
   }
 
   /** Whether the events stay after a snapshot, because others read them. */
