@@ -51,18 +51,33 @@ record NodeEnvironment(Simulation simulation, SimulatedNode node)
 
   @Override
   public Route route(String systemName) {
-    return simulation.network().route(node.id(), simulation.named(systemName).id());
+    return simulation.network().route(node.id(), at(systemName).id());
   }
 
   @Override
   public void send(String systemName, Packet packet) {
-    simulation.network().send(node.id(), simulation.named(systemName).id(), packet);
+    simulation.network().send(node.id(), at(systemName).id(), packet);
   }
 
   @Override
   public Incarnation incarnationOf(String systemName) {
-    SimulatedNode there = simulation.named(systemName);
-    return there.isUp() ? there.incarnation() : null;
+    SimulatedNode there = at(systemName);
+    return there.isUp() && there.systemName().equals(systemName) ? there.incarnation() : null;
+  }
+
+  /** Fails the run as well as throwing, because Pekko's cluster actors swallow exceptions. */
+  private SimulatedNode at(String host) {
+    SimulatedNode there = simulation.registry().atHost(host);
+    if (there == null) {
+      var hosts = simulation.nodes().stream().map(SimulatedNode::systemName).toList();
+      var unknown =
+          new IllegalArgumentException(
+              "%s sends a message to the host '%s', which is not simulated: use one of %s"
+                  .formatted(node, host, hosts));
+      simulation.loop().fail(unknown.getMessage(), unknown);
+      throw unknown;
+    }
+    return there;
   }
 
   @Override

@@ -20,12 +20,10 @@ public final class SimulatedCluster {
 
   private final Simulation simulation;
   private final ActorLocations locations;
-  private final List<String> seeds;
 
-  SimulatedCluster(Simulation simulation, ActorLocations locations, List<String> seeds) {
+  SimulatedCluster(Simulation simulation, ActorLocations locations) {
     this.simulation = simulation;
     this.locations = locations;
-    this.seeds = seeds;
   }
 
   /** Returns whether all nodes are running, and each sees all of them as up and reachable. */
@@ -88,7 +86,8 @@ public final class SimulatedCluster {
   }
 
   List<SimulatedNode> seeds() {
-    return seeds.stream().map(simulation::named).filter(Objects::nonNull).toList();
+    NodeRegistry nodes = simulation.registry();
+    return nodes.seedHosts().stream().map(nodes::atHost).filter(Objects::nonNull).toList();
   }
 
   private List<SimulatedNode> nodes(List<String> names) {

@@ -21,6 +21,7 @@ import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apiguardian.api.API;
 
 /**
  * A simulated node: the {@link NodeContext} for its behaviors, and the faults that a test can
@@ -30,8 +31,8 @@ public final class SimulatedNode implements NodeContext {
 
   private final Simulation simulation;
   private final NodeId id;
-  private final String systemName;
-  private final Function<NodeContext, Behavior<?>> guardian;
+  private String systemName;
+  private Function<NodeContext, Behavior<?>> guardian;
   private Config config;
   private final Clocks clocks;
   private final SimulatedDisk disk;
@@ -41,6 +42,8 @@ public final class SimulatedNode implements NodeContext {
   private Incarnation incarnation;
   private int incarnations;
   private long nanosPerStep;
+  private boolean movesAtNextStart;
+  private boolean isRemoved;
 
   SimulatedNode(
       Simulation simulation,
@@ -157,9 +160,45 @@ public final class SimulatedNode implements NodeContext {
     config = ConfigFactory.parseString(hocon).withFallback(config).resolve();
   }
 
-  /** Starts the node on its existing disk. Does nothing if it is up. */
+  /** Runs this guardian from the node's next start on, as when new code is deployed. */
+  @API(status = API.Status.EXPERIMENTAL)
+  public void deploy(Function<NodeContext, Behavior<?>> newGuardian) {
+    guardian = newGuardian;
+  }
+
+  /**
+   * Gives the node a new address at its next start, as a rescheduled pod gets. It keeps its id and
+   * disk. Messages to the old address are lost.
+   *
+   * @throws IllegalStateException if the nodes form no Pekko Cluster
+   */
+  @API(status = API.Status.EXPERIMENTAL)
+  public void changeAddress() {
+    simulation.cluster();
+    movesAtNextStart = true;
+  }
+
+  /**
+   * Removes the node permanently, and kills it if it is up. It is no longer among {@link
+   * Simulation#nodes()}, and cannot be restarted. For a graceful exit, {@link #stop()} it first.
+   */
+  @API(status = API.Status.EXPERIMENTAL)
+  public void remove() {
+    if (!isRemoved) {
+      kill();
+      simulation.fault("remove", id.name());
+      isRemoved = true;
+      simulation.registry().changed();
+    }
+  }
+
+  boolean isRemoved() {
+    return isRemoved;
+  }
+
+  /** Starts the node on its existing disk. Does nothing if it is up or has been removed. */
   public void restart() {
-    if (!isUp()) {
+    if (!isUp() && !isRemoved) {
       simulation.fault("start", id.name());
       start();
     }
@@ -238,6 +277,11 @@ public final class SimulatedNode implements NodeContext {
     if (incarnation != null) {
       incarnation.notifyWatchers(); // a new incarnation tells the cluster that the old one is gone
     }
+    if (movesAtNextStart) {
+      movesAtNextStart = false;
+      systemName = simulation.registry().newHost(this);
+      simulation.registry().changed();
+    }
     incarnations++;
     discovery.forget();
     streamsByPurpose.clear();
@@ -246,7 +290,7 @@ public final class SimulatedNode implements NodeContext {
         new Incarnation(
             simulation.loop(), new NodeEnvironment(simulation, this), systemName, stream("pekko"));
     incarnation.nanosPerStep(nanosPerStep);
-    incarnation.start(guardian.apply(this), config);
+    incarnation.start(guardian.apply(this), simulation.registry().settingsOf(id, config));
   }
 
   private RandomGenerator stream(String purpose) {

@@ -1,6 +1,6 @@
 package dev.troupe.simulation;
 
-import com.typesafe.config.Config;
+import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.simulation.database.DatabaseSetup;
@@ -17,14 +17,12 @@ import dev.troupe.simulation.network.Network;
 import dev.troupe.simulation.pekko.Checks;
 import dev.troupe.simulation.pekko.Incarnation;
 import dev.troupe.simulation.pekko.SharedState;
-import dev.troupe.simulation.pekko.SystemConfig;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +30,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apiguardian.api.API;
 
 /**
  * One run of nodes, network, disks and clocks from one seed. Use it only on the thread that created
@@ -61,8 +62,7 @@ public final class Simulation implements AutoCloseable {
   private final Network network;
   private final SimulatedCluster cluster; // null without Pekko Cluster
   private final Watchdog watchdog;
-  private final Map<NodeId, SimulatedNode> nodes = new LinkedHashMap<>();
-  private final Map<String, SimulatedNode> bySystemName = new LinkedHashMap<>();
+  private final NodeRegistry nodes;
   private final Invariants invariants = new Invariants(this);
   private final HealthChecks health = new HealthChecks(this);
   private final List<FaultInjector> injectors = new ArrayList<>();
@@ -92,28 +92,12 @@ public final class Simulation implements AutoCloseable {
             loop, world, seeds, settings.links, settings.guardians.keySet(), this::incarnationOf);
     directory = new Directory(this);
     watchdog = new Watchdog(loop, settings.blockedAfter);
-    Config config =
-        SystemConfig.of(
-            settings.config,
-            settings.guardians.keySet().stream().map(SimulatedNode::systemName).toList());
-    cluster =
-        SystemConfig.isCluster(config)
-            ? new SimulatedCluster(this, sharedState.locations(), SystemConfig.seedHosts(config))
-            : null;
-    settings.guardians.forEach(
-        (id, guardian) -> {
-          SimulatedNode node = new SimulatedNode(this, id, guardian, config);
-          nodes.put(id, node);
-          if (bySystemName.put(node.systemName(), node) != null) {
-            throw new IllegalArgumentException(
-                "the id "
-                    + id
-                    + " differs from another node's id only in punctuation: rename one of them");
-          }
-        });
+    nodes = new NodeRegistry(this, settings);
+    database.useFor(nodes.common());
+    cluster = nodes.isCluster() ? new SimulatedCluster(this, sharedState.locations()) : null;
     guarded(
         () -> {
-          nodes.values().forEach(SimulatedNode::start);
+          nodes().forEach(SimulatedNode::start);
           return true;
         });
   }
@@ -123,9 +107,25 @@ public final class Simulation implements AutoCloseable {
     return new SimulationBuilder(seed);
   }
 
-  /** Returns the nodes in the order in which they were added. */
+  /** Returns the nodes in the order in which they were added, without those that were removed. */
   public List<SimulatedNode> nodes() {
-    return List.copyOf(nodes.values());
+    return nodes.present();
+  }
+
+  /**
+   * Adds a node with an empty disk, and starts it. {@link SimulatedNode#remove} is the opposite.
+   *
+   * @param hocon overrides the builder's settings for this node; may be empty
+   * @throws IllegalArgumentException if a node has or had this id
+   */
+  @API(status = API.Status.EXPERIMENTAL)
+  public SimulatedNode addNode(
+      String id, Function<NodeContext, Behavior<?>> guardian, String hocon) {
+    SimulatedNode node = nodes.add(new NodeId(id), guardian);
+    node.configure(hocon);
+    fault("add", id);
+    node.start();
+    return node;
   }
 
   /**
@@ -134,9 +134,9 @@ public final class Simulation implements AutoCloseable {
    * @throws IllegalArgumentException if there is none
    */
   public SimulatedNode node(String id) {
-    SimulatedNode node = nodes.get(new NodeId(id));
+    SimulatedNode node = nodes.withId(new NodeId(id));
     if (node == null) {
-      throw new IllegalArgumentException("no node '" + id + "'; there are " + nodes.keySet());
+      throw new IllegalArgumentException("no node '" + id + "'; there are " + nodes());
     }
     return node;
   }
@@ -389,7 +389,7 @@ public final class Simulation implements AutoCloseable {
   @Override
   public void close() {
     watchdog.close();
-    nodes.values().stream().filter(SimulatedNode::isUp).forEach(node -> node.incarnation().die());
+    nodes().stream().filter(SimulatedNode::isUp).forEach(node -> node.incarnation().die());
     loop.leave();
   }
 
@@ -405,7 +405,7 @@ public final class Simulation implements AutoCloseable {
 
   /** The nodes that are not clients. */
   List<SimulatedNode> servers() {
-    return nodes.values().stream().filter(node -> !isClient(node)).toList();
+    return nodes().stream().filter(node -> !isClient(node)).toList();
   }
 
   Set<String> activeEnvironmentFaults() {
@@ -436,12 +436,14 @@ public final class Simulation implements AutoCloseable {
     return sharedState;
   }
 
-  SimulatedNode named(String systemName) {
-    return bySystemName.get(systemName);
+  NodeRegistry registry() {
+    return nodes;
   }
 
   private Optional<Incarnation> incarnationOf(NodeId id) {
-    return Optional.of(nodes.get(id)).filter(SimulatedNode::isUp).map(SimulatedNode::incarnation);
+    return Optional.of(nodes.withId(id))
+        .filter(SimulatedNode::isUp)
+        .map(SimulatedNode::incarnation);
   }
 
   /** Records a fault in the trace and as reached, so that a test can require it. */

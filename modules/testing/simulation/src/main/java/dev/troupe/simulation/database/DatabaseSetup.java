@@ -1,5 +1,6 @@
 package dev.troupe.simulation.database;
 
+import com.typesafe.config.Config;
 import dev.troupe.simulation.kernel.Host;
 import dev.troupe.simulation.kernel.Loop;
 import java.util.Map;
@@ -51,6 +52,15 @@ public final class DatabaseSetup extends Setup {
           .findFirst();
     } catch (ClassNotFoundException | LinkageError absent) {
       return Optional.empty();
+    }
+  }
+
+  /** Notes whether nodes with this configuration store their events elsewhere. */
+  public void useFor(Config config) {
+    String journal = config.getString("pekko.persistence.journal.plugin");
+    if (config.hasPath(journal + ".class")
+        && !config.getString(journal + ".class").equals(DatabaseJournal.class.getName())) {
+      database.bypassedBy(journal);
     }
   }
 

@@ -46,6 +46,7 @@ public final class SimulatedDatabase {
   private Latency latency = Latency.fixed(Duration.ofNanos(500_000));
   private final Map<String, List<Object>> read = new HashMap<>(); // never iterated
   private boolean isDown;
+  private String otherJournal; // null if the nodes use this database
   private Serialization newest; // of a node that has written an event
 
   /**
@@ -86,8 +87,11 @@ public final class SimulatedDatabase {
   /**
    * Returns all events ever written for this id, in order, including deleted ones. Every
    * acknowledged event must be among them.
+   *
+   * @throws IllegalStateException if the nodes use another journal, such as the cluster journal
    */
   public List<Object> events(String persistenceId) {
+    requireUse();
     List<Object> known = read.computeIfAbsent(persistenceId, id -> new ArrayList<>());
     List<Row> written = events.written(persistenceId);
     for (Row row : written.subList(known.size(), written.size())) {
@@ -99,8 +103,11 @@ public final class SimulatedDatabase {
   /**
    * Returns the persistence ids that had two concurrent writers of events or states. The database
    * rejected the second write, as a unique index would.
+   *
+   * @throws IllegalStateException if the nodes use another journal, such as the cluster journal
    */
   public Set<String> idsWithTwoWriters() {
+    requireUse();
     if (events.conflicts().isEmpty()) {
       return states.conflicts();
     }
@@ -109,7 +116,20 @@ public final class SimulatedDatabase {
     return both;
   }
 
+  /** A check of an unused database could never fail. */
+  private void requireUse() {
+    if (otherJournal != null) {
+      throw new IllegalStateException(
+          "the nodes store their events in %s, so sim.database() is empty and cannot check them. Compare the entities' replies with what they acknowledged, or add config(\"pekko.persistence.journal.plugin = simulated-database.journal\")"
+              .formatted(otherJournal));
+    }
+  }
+
   // For plugins.
+
+  void bypassedBy(String journal) {
+    otherJournal = journal;
+  }
 
   Table events() {
     return events;
@@ -121,6 +141,7 @@ public final class SimulatedDatabase {
 
   void writtenBy(Serialization node) {
     newest = node;
+    otherJournal = null; // some actor has chosen this database as its plugin
   }
 
   TreeMap<Long, Saved> snapshots(String persistenceId) {

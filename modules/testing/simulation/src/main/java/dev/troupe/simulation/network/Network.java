@@ -51,7 +51,13 @@ public final class Network {
     this.seeds = seeds;
     this.usual = usual;
     this.incarnations = incarnations;
-    nodes.forEach(node -> links.put(node, new LinkedHashMap<>()));
+    nodes.forEach(this::add);
+  }
+
+  /** Connects a new node to all others. */
+  @API(status = API.Status.INTERNAL)
+  public void add(NodeId node) {
+    links.put(node, new LinkedHashMap<>());
   }
 
   /** Returns a link, for callers that send on it often. */

@@ -242,9 +242,12 @@ public final class ClusterRemoting extends RemoteTransport implements Remoting {
             new Packet(
                 what,
                 false,
-                () ->
-                    action.accept(
-                        (ClusterRemoting) ((Incarnation) incarnation.loop().host()).remoting())));
+                () -> {
+                  var there = (Incarnation) incarnation.loop().host();
+                  if (there.host().equals(host)) { // it may have a new address
+                    action.accept((ClusterRemoting) there.remoting());
+                  }
+                }));
   }
 
   @Override

@@ -287,8 +287,10 @@ public final class Incarnation extends Label implements Host {
     Runnable delivery =
         () -> {
           var there = (Incarnation) loop.host();
-          there.hybridClock().ifPresent(stamp);
-          there.receive(this, target, from, what, inTransit);
+          if (there.host().equals(target.systemName())) { // it may have a new address
+            there.hybridClock().ifPresent(stamp);
+            there.receive(this, target, from, what, inTransit);
+          }
         };
     route.accept(new Packet(what, message instanceof SystemMessage, delivery));
   }

@@ -83,12 +83,12 @@ public final class SystemConfig {
       newestUsers = users;
     }
     boolean needsSeeds = isCluster(newest) && !hasSeeds(newest) && !hasEmptySeedList(users);
-    return needsSeeds ? withSeeds(hosts) : newest;
+    return needsSeeds ? withSeeds(newest, hosts) : newest;
   }
 
   /** With an empty list of seed nodes, the application joins the cluster itself. */
   private static boolean hasEmptySeedList(Config users) {
-    return users.hasPath(SEEDS) && users.getStringList(SEEDS).isEmpty();
+    return users.hasPath(SEEDS) && newest.getStringList(SEEDS).isEmpty();
   }
 
   private static boolean hasSeeds(Config config) {
@@ -103,13 +103,14 @@ public final class SystemConfig {
         .toList();
   }
 
-  private static Config withSeeds(List<String> hosts) {
+  /** Returns the configuration with the first of these hosts as its seed nodes. */
+  public static Config withSeeds(Config config, List<String> hosts) {
     var seeds =
         hosts.stream()
             .limit(MOST_SEEDS)
             .map(host -> Address.apply("pekko", CLUSTER, host, SimulatedProvider.PORT).toString())
             .toList();
-    return newest.withValue(SEEDS, value(seeds));
+    return config.withValue(SEEDS, value(seeds));
   }
 
   /** Returns whether nodes with this configuration form a Pekko Cluster. */
@@ -121,7 +122,7 @@ public final class SystemConfig {
     if (classPath == null || !REUSE) {
       classPath = ConfigFactory.load(); // parses again, because each node's start clears its cache
     }
-    Config all = users.withFallback(FAILING).withFallback(classPath);
+    Config all = users.withFallback(FAILING).withFallback(classPath).resolve();
     Map<String, Object> overrides = new TreeMap<>();
     dispatchers("", all.root(), overrides);
     boolean isInCluster = isCluster(all);
