@@ -52,15 +52,17 @@ class EmbeddedJournalSwarmTest {
   private Workload workload;
   private Operator operator;
   private long damageAtLastStart;
+  private boolean isDiskSmall;
   private boolean hasStreams;
   private boolean hasExited;
 
   @SimulationTest(
       seeds = 20,
+      also = {9200090, 9200225},
       mustReach = {"DiskFullException", "ConsumerCutOffException", "imported", "offset-rejected"})
   void survivesEverything(long seed) throws IOException {
     var swarm = Swarm.of(seed);
-    boolean isDiskSmall = swarm.enabled("small-disk", 0.35);
+    isDiskSmall = swarm.enabled("small-disk", 0.35);
     workload = new Workload(swarm, isDiskSmall, name -> sim.reached(name));
     var world =
         Simulation.seeded(seed)
@@ -129,12 +131,17 @@ class EmbeddedJournalSwarmTest {
 
   private Behavior<?> start() {
     workload.nodeStarts();
+    expectLossIfDamaged();
+    hasStreams = false;
+    return Behaviors.ignore();
+  }
+
+  /** Opening the journal reveals the damage done since it was last opened. */
+  private void expectLossIfDamaged() {
     if (sim != null && damage() > damageAtLastStart) {
       damageAtLastStart = damage();
       workload.dataLost();
     }
-    hasStreams = false;
-    return Behaviors.ignore();
   }
 
   private void onNode(Consumer<ActorSystem<?>> work) {
@@ -145,6 +152,7 @@ class EmbeddedJournalSwarmTest {
         "work",
         system -> {
           if (!hasStreams) {
+            expectLossIfDamaged(); // The journal opens on first use.
             // Starting streams blocks, so it must happen before any callback needs them.
             SystemMaterializer.get(system).materializer();
             hasStreams = true;
@@ -207,8 +215,19 @@ class EmbeddedJournalSwarmTest {
       onNode(system -> workload.settle(system, damage() > 0));
       sim.runFor(Duration.ofSeconds(1));
       restartIfExited();
+      if (second == HEALTHY_WITHIN.toSeconds() / 2 && isFullOfCorruptData()) {
+        node.kill();
+        node.disk().replace(); // as the error advises
+        workload.dataLost();
+        node.restart();
+      }
     }
     sim.awaitHealth(Duration.ofMillis(100));
+  }
+
+  /** An entity that cannot recover deletes nothing, and corrupt segments are kept for repair. */
+  private boolean isFullOfCorruptData() {
+    return isDiskSmall && !workload.acceptsWrites() && sim.timesReached("CorruptLogException") > 0;
   }
 
   private boolean isHealthy() {
