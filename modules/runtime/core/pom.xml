@@ -37,6 +37,12 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <!-- For dev.troupe.core.cluster, which runs only in a Pekko cluster. -->
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-cluster-typed_${scala.binary}</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <!-- For whoever uses dev.troupe.core.clock.ClockStamps, and so has it. -->
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-remote_${scala.binary}</artifactId>

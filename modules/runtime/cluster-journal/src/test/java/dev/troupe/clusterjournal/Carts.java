@@ -3,11 +3,9 @@ package dev.troupe.clusterjournal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.core.Wire;
-import dev.troupe.core.node.NodeContext;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.SimulationBuilder;
-import dev.troupe.simulation.cluster.Probe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,10 +86,9 @@ final class Carts {
     return this;
   }
 
-  private Behavior<?> guardian(NodeContext node, int quorum) {
+  private Behavior<?> guardian() {
     return Behaviors.setup(
         context -> {
-          context.spawn(Probe.create(quorum, node.trace()), "probe");
           var sharding = ClusterSharding.get(context.getSystem());
           sharding.init(Entity.of(CART, entity -> new Cart(entity.getEntityId())));
           return Behaviors.receive(Object.class)
@@ -116,10 +113,11 @@ final class Carts {
   SimulationBuilder world(long seed, int nodes) {
     int quorum = nodes / 2 + 1;
     return Simulation.seeded(seed)
-        .nodes(nodes, node -> guardian(node, quorum))
+        .nodes(nodes, node -> guardian())
         .config(
             """
             pekko.actor.provider = cluster
+            troupe.cluster.watchdog = on
             pekko.cluster.downing-provider-class = org.apache.pekko.cluster.sbr.SplitBrainResolverProvider
             pekko.cluster.seed-nodes = [%3$s]
             pekko.cluster.min-nr-of-members = %1$d

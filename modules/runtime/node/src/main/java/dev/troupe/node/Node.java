@@ -3,13 +3,15 @@ package dev.troupe.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.core.cluster.Formation;
+import dev.troupe.core.cluster.Watchdog;
 import dev.troupe.core.live.LiveNode;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.settings.Keys;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.core.trace.Trace;
 import dev.troupe.journal.JournalFailureSetup;
 import dev.troupe.node.endpoints.EndpointSettings;
-import dev.troupe.node.formation.Formation;
 import dev.troupe.node.http.Api;
 import dev.troupe.node.http.RequestTimeout;
 import dev.troupe.node.metrics.Metrics;
@@ -41,6 +43,8 @@ public final class Node {
 
   /** The version of Troupe. */
   public static final String VERSION = "0.1.0";
+
+  private static final String SEEDS = "pekko.cluster.seed-nodes";
 
   /** Shorter than Pekko's 5 s timeout for that shutdown phase. */
   private static final Duration LAST_ANSWERS = Duration.ofSeconds(3);
@@ -95,7 +99,8 @@ public final class Node {
     var guardian = guardian(settings, trace, instrumentation, starters, listener, context);
     var system =
         createSystem(guardian, settings, messages, config, listener, metrics, instrumentation);
-    Formation.start(system, config);
+    Formation.start(system, new Keys(config).texts(SEEDS), context.join());
+    Watchdog.start(system, context.join());
     var member = new CountDownLatch(1);
     ShutdownHandoff.install(system, context.join(), config);
     Cluster.get(system)
@@ -151,8 +156,9 @@ public final class Node {
                 Map.of(
                     "pekko.cluster.roles",
                     roles,
-                    Formation.CONTACTS,
-                    Formation.seeds(config),
+                    SEEDS, // formation joins instead, because each of Pekko's attempts is expensive
+                    // for the members
+                    List.of(),
                     ShutdownHandoff.PHASE,
                     ShutdownHandoff.phase(config)))
             .withFallback(settings.data().plugins())

@@ -7,7 +7,6 @@
  *   <li>{@link dev.troupe.node.Node} is the running node. {@link dev.troupe.node.Guardian} is the
  *       parent actor of all protocols, in a cluster and in a simulation.
  *   <li>{@link dev.troupe.node.Roles} defines the protocols of each role.
- *   <li>{@code formation} bootstraps the Pekko cluster, initially and after failures.
  *   <li>{@code endpoints} has the endpoint handlers, {@code http} the server, and {@code metrics}
  *       the Prometheus metrics. {@code registers} is a key-value map on a replicated log.
  *   <li>Other jars add roles and endpoints as an {@link dev.troupe.node.Application}. Test tools

@@ -3,8 +3,9 @@ package dev.troupe.scenarios.stage;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.core.cluster.Formation;
+import dev.troupe.core.cluster.Watchdog;
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.node.formation.Formation;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -20,7 +21,7 @@ final class SimulatedMember {
   private static final String JOURNAL = "troupe.cluster-journal.nodes";
 
   private static final Config CLUSTER =
-      ConfigFactory.parseString("pekko.actor.provider = cluster, " + Formation.CONTACTS + " = []")
+      ConfigFactory.parseString("pekko.actor.provider = cluster, pekko.cluster.seed-nodes = []")
           .withFallback(ConfigFactory.parseResources("troupe-loopback.conf"))
           .withFallback(nodes("pekko.cluster").withoutPath(DETECTOR))
           .withFallback(nodes("pekko.persistence"));
@@ -66,12 +67,8 @@ final class SimulatedMember {
           // Hosts are named after their nodes.
           String self = cluster.selfAddress().toString();
           var contacts = all.stream().map(id -> self.replace(node.id().name(), id)).toList();
-          Formation.start(
-              system,
-              system
-                  .settings()
-                  .config()
-                  .withValue(Formation.CONTACTS, ConfigValueFactory.fromIterable(contacts)));
+          Formation.start(system, contacts, node);
+          Watchdog.start(system, node);
           cluster.registerOnMemberUp(() -> node.trace().emit("member-up"));
           return guardian;
         });

@@ -10,7 +10,6 @@ import dev.troupe.simulation.Nemesis;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.SimulationBuilder;
-import dev.troupe.simulation.cluster.Probe;
 import dev.troupe.simulation.junit.SimulationTest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,6 +72,7 @@ class ShopTest {
         .config(
             """
             pekko.actor.provider = cluster
+            troupe.cluster.watchdog = on
             pekko.cluster {
               downing-provider-class = org.apache.pekko.cluster.sbr.SplitBrainResolverProvider
               min-nr-of-members = 2
@@ -92,7 +92,6 @@ class ShopTest {
   private static Behavior<?> node(NodeContext node) {
     return Behaviors.setup(
         context -> {
-          context.spawn(Probe.create(2, node.trace()), "probe");
           Cart.start(context.getSystem());
           Popularity.start(context.getSystem());
           return Behaviors.empty();

@@ -30,6 +30,7 @@ public final class KnownKeys {
           "accounts",
           "anti-entropy",
           "clock",
+          "cluster",
           "cluster-journal",
           "cluster-journal-read-only",
           "cluster-read-journal",

@@ -3,6 +3,7 @@ package dev.troupe.harness.simulated;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigRenderOptions;
+import dev.troupe.core.cluster.Formation;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.core.trace.TraceEvent;
@@ -13,7 +14,6 @@ import dev.troupe.harness.world.Traffic;
 import dev.troupe.harness.world.UserCodeFault;
 import dev.troupe.harness.world.World;
 import dev.troupe.harness.world.WorldException;
-import dev.troupe.node.formation.Formation;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.SimulationBuilder;
@@ -88,7 +88,6 @@ public final class SimulatedWorld implements World {
   public void formCluster(Config settings) {
     isCluster = true;
     configure(settings);
-    builder.virtualise(Formation.class.getPackageName());
   }
 
   /**

@@ -83,7 +83,11 @@ public final class SystemConfig {
       newestUsers = users;
     }
     boolean needsSeeds = isCluster(newest) && !hasSeeds(newest) && !hasEmptySeedList(users);
-    return needsSeeds ? withSeeds(newest, hosts) : newest;
+    return needsSeeds && !formsItself(newest) ? withSeeds(newest, hosts) : newest;
+  }
+
+  private static boolean formsItself(Config config) {
+    return config.getBoolean("troupe.cluster.formation") && config.getStringList(SEEDS).isEmpty();
   }
 
   /** With an empty list of seed nodes, the application joins the cluster itself. */

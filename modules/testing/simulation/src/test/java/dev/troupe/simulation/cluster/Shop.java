@@ -32,6 +32,8 @@ public final class Shop {
   static final String RESOLVER =
       "pekko.cluster.downing-provider-class = org.apache.pekko.cluster.sbr.SplitBrainResolverProvider";
 
+  static final String WATCHDOG = "troupe.cluster.watchdog = on";
+
   /** A static quorum for five nodes. */
   static final String QUORUM =
       """
@@ -111,9 +113,6 @@ public final class Shop {
 
   boolean confirmsTooEarly;
 
-  /** Whether a node exits when it sees fewer members than a {@link #QUORUM}. */
-  boolean isProbed;
-
   /** Called when a node has exited on its own. */
   Consumer<SimulatedNode> onExit = node -> {};
 
@@ -125,9 +124,6 @@ public final class Shop {
               .init(
                   Entity.of(
                       CART, entity -> new Cart(entity.getEntityId(), name, confirmsTooEarly)));
-          if (isProbed) {
-            context.spawn(Probe.create(3, node.trace()), "probe");
-          }
           return Behaviors.receive(Object.class)
               .onMessage(
                   String.class,
@@ -204,8 +200,7 @@ public final class Shop {
    */
   public static String runWithFaults(long seed, Duration time) {
     var shop = new Shop();
-    shop.isProbed = true;
-    try (var sim = shop.nodes(seed, 5).config(QUORUM).config(SEEDS).start()) {
+    try (var sim = shop.nodes(seed, 5).config(QUORUM).config(SEEDS).config(WATCHDOG).start()) {
       shop.onExit = node -> sim.after(Duration.ofSeconds(5), node::restart);
       awaitWholeCluster(sim);
       sim.always("no acknowledged item is lost", () -> shop.nothingIsLost(sim));

@@ -1,9 +1,9 @@
-package dev.troupe.node.formation;
+package dev.troupe.core.cluster;
 
-import static dev.troupe.node.formation.FormationState.Step.END;
-import static dev.troupe.node.formation.FormationState.Step.FOUND;
-import static dev.troupe.node.formation.FormationState.Step.JOIN;
-import static dev.troupe.node.formation.FormationState.Step.NOTHING;
+import static dev.troupe.core.cluster.FormationState.Step.END;
+import static dev.troupe.core.cluster.FormationState.Step.FOUND;
+import static dev.troupe.core.cluster.FormationState.Step.JOIN;
+import static dev.troupe.core.cluster.FormationState.Step.NOTHING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;

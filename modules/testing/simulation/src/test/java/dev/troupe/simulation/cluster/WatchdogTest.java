@@ -10,18 +10,18 @@ import java.util.List;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.cluster.ddata.DistributedData;
 import org.apache.pekko.cluster.singleton.ClusterSingletonManager$Internal$HandOverToMe$;
 import org.junit.jupiter.api.Test;
 
-class ProbeTest {
+class WatchdogTest {
 
   private final Shop shop = new Shop();
   private final List<SimulatedNode> ended = new ArrayList<>();
 
   private Simulation start() {
-    shop.isProbed = true;
     shop.onExit = ended::add;
-    var sim = shop.nodes(1, 4).start();
+    var sim = shop.nodes(1, 4).config(Shop.WATCHDOG).start();
     Shop.awaitWholeCluster(sim);
     sim.runFor(Duration.ofSeconds(5));
     return sim;
@@ -37,12 +37,23 @@ class ProbeTest {
   @Test
   void oldestMemberWithoutACoordinatorExits() {
     try (var sim = start()) {
-      sim.node("n1").call("hand over", ProbeTest::askToHandOver);
+      sim.node("n1").call("hand over", WatchdogTest::askToHandOver);
       sim.runFor(Duration.ofSeconds(1));
       shop.serve(sim, 10);
       sim.eventually(Duration.ofMinutes(2), "carts are served", () -> shop.carts() > 0);
       sim.runFor(Duration.ofSeconds(10));
       assertThat(ended).containsExactly(sim.node("n1"));
+    }
+  }
+
+  /** Pekko stops it after mistaking the removal of the previous incarnation for its own. */
+  @Test
+  void memberExitsWhenItsDistributedDataStops() {
+    try (var sim = start()) {
+      sim.node("n2")
+          .call("stop", it -> Adapter.toClassic(it).stop(DistributedData.get(it).replicator()));
+      sim.runFor(Duration.ofSeconds(5));
+      assertThat(ended).containsExactly(sim.node("n2"));
     }
   }
 

@@ -1,6 +1,6 @@
 /**
- * Cluster bootstrap: makes the listed nodes form one Pekko cluster, initially and after any
- * failure.
+ * Keeps a Pekko cluster whole: the listed nodes form one cluster, initially and after any failure,
+ * and a member that cannot serve any more exits. The settings are under {@code troupe.cluster}.
  *
  * <p><b>The problem.</b> Pekko lets the first of {@code pekko.cluster.seed-nodes} form a cluster
  * even when it merely cannot reach the others. That creates two clusters, which never merge. And
@@ -11,16 +11,26 @@
  * clusters form anyway, for example because a node was paused while the others restarted, the nodes
  * of the smaller one exit with code 255 and join the larger one when they restart. So after any
  * crashes, pauses and partitions, a majority of the list that is running and connected soon forms
- * one cluster. A member whose Distributed Data replicator has stopped, which Pekko can cause after
- * a quick restart, could never serve again and exits too.
+ * one cluster.
+ *
+ * <p><b>The watchdog</b> makes a member exit in three states that Pekko never leaves:
+ *
+ * <ul>
+ *   <li>Fewer members are up than {@code pekko.cluster.min-nr-of-members}, because the others were
+ *       removed or never came up.
+ *   <li>Its Distributed Data replicator has stopped, after mistaking the removal of the node's
+ *       previous incarnation for its own.
+ *   <li>It is the oldest member and has no shard coordinator, which it has handed over to a member
+ *       of a previous cluster.
+ * </ul>
  *
  * <p><b>Not guaranteed.</b> That there is only one cluster at every moment. Safety does not depend
  * on it, because voters and replicas are never inferred from cluster membership.
  *
- * <p><b>Settings.</b> Pekko's own: {@code pekko.cluster.seed-nodes}, the same list on every node;
- * {@code seed-node-timeout}, how long a majority waits for the rest of the list before it votes;
- * {@code split-brain-resolver.stable-after}, how long two clusters are seen before the smaller
- * exits.
+ * <p><b>Settings.</b> The list is {@code troupe.voters}, or {@code pekko.cluster.seed-nodes} if
+ * that is set. Two of Pekko's own apply: {@code seed-node-timeout}, how long a majority waits for
+ * the rest of the list before it votes; {@code split-brain-resolver.stable-after}, how long two
+ * clusters are seen before the smaller exits.
  *
  * <p><b>Messages.</b> {@code Greeting}, four times per second to each listed node that is not a
  * reachable member of the sender's cluster. <b>Persisted.</b> Nothing.
@@ -28,4 +38,4 @@
  * <p><b>Sources.</b> Pekko Management's Cluster Bootstrap, in which several nodes also agree before
  * one forms the cluster.
  */
-package dev.troupe.node.formation;
+package dev.troupe.core.cluster;

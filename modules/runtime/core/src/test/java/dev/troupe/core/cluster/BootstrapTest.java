@@ -1,8 +1,8 @@
-package dev.troupe.node.formation;
+package dev.troupe.core.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.node.formation.FormationState.Step;
+import dev.troupe.core.cluster.FormationState.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package dev.troupe.node.formation;
+package dev.troupe.core.cluster;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,16 +26,6 @@ final class FormationState {
   private static final Duration HEARD = Duration.ofSeconds(5);
 
   private record Heard(Greeting greeting, Duration at) {}
-
-  /** Tracks how long a condition has held without interruption. */
-  private static final class Lasting {
-    private Duration since;
-
-    boolean lasts(boolean so, Duration time, Duration now) {
-      since = !so ? null : since == null ? now : since;
-      return so && now.minus(since).compareTo(time) >= 0;
-    }
-  }
 
   private final List<String> contacts;
   private final Duration timeout;
@@ -72,6 +62,10 @@ final class FormationState {
   /** Returns the reachable contacts that are not in a cluster either. */
   List<String> waiting() {
     return waiting;
+  }
+
+  boolean hasFounded() {
+    return founded;
   }
 
   /** Returns the members to join. */

@@ -1,6 +1,6 @@
-package dev.troupe.node.formation;
+package dev.troupe.core.cluster;
 
-import com.typesafe.config.Config;
+import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.settings.Keys;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -9,30 +9,26 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.AddressFromURIString;
-import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
-import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
-import org.apache.pekko.cluster.ddata.DistributedData;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Join;
 import org.apache.pekko.cluster.typed.JoinSeedNodes;
 import org.apache.pekko.event.Logging;
 import org.apache.pekko.event.LoggingAdapter;
+import org.apiguardian.api.API;
 
-/** The actor that exchanges greetings with the seed nodes, and acts on {@link FormationState}. */
+/** The actor that exchanges greetings with the contacts, and acts on {@link FormationState}. */
+@API(status = API.Status.INTERNAL)
 public final class Formation {
-
-  /** The setting that lists the seed nodes (contacts). */
-  public static final String CONTACTS = "pekko.cluster.seed-nodes";
 
   private static final String NAME = "formation";
   private static final Duration ROUND = Duration.ofMillis(250);
@@ -53,15 +49,19 @@ public final class Formation {
   private final LoggingAdapter log;
   private final List<String> contacts;
   private final FormationState state;
-  private final Duration begun = now();
+  private final NodeContext node;
+  private final Duration begun;
+  private int rounds;
   private boolean told;
 
-  private Formation(ActorContext<Message> context, Config config) {
-    var keys = new Keys(config);
+  private Formation(ActorContext<Message> context, List<String> contacts, NodeContext node) {
+    var keys = new Keys(context.getSystem().settings().config());
+    this.node = node;
+    this.begun = now();
     this.context = context;
     this.cluster = Cluster.get(context.getSystem());
     this.log = Logging.getLogger(Adapter.toClassic(context.getSystem()), Formation.class);
-    this.contacts = keys.texts(CONTACTS);
+    this.contacts = contacts;
     this.state =
         new FormationState(
             contacts,
@@ -70,57 +70,19 @@ public final class Formation {
   }
 
   /**
-   * Returns the seed nodes to hand to Pekko. The list is normally empty, because Pekko's first seed
-   * node would form a cluster alone if no other responds, and each join attempt is expensive for
-   * existing members. A node that is its own only contact forms its cluster immediately.
+   * @param contacts the addresses of the nodes that vote, in the same order on all nodes
    */
-  public static List<String> seeds(Config config) {
-    String self =
-        "pekko://troupe@%s:%d"
-            .formatted(
-                config.getString("pekko.remote.artery.canonical.hostname"),
-                config.getInt("pekko.remote.artery.canonical.port"));
-    List<String> all = new Keys(config).texts(CONTACTS);
-    return all.stream().allMatch(self::equals) ? all : List.of();
-  }
-
-  /**
-   * @param config the configuration with the full list of contacts
-   */
-  public static void start(ActorSystem<?> system, Config config) {
+  public static void start(ActorSystem<?> system, List<String> contacts, NodeContext node) {
+    Behavior<Message> behavior =
+        Behaviors.withTimers(
+            timers -> {
+              timers.startTimerWithFixedDelay(Round.NEXT, Duration.ZERO, ROUND);
+              return Behaviors.setup(
+                  context ->
+                      Behaviors.receiveMessage(new Formation(context, contacts, node)::receive));
+            });
     system.systemActorOf(
-        Behaviors.supervise(behavior(config)).onFailure(SupervisorStrategy.resume()),
-        NAME,
-        Props.empty());
-  }
-
-  private static Behavior<Message> behavior(Config config) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  timers.startTimerWithFixedDelay(Round.NEXT, Duration.ZERO, ROUND);
-                  var formation = new Formation(context, config);
-                  // The replicator can also stop when only this node's previous incarnation is
-                  // removed. The node could then never discover actors or locate shards again.
-                  var data = DistributedData.get(Adapter.toClassic(context.getSystem()));
-                  context.watch(Adapter.toTyped(data.replicator()));
-                  return Behaviors.receive(Message.class)
-                      .onMessage(Message.class, formation::receive)
-                      .onSignal(
-                          Terminated.class,
-                          any -> formation.end("Distributed Data has stopped on this node"))
-                      .build();
-                }));
-  }
-
-  private Behavior<Message> end(String reason) {
-    var shutdown = CoordinatedShutdown.get(context.getSystem());
-    if (shutdown.getShutdownReason().isEmpty()) {
-      log.warning("{}: this node exits, and rejoins when it is restarted", reason);
-    }
-    shutdown.run(CoordinatedShutdown.clusterDowningReason());
-    return Behaviors.stopped();
+        Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume()), NAME, Props.empty());
   }
 
   private Behavior<Message> receive(Message message) {
@@ -132,10 +94,12 @@ public final class Formation {
           greet(greeting.address(), greeting(false));
         }
       }
-      case Round next ->
-          contacts.stream()
-              .filter(contact -> !contact.equals(self.address()) && !reachable().contains(contact))
-              .forEach(contact -> greet(contact, self));
+      case Round next -> {
+        preventSelfJoin(self);
+        others(self).stream()
+            .filter(contact -> !reachable().contains(contact))
+            .forEach(contact -> greet(contact, self));
+      }
     }
     return switch (state.step(self, reachable(), now())) {
       case NOTHING -> {
@@ -151,8 +115,28 @@ public final class Formation {
         join(state.joined());
         yield Behaviors.same();
       }
-      case END -> end("More of %s are in another cluster".formatted(contacts));
+      case END ->
+          Exit.because(
+              context.getSystem(), "More of %s are in another cluster".formatted(contacts));
     };
+  }
+
+  /**
+   * Pekko's first seed node forms a cluster alone if no other responds. A list without this node
+   * replaces that process. It is sent twice, because the first can precede Pekko's own start.
+   */
+  private void preventSelfJoin(Greeting self) {
+    List<String> seeds = context.getSystem().settings().config().getStringList(Contacts.SEEDS);
+    if (rounds < 2 && seeds.indexOf(self.address()) == 0 && self.members().isEmpty()) {
+      rounds++;
+      if (!state.hasFounded()) {
+        join(others(self));
+      }
+    }
+  }
+
+  private List<String> others(Greeting self) {
+    return contacts.stream().filter(it -> !it.equals(self.address())).toList();
   }
 
   /** After a long wait, also tries Pekko's own join, since some contacts may not send greetings. */
@@ -161,7 +145,7 @@ public final class Formation {
     if (!told && isAlone && now().minus(begun).compareTo(USUAL) > 0) {
       told = true;
       log.info("Waiting for more than half of {}; reachable so far: {}", contacts, state.waiting());
-      join(contacts.stream().filter(it -> !it.equals(self.address())).toList());
+      join(others(self));
     }
   }
 
@@ -205,7 +189,7 @@ public final class Formation {
         .tell(greeting, ActorRef.noSender());
   }
 
-  private static Duration now() {
-    return Duration.ofNanos(System.nanoTime());
+  private Duration now() {
+    return Duration.ofNanos(node.monotonic().nanos());
   }
 }

@@ -1,4 +1,4 @@
-package dev.troupe.node.formation;
+package dev.troupe.core.cluster;
 
 import dev.troupe.core.Wire;
 import java.util.SortedSet;

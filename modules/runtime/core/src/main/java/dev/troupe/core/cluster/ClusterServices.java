@@ -1,0 +1,42 @@
+package dev.troupe.core.cluster;
+
+import dev.troupe.core.extension.Troupe;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.ExtensionId;
+import org.apiguardian.api.API;
+
+/**
+ * Starts what {@code troupe.cluster} switches on, with the actor system. It loads no class of Pekko
+ * Cluster otherwise, because that dependency is optional.
+ */
+@API(status = API.Status.INTERNAL)
+public final class ClusterServices extends ExtensionId<Extension> {
+
+  private static final ClusterServices INSTANCE = new ClusterServices();
+
+  private ClusterServices() {}
+
+  /** Called by Pekko. */
+  public static ClusterServices getInstance() {
+    return INSTANCE;
+  }
+
+  @Override
+  public Extension createExtension(ActorSystem<?> system) {
+    if (isOn(system, "troupe.cluster.formation")) {
+      var node = Troupe.get(system).node();
+      var contacts = Contacts.of(system.settings().config(), system.address(), node.id().name());
+      Formation.start(system, contacts, node);
+    }
+    if (isOn(system, "troupe.cluster.watchdog")) {
+      Watchdog.start(system, Troupe.get(system).node());
+    }
+    return new Extension() {};
+  }
+
+  private static boolean isOn(ActorSystem<?> system, String key) {
+    var config = system.settings().config();
+    return system.address().hasGlobalScope() && config.getBoolean(key);
+  }
+}

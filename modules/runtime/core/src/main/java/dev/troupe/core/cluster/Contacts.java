@@ -1,0 +1,59 @@
+package dev.troupe.core.cluster;
+
+import com.typesafe.config.Config;
+import dev.troupe.core.settings.Keys;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.apache.pekko.actor.Address;
+
+/** Derives the addresses of the nodes that form the cluster from the names of the voters. */
+final class Contacts {
+
+  static final String SEEDS = "pekko.cluster.seed-nodes";
+
+  private static final String VOTERS = "troupe.voters";
+  private static final String JOURNAL = "troupe.cluster-journal.nodes";
+
+  private Contacts() {}
+
+  /**
+   * Returns Pekko's seed nodes if there are any, and otherwise the addresses of the voters.
+   *
+   * @param self this node's address, whose port and system name all voters share
+   * @param name this node's name
+   * @throws dev.troupe.core.settings.SettingsException if the addresses cannot be derived
+   */
+  static List<String> of(Config config, Address self, String name) {
+    var keys = new Keys(config);
+    if (!keys.texts(SEEDS).isEmpty()) {
+      return keys.texts(SEEDS);
+    }
+    String key = keys.texts(VOTERS).isEmpty() && config.hasPath(JOURNAL) ? JOURNAL : VOTERS;
+    List<String> voters = keys.texts(key);
+    if (voters.isEmpty()) {
+      throw keys.refuse(
+          VOTERS,
+          "list the hostnames of the nodes that form the cluster, or set troupe.cluster.formation = off");
+    }
+    if (voters.equals(List.of(name))) {
+      return List.of(self.toString());
+    }
+    String host = self.getHost().orElseThrow();
+    var parts = Pattern.compile("(|.*?[.-])" + Pattern.quote(name) + "(|\\..*)").matcher(host);
+    boolean isInHost = parts.matches();
+    if (!isInHost && voters.contains(name)) {
+      throw keys.refuse(
+          key,
+          "the addresses of the voters cannot be derived, because this node's name '%s' is not part of its hostname '%s'. Name the nodes after their hosts, or list their addresses in %s"
+              .formatted(name, host, SEEDS));
+    }
+    String prefix = isInHost ? parts.group(1) : "";
+    String suffix = isInHost ? parts.group(2) : "";
+    return voters.stream()
+        .map(it -> it.startsWith(prefix) ? it : prefix + it)
+        .map(it -> it.endsWith(suffix) ? it : it + suffix)
+        .map(it -> new Address(self.protocol(), self.system(), it, self.getPort().orElseThrow()))
+        .map(Address::toString)
+        .toList();
+  }
+}

@@ -1,0 +1,146 @@
+package dev.troupe.core.cluster;
+
+import com.typesafe.config.Config;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.settings.Keys;
+import java.time.Duration;
+import java.util.List;
+import org.apache.pekko.actor.ActorIdentity;
+import org.apache.pekko.actor.Identify;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.Cluster;
+import org.apache.pekko.cluster.Member;
+import org.apache.pekko.cluster.MemberStatus;
+import org.apache.pekko.cluster.ddata.DistributedData;
+import org.apiguardian.api.API;
+import scala.jdk.javaapi.CollectionConverters;
+import scala.jdk.javaapi.DurationConverters;
+
+/**
+ * Shuts down a member that would never serve again although no node is unreachable, so that no
+ * downing provider acts. The package documentation lists these states.
+ */
+@API(status = API.Status.INTERNAL)
+public final class Watchdog {
+
+  private static final int CHECKS_PER_TIMEOUT = 5;
+  private static final String COORDINATORS = "/system/sharding/*Coordinator";
+  private static final String SHARDING_ROLE = "pekko.cluster.sharding.role";
+
+  private sealed interface Message {}
+
+  private enum Check implements Message {
+    NOW
+  }
+
+  private record Identified(ActorIdentity identity) implements Message {}
+
+  private final ActorContext<Message> context;
+  private final NodeContext node;
+  private final Cluster cluster;
+  private final Duration timeout;
+  private final String role;
+  private final org.apache.pekko.actor.ActorRef identities;
+  private final Lasting tooFew = new Lasting();
+  private final Lasting uncoordinated = new Lasting();
+
+  /** The singleton managers of shard coordinators, less those whose coordinator has replied. */
+  private int missingCoordinators;
+
+  private Watchdog(ActorContext<Message> context, NodeContext node, Duration timeout) {
+    Config config = context.getSystem().settings().config();
+    this.context = context;
+    this.node = node;
+    this.cluster = Cluster.get(context.getSystem());
+    // A new oldest member waits for this margin before it starts its singletons.
+    this.timeout =
+        timeout.plus(DurationConverters.toJava(cluster.downingProvider().downRemovalMargin()));
+    this.role = config.hasPath(SHARDING_ROLE) ? config.getString(SHARDING_ROLE) : "";
+    this.identities =
+        Adapter.toClassic(context.messageAdapter(ActorIdentity.class, Identified::new));
+  }
+
+  /** Starts the watchdog of this node. */
+  public static void start(ActorSystem<?> system, NodeContext node) {
+    Duration timeout =
+        new Keys(system.settings().config())
+            .duration("troupe.cluster.watchdog-timeout", Duration.ofSeconds(1));
+    Behavior<Message> behavior =
+        Behaviors.withTimers(
+            timers -> {
+              timers.startTimerWithFixedDelay(Check.NOW, timeout.dividedBy(CHECKS_PER_TIMEOUT));
+              return Behaviors.setup(context -> new Watchdog(context, node, timeout).behavior());
+            });
+    system.systemActorOf(
+        Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume()),
+        "troupe-watchdog",
+        Props.empty());
+  }
+
+  private Behavior<Message> behavior() {
+    context.watch(Adapter.toTyped(DistributedData.get(context.getSystem()).replicator()));
+    return Behaviors.receive(Message.class)
+        .onAnyMessage(this::receive)
+        .onSignal(Terminated.class, any -> exit("no-data", "Distributed Data has stopped"))
+        .build();
+  }
+
+  private Behavior<Message> receive(Message message) {
+    return switch (message) {
+      case Check now -> check();
+      case Identified(var identity) -> {
+        if (identity.getActorRef().isPresent()) {
+          missingCoordinators += (Integer) identity.correlationId();
+        }
+        yield Behaviors.same();
+      }
+    };
+  }
+
+  private Behavior<Message> check() {
+    var now = Duration.ofNanos(node.monotonic().nanos());
+    List<Member> members = CollectionConverters.asJava(cluster.state().members().toList());
+    long up = members.stream().filter(it -> it.status() == MemberStatus.up()).count();
+    int quorum = cluster.settings().MinNrOfMembers();
+    if (tooFew.lasts(!members.isEmpty() && up < quorum, timeout, now)) {
+      return exit(
+          "no-quorum",
+          "Only %d members have been up for %d s, but pekko.cluster.min-nr-of-members is %d"
+              .formatted(up, timeout.toSeconds(), quorum));
+    }
+    boolean isOldest = isOldest(members);
+    if (uncoordinated.lasts(isOldest && missingCoordinators > 0, timeout, now)) {
+      return exit(
+          "no-coordinator",
+          "The oldest member has had no shard coordinator for %d s".formatted(timeout.toSeconds()));
+    }
+    missingCoordinators = 0;
+    if (isOldest) {
+      var classic = Adapter.toClassic(context);
+      classic.actorSelection(COORDINATORS).tell(new Identify(1), identities);
+      classic.actorSelection(COORDINATORS + "/singleton").tell(new Identify(-1), identities);
+    }
+    return Behaviors.same();
+  }
+
+  private boolean isOldest(List<Member> members) {
+    Member self = cluster.selfMember();
+    return self.status() == MemberStatus.up()
+        && members.stream()
+            .filter(it -> it.dataCenter().equals(self.dataCenter()))
+            .filter(it -> role.isEmpty() || it.hasRole(role))
+            .noneMatch(it -> it.isOlderThan(self));
+  }
+
+  private Behavior<Message> exit(String event, String reason) {
+    node.trace().emit(event);
+    return Exit.because(context.getSystem(), reason);
+  }
+}
