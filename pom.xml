@@ -33,6 +33,7 @@
     <module>modules/runtime/cluster-journal</module>
     <module>modules/patterns/transactions</module>
     <module>modules/patterns/replication</module>
+    <module>modules/runtime/starter</module>
     <module>modules/runtime/node</module>
     <module>modules/demos/demo-apps</module>
     <module>modules/testing/harness</module>
@@ -319,6 +320,11 @@
       <dependency>
         <groupId>dev.troupe</groupId>
         <artifactId>troupe-replication</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>troupe-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -39,6 +39,7 @@ public final class KnownKeys {
           "cluster-state-store",
           "coordination",
           "cqrs",
+          "data-directory",
           "durable-state-store",
           "gossip",
           "heartbeat",
