@@ -16,6 +16,12 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
+  <inceptionYear>2026</inceptionYear>
+  <developers>
+    <developer>
+      <name>The Troupe maintainers</name>
+    </developer>
+  </developers>
 
   <modules>
     <module>modules/bom</module>
@@ -45,6 +51,13 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- The time of all entries of the jars, which makes them reproducible. Set it to the date of each release. -->
+    <project.build.outputTimestamp>2026-12-26T00:00:00Z</project.build.outputTimestamp>
+    <!-- When the jars of sources and Javadoc are built. A release needs them earlier, to sign them. -->
+    <documentation.phase>install</documentation.phase>
+    <!-- Only the libraries have Javadoc, and only they are published. -->
+    <maven.javadoc.skip>false</maven.javadoc.skip>
+    <maven.deploy.skip>${maven.javadoc.skip}</maven.deploy.skip>
     <maven.compiler.release>21</maven.compiler.release>
     <scala.binary>2.13</scala.binary>
     <pekko.version>1.7.0</pekko.version>
@@ -499,7 +512,7 @@
         <executions>
           <execution>
             <id>sources</id>
-            <phase>install</phase>
+            <phase>${documentation.phase}</phase>
             <goals>
               <goal>jar-no-fork</goal>
             </goals>
@@ -513,7 +526,8 @@
         <configuration>
           <doclint>all,-missing</doclint>
           <quiet>true</quiet>
-          <!-- What links would need is fetched from the network, for each module anew. -->
+          <notimestamp>true</notimestamp>
+          <!-- What links would need is fetched from the network, again for each module. -->
           <detectJavaApiLink>false</detectJavaApiLink>
           <detectLinks>false</detectLinks>
           <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
@@ -521,7 +535,7 @@
         <executions>
           <execution>
             <id>documentation</id>
-            <phase>install</phase>
+            <phase>${documentation.phase}</phase>
             <goals>
               <goal>jar</goal>
             </goals>
@@ -591,6 +605,55 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Builds signed jars with sources and Javadoc; see modules/README.md. -->
+      <id>release</id>
+      <properties>
+        <documentation.phase>package</documentation.phase>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <version>3.6.3</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireReleaseVersion/>
+                    <requireProperty>
+                      <property>project.scm.url</property>
+                      <message>Maven Central needs url and scm: add them to pom.xml and modules/bom/pom.xml</message>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-deploy-plugin</artifactId>
+            <version>3.1.4</version>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- For scripts/benchmark, and for the benchmarks' own tests. -->
       <id>benchmarks</id>
