@@ -1,5 +1,6 @@
 package dev.troupe.clusterjournal;
 
+import dev.troupe.clusterjournal.admin.Surveyor;
 import dev.troupe.clusterjournal.client.ActorClaim;
 import dev.troupe.clusterjournal.client.Claims;
 import dev.troupe.clusterjournal.client.GroupClients;
@@ -28,6 +29,7 @@ import dev.troupe.clusterjournal.protocol.Split.ReadStanding;
 import dev.troupe.clusterjournal.protocol.Split.Share;
 import dev.troupe.clusterjournal.protocol.Split.Standing;
 import dev.troupe.clusterjournal.replica.LocalCompaction;
+import dev.troupe.clusterjournal.replica.LocalNode;
 import dev.troupe.clusterjournal.replica.NodeAgent;
 import dev.troupe.clusterjournal.replica.Placement;
 import dev.troupe.clusterjournal.replica.Registrar;
@@ -91,6 +93,8 @@ public final class JournalGroups implements Extension {
   private final Claims claims;
   private final GroupCount count;
   private final Placement placement;
+  private final LocalNode local;
+  private final Surveyor surveyor;
 
   private JournalGroups(ActorSystem<?> system) {
     this.system = system;
@@ -103,11 +107,15 @@ public final class JournalGroups implements Extension {
       this.random = null;
       this.count = null;
       this.placement = null;
+      this.local = null;
+      this.surveyor = null;
       return;
     }
     String id = settings.node().isEmpty() ? system.address().getHost().orElse("") : settings.node();
     this.node = LiveNode.of(new NodeId(id), system, Trace.none());
     this.placement = new Placement(settings);
+    this.local = new LocalNode(system, node, settings);
+    this.surveyor = new Surveyor(system, node, settings, placement);
     this.clients = new GroupClients(system, node, settings, placement);
     this.random = node.random("writers");
     this.claims = new Claims(system, this::claim);
@@ -138,11 +146,11 @@ public final class JournalGroups implements Extension {
     var compaction = new LocalCompaction(system, clients);
     var agent =
         system.systemActorOf(
-            Behaviors.supervise(NodeAgent.create(node.id(), hosted, placement, compaction))
+            Behaviors.supervise(NodeAgent.create(node.id(), hosted, placement, compaction, local))
                 .onFailure(SupervisorStrategy.resume()),
             "cluster-journal-agent",
             Props.empty());
-    var shared = new JournalNode.Shared(node, settings, placement, agent, compaction);
+    var shared = new JournalNode.Shared(node, settings, placement, agent, compaction, local);
     for (int group : hosted) {
       settings.log(system.settings().config(), group); // rejects bad settings at the node's start
       var splitter = new Splitter(clients, group, settings.groups(), maxBytes() / 4 * 3);
@@ -181,6 +189,14 @@ public final class JournalGroups implements Extension {
   /** Returns the claims of this node's actors. */
   Claims claims() {
     return claims;
+  }
+
+  LocalNode local() {
+    return local;
+  }
+
+  Surveyor surveyor() {
+    return surveyor;
   }
 
   Placement placement() {

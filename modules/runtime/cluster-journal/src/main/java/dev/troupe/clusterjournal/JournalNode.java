@@ -5,6 +5,7 @@ import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.protocol.Journal.Pass;
 import dev.troupe.clusterjournal.replica.LayoutFile;
 import dev.troupe.clusterjournal.replica.LocalCompaction;
+import dev.troupe.clusterjournal.replica.LocalNode;
 import dev.troupe.clusterjournal.replica.Maintenance;
 import dev.troupe.clusterjournal.replica.NodeAgent;
 import dev.troupe.clusterjournal.replica.Placement;
@@ -73,7 +74,8 @@ final class JournalNode {
       ClusterJournalSettings settings,
       Placement placement,
       ActorRef<NodeAgent.Message> agent,
-      LocalCompaction compaction) {}
+      LocalCompaction compaction,
+      LocalNode local) {}
 
   private record Foreign(String error) implements Message {}
 
@@ -210,6 +212,7 @@ final class JournalNode {
   }
 
   private Behavior<Message> run(StorageLock lock) throws IOException {
+    shared.local().opened(splitter.group(), storage);
     stored = LayoutFile.read(storage, splitter.group());
     // Until the member reports who else is one, any listed node may be.
     var recorded = stored.voters(splitter.group()).orElse(List.of());
@@ -309,6 +312,7 @@ final class JournalNode {
   private void observed(Status status) {
     usePeers(status.leader().stream(), status.members().all());
     registrar.observed(status);
+    status.leader().ifPresent(any -> shared.local().hasLeader(splitter.group()));
     Layout known = stored.with(machine.layout());
     if (status.stored() > 0 || status.commit() > 0) {
       known = known.with(splitter.group(), Registrar.voters(status));
@@ -402,6 +406,7 @@ final class JournalNode {
             what + ", so this node no longer holds a replica of that group. Restart the node",
             cause);
     context.getLog().error("The cluster journal has failed on this node", failure);
+    JournalGroups.in(context.getSystem()).local().failed(failure);
     JournalFailureSetup.of(Adapter.toClassic(context.getSystem())).accept(failure);
     return Behaviors.stopped();
   }

@@ -54,6 +54,8 @@ public final class NodeAgent {
    */
   public record Progress(boolean isDone, Optional<String> failure) implements Wire {}
 
+  public record Inspect(ActorRef<NodeInfo> replyTo) implements Message, Wire {}
+
   private record Discovered(Set<ActorRef<Message>> agents) implements Message {}
 
   private record Tick() implements Message {}
@@ -62,6 +64,7 @@ public final class NodeAgent {
   private final NodeId self;
   private final Placement placement;
   private final LocalCompaction compaction;
+  private final LocalNode local;
   private final List<Integer> hosted;
   private final Set<Integer> starting;
   private final SortedMap<String, ActorRef<Message>> reported = new TreeMap<>();
@@ -77,7 +80,11 @@ public final class NodeAgent {
    * @param hosted the groups of which this node runs a member
    */
   public static Behavior<Message> create(
-      NodeId self, List<Integer> hosted, Placement placement, LocalCompaction compaction) {
+      NodeId self,
+      List<Integer> hosted,
+      Placement placement,
+      LocalCompaction compaction,
+      LocalNode local) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
@@ -88,7 +95,7 @@ public final class NodeAgent {
                           Receptionist.Listing.class,
                           it -> new Discovered(it.getAllServiceInstances(KEY)));
                   context.getSystem().receptionist().tell(Receptionist.subscribe(KEY, listings));
-                  var agent = new NodeAgent(context, self, hosted, placement, compaction);
+                  var agent = new NodeAgent(context, self, hosted, placement, compaction, local);
                   return Behaviors.receiveMessage(agent::receive);
                 }));
   }
@@ -98,22 +105,26 @@ public final class NodeAgent {
       NodeId self,
       List<Integer> hosted,
       Placement placement,
-      LocalCompaction compaction) {
+      LocalCompaction compaction,
+      LocalNode local) {
     this.context = context;
     this.self = self;
     this.hosted = hosted;
     this.starting = new TreeSet<>(hosted);
     this.placement = placement;
     this.compaction = compaction;
+    this.local = local;
   }
 
   private Behavior<Message> receive(Message message) {
     switch (message) {
       case Local(int group, var layout) -> {
+        Layout before = own;
         own = own.with(layout);
         all = all.with(own);
-        if (starting.remove(group)) {
-          discovered.keySet().forEach(agent -> report(agent, true));
+        boolean isFirst = starting.remove(group);
+        if (isFirst || !own.equals(before)) {
+          discovered.keySet().forEach(agent -> report(agent, isFirst));
         }
       }
       case Report it -> {
@@ -125,6 +136,7 @@ public final class NodeAgent {
       }
       case Discovered(var agents) -> discovered(new TreeSet<>(agents));
       case Compact it -> it.replyTo().tell(compaction.poll(it.request(), it.groups()));
+      case Inspect(var replyTo) -> local.inspect(replyTo);
       case Tick tick -> tick();
     }
     boolean isComplete =

@@ -37,6 +37,15 @@ public final class Placement {
     view = next;
   }
 
+  public Layout layout() {
+    return view.layout();
+  }
+
+  /** Returns the names of the nodes that have reported. They may have stopped since. */
+  public List<String> nodes() {
+    return List.copyOf(view.agents().keySet());
+  }
+
   public List<NodeId> voters(int group) {
     return view.layout().voters(group).orElse(List.of()).stream().map(NodeId::new).toList();
   }

@@ -1,0 +1,78 @@
+package dev.troupe.clusterjournal;
+
+import java.util.List;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/**
+ * The state of the cluster journal, as far as one node can reach the others.
+ *
+ * @param journalId the journal's identity; 0 if it has none yet
+ * @param toleratedFailures how many more nodes can fail, in the worst case, before some writes do;
+ *     -1 if a group has no leader
+ * @param groups the groups that have been bootstrapped
+ * @param nodes the members of all groups, and the other nodes that have replied
+ * @param resizing the resizing or replacement that is in progress
+ * @param lastBackup the newest scheduled backup on a reachable node
+ * @param problems what is degraded, each with its remedy; empty if the journal is healthy
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public record JournalStatus(
+    long journalId,
+    int toleratedFailures,
+    List<Group> groups,
+    List<Node> nodes,
+    Optional<String> resizing,
+    Optional<ScheduledBackup> lastBackup,
+    List<String> problems) {
+
+  /**
+   * A Raft group. Without a leader, its values come from the most up-to-date log that is reachable.
+   *
+   * @param commit the commit index
+   * @param toleratedFailures how many more of its voters can fail; -1 if it has no leader
+   */
+  public record Group(
+      String name,
+      Optional<String> leader,
+      long term,
+      long commit,
+      int toleratedFailures,
+      List<Replica> voters,
+      List<Replica> learners) {}
+
+  /**
+   * A member of a group.
+   *
+   * @param lag the number of log entries that it lacks; -1 if that is not known
+   * @param bytes the size of its table files; 0 if its node is unreachable
+   */
+  public record Replica(String node, State state, long lag, long bytes) {}
+
+  /** The state of a replica. Only a voter that is {@link #UP} adds to the tolerated failures. */
+  public enum State {
+    UP,
+
+    /** It is copying the group's files from another replica. */
+    CATCHING_UP,
+
+    /** A voter whose disk is empty or was replaced. A leader re-admits it once it has caught up. */
+    NO_VOTE,
+
+    UNREACHABLE
+  }
+
+  /**
+   * A node. Both sizes are 0 if it is unreachable, or runs no member of any group.
+   *
+   * @param usedBytes the size of its table files and Raft logs
+   * @param freeBytes the free space on their disk
+   */
+  public record Node(String name, boolean reachable, long usedBytes, long freeBytes) {}
+
+  /**
+   * @param file the path on that node
+   * @param startedAt an ISO 8601 instant
+   */
+  public record ScheduledBackup(String node, String file, String startedAt, long bytes) {}
+}

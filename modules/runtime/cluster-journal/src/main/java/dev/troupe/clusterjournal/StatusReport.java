@@ -1,0 +1,161 @@
+package dev.troupe.clusterjournal;
+
+import dev.troupe.clusterjournal.JournalStatus.Group;
+import dev.troupe.clusterjournal.JournalStatus.Node;
+import dev.troupe.clusterjournal.JournalStatus.Replica;
+import dev.troupe.clusterjournal.JournalStatus.State;
+import dev.troupe.clusterjournal.admin.GroupSurvey;
+import dev.troupe.clusterjournal.admin.Survey;
+import dev.troupe.clusterjournal.replica.NodeInfo;
+import dev.troupe.clusterjournal.replica.Placement;
+import dev.troupe.consensus.replicatedlog.Members;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Follower;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
+import dev.troupe.core.node.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/** Turns a survey into a {@link JournalStatus}. */
+final class StatusReport {
+
+  private final Survey survey;
+  private final List<String> problems = new ArrayList<>();
+
+  private StatusReport(Survey survey) {
+    this.survey = survey;
+  }
+
+  static JournalStatus of(Survey survey, Placement placement) {
+    return new StatusReport(survey).status(placement);
+  }
+
+  private JournalStatus status(Placement placement) {
+    var groups = survey.existingGroups().stream().map(this::group).toList();
+    for (GroupSurvey group : survey.groups()) {
+      if (!group.exists()) {
+        problems.add(
+            placement.bootstrapObstacle(group.number()).orElse(group.name() + " is starting"));
+      }
+    }
+    var names = survey.members();
+    names.addAll(survey.nodes().keySet());
+    var nodes = names.stream().map(name -> node(name, groups)).toList();
+    return new JournalStatus(
+        survey.layout().journal(),
+        groups.stream().mapToInt(Group::toleratedFailures).min().orElse(-1),
+        groups,
+        nodes,
+        Optional.empty(),
+        Optional.empty(),
+        List.copyOf(problems));
+  }
+
+  private Group group(GroupSurvey group) {
+    var voting = new TreeSet<NodeId>();
+    group.members().map(Members::voters).ifPresent(voting::addAll);
+    group.members().map(Members::outgoing).ifPresent(voting::addAll);
+    var voters = voting.stream().map(node -> replica(group, node)).toList();
+    var learning = group.members().map(Members::learners).orElse(List.of());
+    var up = voters.stream().filter(it -> it.state() == State.UP).map(Replica::node).toList();
+    int spare = up.size() - (voters.size() / 2 + 1);
+    if (group.leader().isEmpty()) {
+      problems.add(
+          spare >= 0
+              ? group.name()
+                  + " is electing a leader. If this lasts, check the network between "
+                  + up
+              : "%s has no quorum, so its requests fail: of its voters %s, only %s can vote. Start the others on their disks. If those are lost, force a new cluster"
+                  .formatted(group.name(), voting, up));
+    }
+    return new Group(
+        group.name(),
+        group.leader().map(it -> it.node().name()),
+        group.newest().map(Status::term).orElse(0L),
+        group.newest().map(Status::commit).orElse(0L),
+        group
+            .leader()
+            .flatMap(Status::health)
+            .map(health -> Math.max(0, Math.min(health.margin(), spare)))
+            .orElse(-1),
+        voters,
+        learning.stream().map(node -> replica(group, node)).toList());
+  }
+
+  private Replica replica(GroupSurvey group, NodeId node) {
+    long bytes =
+        Optional.ofNullable(survey.nodes().get(node.name()))
+            .flatMap(info -> info.replica(group.number()))
+            .map(NodeInfo.Replica::bytes)
+            .orElse(0L);
+    Optional<Follower> follower =
+        group.leader().stream()
+            .flatMap(leader -> leader.followers().stream())
+            .filter(it -> it.node().equals(node))
+            .findFirst();
+    if (follower.isPresent()) {
+      State state = state(group.leader().orElseThrow(), follower.get());
+      return new Replica(node.name(), state, follower.get().lag(), bytes);
+    }
+    Status own = group.replies().get(node);
+    if (own == null) {
+      return new Replica(node.name(), State.UNREACHABLE, -1, bytes);
+    }
+    boolean lacksVote = group.members().orElseThrow().isVoter(node) && !group.hasVote(node);
+    long lag = group.newest().map(it -> Math.max(0, it.last() - own.last())).orElse(-1L);
+    return new Replica(node.name(), lacksVote ? State.NO_VOTE : State.UP, lag, bytes);
+  }
+
+  private static State state(Status leader, Follower follower) {
+    if (follower.roundTrip().isEmpty()) {
+      return State.UNREACHABLE;
+    }
+    if (leader.missing().stream().anyMatch(it -> it.node().equals(follower.node()))) {
+      return State.NO_VOTE;
+    }
+    return follower.by().equals("snapshot") ? State.CATCHING_UP : State.UP;
+  }
+
+  private Node node(String name, List<Group> groups) {
+    for (State state : State.values()) {
+      var affected =
+          groups.stream()
+              .filter(
+                  group ->
+                      group.voters().stream()
+                          .anyMatch(it -> it.node().equals(name) && it.state() == state))
+              .map(Group::name)
+              .toList();
+      if (!affected.isEmpty()) {
+        problem(name, state, affected).ifPresent(problems::add);
+      }
+    }
+    NodeInfo info = survey.nodes().get(name);
+    if (info == null) {
+      return new Node(name, false, 0, 0);
+    }
+    info.failure().ifPresent(failure -> problems.add(name + " has failed: " + failure));
+    var members = survey.members();
+    if (members.contains(name) && !info.listed().containsAll(members)) {
+      problems.add(
+          "%s has troupe.cluster-journal.nodes = %s, but the journal is on %s, so that node could not rejoin with an empty disk. Update its settings and restart it"
+              .formatted(name, info.listed(), members));
+    }
+    return new Node(name, true, info.usedBytes(), info.freeBytes());
+  }
+
+  private static Optional<String> problem(String node, State state, List<String> groups) {
+    Optional<String> text =
+        switch (state) {
+          case UP -> Optional.empty();
+          case CATCHING_UP -> Optional.of("%s is copying the files of %s. Stop no other node yet");
+          case NO_VOTE ->
+              Optional.of(
+                  "%s has no vote in %s, because its disk is empty or its version too old. A leader re-admits an empty disk once it has caught up");
+          case UNREACHABLE ->
+              Optional.of("%s is unreachable, and a voter of %s. Start it, or replace it");
+        };
+    return text.map(it -> it.formatted(node, groups));
+  }
+}

@@ -1,0 +1,67 @@
+package dev.troupe.clusterjournal.admin;
+
+import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
+import dev.troupe.consensus.replicatedlog.Members;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Role;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
+import dev.troupe.core.node.NodeId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.apiguardian.api.API;
+
+/**
+ * What the reachable members of one group have reported.
+ *
+ * @param recorded the voters that the journal's layout has for it; empty if it does not know the
+ *     group
+ */
+@API(status = API.Status.INTERNAL)
+public record GroupSurvey(
+    int number, SortedMap<NodeId, Status> replies, Optional<List<String>> recorded) {
+
+  /** Raft's order of logs: the last is the most up to date. */
+  static final Comparator<Status> BY_LOG =
+      Comparator.comparingLong(Status::lastTerm).thenComparingLong(Status::last);
+
+  public String name() {
+    return ClusterJournalSettings.group(number);
+  }
+
+  /** Returns whether the group has been bootstrapped. */
+  public boolean exists() {
+    return recorded.isPresent() || newest().isPresent();
+  }
+
+  public Optional<Status> leader() {
+    return replies.values().stream()
+        .filter(it -> it.role() == Role.LEADER)
+        .max(Comparator.comparingLong(Status::term));
+  }
+
+  /** Returns the leader, or else the member with the most up-to-date log. */
+  public Optional<Status> newest() {
+    return leader().or(() -> replies.values().stream().filter(it -> it.last() > 0).max(BY_LOG));
+  }
+
+  /** Returns the members, as far as anyone knows them. */
+  public Optional<Members> members() {
+    return newest()
+        .map(Status::members)
+        .or(
+            () ->
+                recorded
+                    .filter(names -> !names.isEmpty())
+                    .map(names -> Members.of(names.stream().map(NodeId::new).toList())));
+  }
+
+  /** Returns whether this node has replied, and has a log that its vote counts for. */
+  public boolean hasVote(NodeId node) {
+    Status own = replies.get(node);
+    return own != null
+        && own.last() > 0
+        && own.members().isVoter(node)
+        && own.missing().stream().noneMatch(it -> it.node().equals(node));
+  }
+}

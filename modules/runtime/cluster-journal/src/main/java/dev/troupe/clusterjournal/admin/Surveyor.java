@@ -1,0 +1,165 @@
+package dev.troupe.clusterjournal.admin;
+
+import dev.troupe.clusterjournal.protocol.Admin.Layout;
+import dev.troupe.clusterjournal.protocol.Admin.Membership;
+import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
+import dev.troupe.clusterjournal.replica.NodeAgent;
+import dev.troupe.clusterjournal.replica.NodeInfo;
+import dev.troupe.clusterjournal.replica.Placement;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.core.node.Peers;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apiguardian.api.API;
+
+/** Takes {@link Survey}s. It sends nothing between them. Thread-safe. */
+@API(status = API.Status.INTERNAL)
+public final class Surveyor {
+
+  /** A node that has not replied within this time counts as unreachable. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+  /** The first request to a member only starts its discovery. */
+  private static final Duration RESEND_INTERVAL = Duration.ofMillis(250);
+
+  private enum Timer {
+    RESEND,
+    TIMEOUT
+  }
+
+  private final ActorSystem<?> system;
+  private final NodeContext node;
+  private final ClusterJournalSettings settings;
+  private final Placement placement;
+  private final AtomicLong taken = new AtomicLong();
+
+  public Surveyor(
+      ActorSystem<?> system,
+      NodeContext node,
+      ClusterJournalSettings settings,
+      Placement placement) {
+    this.system = system;
+    this.node = node;
+    this.settings = settings;
+    this.placement = placement;
+  }
+
+  /** Returns the members of a group, by node. */
+  public Peers<ReplicatedLog.Command> members(int group) {
+    return node.discovery().peers(ReplicatedLog.key(ClusterJournalSettings.group(group)));
+  }
+
+  /** Asks every node that this one has heard of. Completes within a second. */
+  public CompletionStage<Survey> survey() {
+    var round = new Round();
+    system.systemActorOf(
+        Behaviors.supervise(round.behavior()).onFailure(SupervisorStrategy.resume()),
+        "cluster-journal-survey-" + taken.incrementAndGet(),
+        Props.empty());
+    return round.result;
+  }
+
+  private final class Round {
+    private final CompletableFuture<Survey> result = new CompletableFuture<>();
+    private final Layout layout = placement.layout();
+    private final SortedSet<NodeId> asked = new TreeSet<>(settings.nodes());
+    private final SortedMap<String, NodeInfo> nodes = new TreeMap<>();
+    private final List<GroupSurvey> groups;
+
+    Round() {
+      int recorded = layout.groups().stream().mapToInt(Membership::group).max().orElse(0) + 1;
+      this.groups =
+          IntStream.range(0, Math.max(settings.groups(), recorded))
+              .mapToObj(group -> new GroupSurvey(group, new TreeMap<>(), layout.voters(group)))
+              .toList();
+      asked.add(node.id());
+      placement.nodes().forEach(name -> asked.add(new NodeId(name)));
+      groups.forEach(group -> asked.addAll(placement.voters(group.number())));
+    }
+
+    Behavior<Object> behavior() {
+      return Behaviors.setup(
+          context ->
+              Behaviors.withTimers(
+                  timers -> {
+                    timers.startTimerWithFixedDelay(Timer.RESEND, RESEND_INTERVAL);
+                    timers.startSingleTimer(Timer.TIMEOUT, TIMEOUT);
+                    ask(context.getSelf());
+                    return Behaviors.receive(Object.class)
+                        .onMessageEquals(Timer.RESEND, () -> ask(context.getSelf()))
+                        .onMessageEquals(Timer.TIMEOUT, Behaviors::stopped)
+                        .onMessage(NodeInfo.class, this::received)
+                        .onMessage(Status.class, this::received)
+                        .onSignal(PostStop.class, stop -> complete())
+                        .build();
+                  }));
+    }
+
+    private Behavior<Object> ask(ActorRef<Object> self) {
+      for (NodeId other : asked) {
+        if (!nodes.containsKey(other.name())) {
+          placement
+              .agent(other.name())
+              .ifPresent(it -> it.tell(new NodeAgent.Inspect(self.narrow())));
+        }
+        for (GroupSurvey group : groups) {
+          if (isAwaited(other, group)) {
+            members(group.number()).tell(other, new GetStatus(group.number(), self.narrow()));
+          }
+        }
+      }
+      return Behaviors.same();
+    }
+
+    private boolean isAwaited(NodeId other, GroupSurvey group) {
+      NodeInfo info = nodes.get(other.name());
+      return !group.replies().containsKey(other)
+          && (info == null || info.replica(group.number()).isPresent());
+    }
+
+    private Behavior<Object> received(NodeInfo info) {
+      nodes.put(info.node(), info);
+      return stopIfComplete();
+    }
+
+    private Behavior<Object> received(Status status) {
+      groups.get((int) status.id()).replies().put(status.node(), status);
+      status.leader().ifPresent(asked::add);
+      return stopIfComplete();
+    }
+
+    private Behavior<Object> stopIfComplete() {
+      for (NodeId other : asked) {
+        if (!nodes.containsKey(other.name())
+            || groups.stream().anyMatch(group -> isAwaited(other, group))) {
+          return Behaviors.same();
+        }
+      }
+      return Behaviors.stopped();
+    }
+
+    private Behavior<Object> complete() {
+      result.complete(new Survey(layout, nodes, groups));
+      return Behaviors.same();
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package dev.troupe.clusterjournal.replica;
+
+import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.journal.JournalStorageSetup;
+import dev.troupe.log.storage.FileStorage;
+import dev.troupe.log.storage.Storage;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apiguardian.api.API;
+
+/** Collects the state of this node's replicas for its {@link NodeInfo}. Thread-safe. */
+@API(status = API.Status.INTERNAL)
+public final class LocalNode {
+
+  private final ActorSystem<?> system;
+  private final NodeContext node;
+  private final ClusterJournalSettings settings;
+  private final Map<Integer, Storage> folders = new ConcurrentSkipListMap<>();
+  private final Map<Integer, Long> lastContacts = new ConcurrentSkipListMap<>();
+  private final AtomicReference<String> failure = new AtomicReference<>();
+
+  public LocalNode(ActorSystem<?> system, NodeContext node, ClusterJournalSettings settings) {
+    this.system = system;
+    this.node = node;
+    this.settings = settings;
+  }
+
+  public void opened(int group, Storage folder) {
+    folders.put(group, folder);
+  }
+
+  /** Notes that this node's member of the group has a leader. */
+  public void hasLeader(int group) {
+    lastContacts.put(group, node.wall().now().toEpochMilli());
+  }
+
+  /** Notes that a member has stopped until the node restarts. The first failure is kept. */
+  public void failed(Throwable cause) {
+    String detail = cause.getCause() == null ? "" : ". Cause: " + cause.getCause();
+    failure.compareAndSet(null, cause.getMessage() + detail);
+  }
+
+  public Optional<String> failure() {
+    return Optional.ofNullable(failure.get());
+  }
+
+  /** Replies from another thread, because measuring the folders blocks. */
+  void inspect(ActorRef<NodeInfo> replyTo) {
+    system.dispatchers().lookup(DispatcherSelector.blocking()).execute(() -> replyTo.tell(info()));
+  }
+
+  private NodeInfo info() {
+    var replicas = new ArrayList<NodeInfo.Replica>();
+    long used = 0;
+    long free = Long.MAX_VALUE;
+    Optional<String> problem = failure();
+    try {
+      for (var it : folders.entrySet()) {
+        long bytes = bytes(it.getValue());
+        replicas.add(
+            new NodeInfo.Replica(it.getKey(), bytes, lastContacts.getOrDefault(it.getKey(), 0L)));
+        used += bytes;
+        free = Math.min(free, it.getValue().usableBytes());
+      }
+      if (!replicas.isEmpty()) {
+        Storage logs = raftLogs();
+        used += bytes(logs);
+        free = Math.min(free, logs.usableBytes());
+      }
+    } catch (IOException e) {
+      problem = problem.or(() -> Optional.of("its folders cannot be read: " + e));
+    }
+    var listed = settings.nodes().stream().map(NodeId::name).toList();
+    return new NodeInfo(
+        node.id().name(), replicas, used, replicas.isEmpty() ? 0 : free, listed, problem);
+  }
+
+  private Storage raftLogs() throws IOException {
+    var setup = Adapter.toClassic(system).settings().setup().get(JournalStorageSetup.class);
+    return setup.isPresent()
+        ? setup.get().journal()
+        : FileStorage.open(Path.of(system.settings().config().getString("troupe.journal.folder")));
+  }
+
+  private static long bytes(Storage folder) throws IOException {
+    long bytes = 0;
+    for (String file : folder.list()) {
+      try {
+        bytes += folder.size(file);
+      } catch (NoSuchFileException deleted) {
+        // A compaction has removed it since the listing.
+      }
+    }
+    return bytes;
+  }
+}
