@@ -82,6 +82,7 @@
     <picocli.version>4.7.7</picocli.version>
     <j2html.version>1.6.0</j2html.version>
     <java-diff-utils.version>4.16</java-diff-utils.version>
+    <swagger-parser.version>2.1.49</swagger-parser.version>
     <jmh.version>1.37</jmh.version>
     <!-- scripts/test sets these for its tiers. -->
     <tests.excluded>cluster</tests.excluded>
@@ -225,6 +226,26 @@
         <groupId>io.github.java-diff-utils</groupId>
         <artifactId>java-diff-utils</artifactId>
         <version>${java-diff-utils.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.swagger.parser.v3</groupId>
+        <artifactId>swagger-parser-v3</artifactId>
+        <version>${swagger-parser.version}</version>
+        <!-- Tests run with the versions that Pekko brings. -->
+        <exclusions>
+          <exclusion>
+            <groupId>com.fasterxml.jackson.core</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.fasterxml.jackson.datatype</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.slf4j</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.openjdk.jmh</groupId>

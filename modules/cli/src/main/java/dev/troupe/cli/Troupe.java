@@ -76,7 +76,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "%nEnvironment:",
       "  TROUPE_MEMORY  the memory limit of this command, such as 800m or 4g; default "
           + "half of the machine's. A sweep divides it among its processes; cluster nodes "
-          + "have their own small heaps"
+          + "have their own small heaps",
+      "  TROUPE_JAVA_OPTIONS  further JVM options, separated by spaces; they override Troupe's"
     })
 public final class Troupe extends CommandGroup {
 

@@ -1,6 +1,7 @@
 package dev.troupe.cli.lock;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.cli.remote.Credentials;
 import dev.troupe.cli.remote.NodeOption;
 import dev.troupe.cli.support.CommandGroup;
 import dev.troupe.cli.support.DurationConverter;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
@@ -33,6 +35,8 @@ public final class LockCommand extends CommandGroup {
       description =
           "a node's address, such as http://127.0.0.1:8080. Repeat the option or separate addresses with commas to fail over. Default: the variable TROUPE_NODE")
   List<URI> nodes;
+
+  @Mixin Credentials credentials;
 
   @Command(
       name = "acquire",
@@ -83,7 +87,7 @@ public final class LockCommand extends CommandGroup {
     List<URI> addresses =
         nodes == null || nodes.isEmpty() ? Collections.singletonList(null) : nodes;
     return new NodeFailover(
-        addresses.stream().map(node -> NodeOption.client(spec, "--node", node)).toList());
+        addresses.stream().map(node -> credentials.client(spec, "--node", node)).toList());
   }
 
   private static String shown(JsonNode view) {

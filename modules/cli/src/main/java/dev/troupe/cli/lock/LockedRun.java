@@ -1,6 +1,7 @@
 package dev.troupe.cli.lock;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.troupe.cli.remote.Credentials;
 import dev.troupe.cli.remote.NodeClient.Reply;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -133,6 +134,7 @@ public final class LockedRun {
   private int execute(List<String> command, String token) throws InterruptedException {
     var builder = new ProcessBuilder(command).inheritIO();
     restoreCallersEnvironment(builder.environment());
+    Credentials.SECRET_VARIABLES.forEach(builder.environment()::remove);
     builder.environment().put("TROUPE_TOKEN", token);
     Optional<ProcessTree> started;
     try {
@@ -202,7 +204,7 @@ public final class LockedRun {
 
   private int failed(Reply reply) {
     if (stopped.getCount() > 0) {
-      err.println("troupe: %d: %s".formatted(reply.status(), reply.body().path("error").asText()));
+      err.println("troupe: " + reply.error());
     }
     return 1;
   }

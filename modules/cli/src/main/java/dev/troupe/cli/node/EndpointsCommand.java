@@ -1,8 +1,10 @@
 package dev.troupe.cli.node;
 
+import dev.troupe.node.api.Json;
 import dev.troupe.node.http.Api;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code troupe endpoints}: lists the HTTP API. */
@@ -11,10 +13,19 @@ public final class EndpointsCommand implements Runnable {
 
   @Spec CommandSpec spec;
 
+  @Option(
+      names = "--openapi",
+      description = "prints the OpenAPI document, which a node serves at /openapi.json")
+  boolean openApi;
+
   @Override
   public void run() {
     var out = spec.commandLine().getOut();
-    Api.listed().forEach(out::println);
+    if (openApi) {
+      out.println(Json.tree(Api.openApi()).toPrettyString());
+    } else {
+      Api.listed().forEach(out::println);
+    }
     out.flush();
   }
 }

@@ -2,6 +2,7 @@ package dev.troupe.cli.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.troupe.cli.remote.Credentials;
 import dev.troupe.cli.remote.NodeClient;
 import dev.troupe.cli.remote.NodeOption;
 import dev.troupe.cli.support.CommandGroup;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -20,6 +22,8 @@ import picocli.CommandLine.Parameters;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {NodeOption.DONE, NodeOption.REFUSED, NodeOption.BAD})
 public final class GroupCommand extends CommandGroup {
+
+  @Mixin Credentials credentials;
 
   private record Left(URI at, NodeClient client, JsonNode status) {
 
@@ -65,7 +69,7 @@ public final class GroupCommand extends CommandGroup {
           boolean yes) {
     var members = new ArrayList<Left>();
     for (URI at : left) {
-      NodeClient client = NodeOption.client(spec, "--survivors", at);
+      NodeClient client = credentials.client(spec, "--survivors", at);
       var reply = client.get("/groups/" + group);
       if (!reply.isOk()) {
         return NodeOption.told(spec, reply, JsonNode::toString);

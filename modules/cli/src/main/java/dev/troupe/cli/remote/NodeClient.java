@@ -15,37 +15,54 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.Optional;
+import javax.net.ssl.SSLException;
 
 /** An HTTP client for one node. */
 public final class NodeClient {
 
   /** Longer than a node's own timeouts. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** A node's response. */
   public record Reply(int status, JsonNode body) {
     public boolean isOk() {
       return status / 100 == 2;
     }
+
+    /** Returns the status and the node's error message. */
+    public String error() {
+      return "%d: %s%s"
+          .formatted(
+              status,
+              body.path("error").asText(),
+              status == 401 ? ". Pass a token with --token-file, or in TROUPE_API_TOKEN" : "");
+    }
   }
 
   private final URI node;
   private final HttpClient client;
+  private final Optional<String> token;
   private final Duration timeout;
 
   NodeClient(URI node) {
-    this(node, Tooling.httpClient(TIMEOUT), TIMEOUT);
+    this(node, Tooling.httpClient(TIMEOUT), Optional.empty());
   }
 
-  private NodeClient(URI node, HttpClient client, Duration timeout) {
+  NodeClient(URI node, HttpClient client, Optional<String> token) {
+    this(node, client, token, TIMEOUT);
+  }
+
+  private NodeClient(URI node, HttpClient client, Optional<String> token, Duration timeout) {
     this.node = node;
     this.client = client;
+    this.token = token;
     this.timeout = timeout;
   }
 
   /** Returns a client of the same node with another request timeout. */
   public NodeClient within(Duration other) {
-    return new NodeClient(node, client, other);
+    return new NodeClient(node, client, token, other);
   }
 
   public Reply get(String path) {
@@ -72,6 +89,7 @@ public final class NodeClient {
   }
 
   private Reply send(HttpRequest.Builder request) {
+    token.ifPresent(it -> request.header("Authorization", "Bearer " + it));
     try {
       HttpResponse<String> response =
           client.send(request.timeout(timeout).build(), BodyHandlers.ofString());
@@ -82,8 +100,14 @@ public final class NodeClient {
       Thread.currentThread().interrupt();
       throw unusable(
           "had not responded when the command was interrupted", new InterruptedIOException());
+    } catch (SSLException e) {
+      throw unusable(
+          "failed the TLS handshake (%s): pass its certificate authority with --ca-file, use a host name that its certificate lists, or use http if it has no key store"
+              .formatted(e.getMessage()),
+          e);
     } catch (IOException e) {
-      throw unusable("gave no answer (%s): is it running?".formatted(e), e);
+      throw unusable(
+          "gave no answer (%s): is it running? If it has a key store, use https".formatted(e), e);
     }
   }
 

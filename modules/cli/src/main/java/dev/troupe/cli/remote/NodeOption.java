@@ -5,6 +5,7 @@ import dev.troupe.cli.remote.NodeClient.Reply;
 import java.net.URI;
 import java.util.function.Function;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -33,26 +34,13 @@ public final class NodeOption {
           "the URL of any node, such as http://127.0.0.1:8080; default the variable TROUPE_NODE")
   URI node;
 
+  @Mixin Credentials credentials;
+
   /**
    * @throws ParameterException if no node was given
    */
   public NodeClient client() {
-    return client(spec, "--node", node);
-  }
-
-  /**
-   * Returns a client for the URL that was given to this option.
-   *
-   * @throws ParameterException if the URL is missing or has no host
-   */
-  public static NodeClient client(CommandSpec spec, String option, URI node) {
-    if (node == null || node.getHost() == null) {
-      throw new ParameterException(
-          spec.commandLine(),
-          "%s: %s; pass a node's URL, such as http://127.0.0.1:8080, in this option or in TROUPE_NODE (the command 'up' prints the URLs)"
-              .formatted(option, node == null ? "no URL was given" : "'" + node + "' has no host"));
-    }
-    return new NodeClient(node);
+    return credentials.client(spec, "--node", node);
   }
 
   /**
@@ -71,9 +59,7 @@ public final class NodeOption {
       spec.commandLine().getOut().flush();
       return ExitCode.OK;
     }
-    spec.commandLine()
-        .getErr()
-        .println("troupe: %d: %s".formatted(reply.status(), reply.body().path("error").asText()));
+    spec.commandLine().getErr().println("troupe: " + reply.error());
     return ExitCode.SOFTWARE;
   }
 }

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.BootstrapSetup;
@@ -33,9 +32,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Cluster;
-import org.apache.pekko.http.javadsl.Http;
-import org.apache.pekko.http.javadsl.ServerBinding;
-import org.apache.pekko.http.javadsl.server.Route;
 import org.apache.pekko.remote.RemoteTransportException;
 
 /** A running node: one actor system, the protocols of its roles, and the HTTP API. */
@@ -46,16 +42,13 @@ public final class Node {
 
   private static final String SEEDS = "pekko.cluster.seed-nodes";
 
-  /** Shorter than Pekko's 5 s timeout for that shutdown phase. */
-  private static final Duration LAST_ANSWERS = Duration.ofSeconds(3);
-
   /** If joining takes longer, the API starts anyway and can report what the node is waiting for. */
   private static final Duration JOINING_FIRST = Duration.ofSeconds(3);
 
   private final ActorSystem<Void> system;
-  private final ServerBinding http;
+  private final ApiServer http;
 
-  private Node(ActorSystem<Void> system, ServerBinding http) {
+  private Node(ActorSystem<Void> system, ApiServer http) {
     this.system = system;
     this.http = http;
   }
@@ -111,8 +104,8 @@ public final class Node {
             });
     try {
       member.await(JOINING_FIRST.toMillis(), TimeUnit.MILLISECONDS);
-      var routes = Api.routes(system, context.join(), endpoints, metrics);
-      return new Node(system, bind(system, settings, routes));
+      var routes = Api.routes(system, context.join(), endpoints, metrics, settings.tokens());
+      return new Node(system, ApiServer.bind(system, settings, routes));
     } catch (SettingsException e) {
       system.terminate();
       throw e;
@@ -179,21 +172,6 @@ public final class Node {
     }
   }
 
-  /** The API stops before the node leaves its cluster, and requests in flight are completed. */
-  private static ServerBinding bind(ActorSystem<?> system, NodeSettings settings, Route routes) {
-    try {
-      return Http.get(system)
-          .newServerAt(settings.httpHost(), settings.httpPort())
-          .withSettings(Api.settings(system))
-          .bind(routes)
-          .toCompletableFuture()
-          .join()
-          .addToCoordinatedShutdown(LAST_ANSWERS, system);
-    } catch (CompletionException e) {
-      throw Addresses.http(settings, e);
-    }
-  }
-
   private static Trace open(NodeSettings settings, String key, Optional<Path> file) {
     if (file.isEmpty()) {
       return Trace.none();
@@ -214,14 +192,11 @@ public final class Node {
 
   /** Returns the address of the API. */
   public InetSocketAddress http() {
-    return http.localAddress();
+    return http.address();
   }
 
   /** Returns the URL of the API. */
   public String url() {
-    var address = http();
-    String host = address.getHostString();
-    return "http://%s:%d"
-        .formatted(host.contains(":") ? "[" + host + "]" : host, address.getPort());
+    return http.url();
   }
 }

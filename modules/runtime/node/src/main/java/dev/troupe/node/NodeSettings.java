@@ -1,11 +1,14 @@
 package dev.troupe.node;
 
 import com.typesafe.config.Config;
+import dev.troupe.core.access.AccessRole;
+import dev.troupe.core.access.Tokens;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.settings.Keys;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 
 /**
  * The settings under {@code troupe.node}; see {@code reference.conf}.
@@ -17,6 +20,8 @@ import java.util.Optional;
  * @param messages the file that records remote messages, if any
  * @param httpHost the API's hostname or address
  * @param httpPort the API's port; 0 picks a free one
+ * @param tokens the tokens that the API accepts
+ * @param tls present if the API is served with TLS
  */
 record NodeSettings(
     NodeId id,
@@ -25,7 +30,9 @@ record NodeSettings(
     Optional<Path> trace,
     Optional<Path> messages,
     String httpHost,
-    int httpPort) {
+    int httpPort,
+    Tokens tokens,
+    Optional<SSLContext> tls) {
 
   /**
    * @throws dev.troupe.core.settings.SettingsException if a value is invalid; it names the key
@@ -39,7 +46,10 @@ record NodeSettings(
         file(config, "troupe.node.trace"),
         file(config, "troupe.node.messages"),
         keys.text("troupe.node.http.host"),
-        keys.integer("troupe.node.http.port", 0, 65_535));
+        keys.integer("troupe.node.http.port", 0, 65_535),
+        Tokens.from(
+            config, "troupe.node.http", AccessRole.READ, AccessRole.WRITE, AccessRole.ADMIN),
+        TlsStores.http(config));
   }
 
   private static Optional<Path> file(Config config, String key) {

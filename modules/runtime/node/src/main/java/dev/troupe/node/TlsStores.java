@@ -9,14 +9,18 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 
 /**
- * Checks the TLS key store and trust store before startup. Artery opens them only for its first
- * connection, so a node without them would start, reach no peer, and form a cluster alone.
+ * Opens the TLS stores before startup. Artery opens its own only for its first connection, so a
+ * node without them would start, reach no peer, and form a cluster alone.
  */
 final class TlsStores {
 
   private static final String ENGINE = "pekko.remote.artery.ssl.config-ssl-engine.";
+  private static final String HTTP_KEY_STORE = "troupe.node.http.key-store";
 
   private TlsStores() {}
 
@@ -30,32 +34,63 @@ final class TlsStores {
       return;
     }
     var keys = new Keys(config);
-    var own = open(keys, "key-store");
-    open(keys, "trust-store");
-    String keyPassword = keys.text(ENGINE + "key-password");
+    withKey(keys, ENGINE + "key-store", ENGINE + "key-password");
+    open(keys, ENGINE + "trust-store");
+  }
+
+  /**
+   * Returns the TLS context of the HTTP API, if it has a key store.
+   *
+   * @throws SettingsException if the store is unusable
+   */
+  static Optional<SSLContext> http(Config config) {
+    if (config.getString(HTTP_KEY_STORE).isEmpty()) {
+      return Optional.empty();
+    }
+    var keys = new Keys(config);
+    String password = HTTP_KEY_STORE + "-password";
+    var store = withKey(keys, HTTP_KEY_STORE, password);
     try {
-      for (String alias : aliases(own)) {
-        if (own.isKeyEntry(alias)) {
-          own.getKey(alias, keyPassword.toCharArray());
-          return;
+      var managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+      managers.init(store, keys.text(password).toCharArray());
+      var context = SSLContext.getInstance("TLS");
+      context.init(managers.getKeyManagers(), null, null);
+      return Optional.of(context);
+    } catch (GeneralSecurityException e) {
+      throw keys.refuse(HTTP_KEY_STORE, "it cannot be used for TLS: " + e);
+    }
+  }
+
+  /** Opens a store, and checks that it has a key that the setting {@code password} unlocks. */
+  private static KeyStore withKey(Keys keys, String key, String password) {
+    var store = open(keys, key);
+    try {
+      for (String alias : aliases(store)) {
+        if (store.isKeyEntry(alias)) {
+          store.getKey(alias, keys.text(password).toCharArray());
+          return store;
         }
       }
     } catch (GeneralSecurityException e) {
-      throw keys.refuse(ENGINE + "key-store", "its key cannot be read with key-password: " + e);
+      throw keys.refuse(key, "its key cannot be read with %s: %s".formatted(name(password), e));
     }
-    throw keys.refuse(ENGINE + "key-store", "it holds no key: add this node's key and certificate");
+    throw keys.refuse(key, "it holds no key: add this node's key and certificate");
   }
 
-  private static KeyStore open(Keys keys, String name) {
-    var file = new File(keys.text(ENGINE + name));
+  private static KeyStore open(Keys keys, String key) {
+    var file = new File(keys.text(key));
     try {
-      return KeyStore.getInstance(file, keys.text(ENGINE + name + "-password").toCharArray());
+      return KeyStore.getInstance(file, keys.text(key + "-password").toCharArray());
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       throw keys.refuse(
-          ENGINE + name,
+          key,
           "cannot be opened with %s-password (%s): name a PKCS #12 store and its password"
-              .formatted(name, e.getMessage()));
+              .formatted(name(key), e.getMessage()));
     }
+  }
+
+  private static String name(String key) {
+    return key.substring(key.lastIndexOf('.') + 1);
   }
 
   private static List<String> aliases(KeyStore store) throws GeneralSecurityException {

@@ -10,6 +10,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -19,9 +20,9 @@ import javax.net.ssl.TrustManagerFactory;
  * A throw-away authority and the certificates that it signs, made by the JDK's own keytool. All
  * authorities have the same name, so only signatures tell them apart.
  */
-final class Certificates {
+public final class Certificates {
 
-  static final String PASSWORD = "throw-away";
+  public static final String PASSWORD = "throw-away";
   private static final String AUTHORITY = "authority";
 
   private final Path folder;
@@ -30,7 +31,7 @@ final class Certificates {
   /**
    * @param folder where the stores go; one authority for each
    */
-  Certificates(Path folder) throws Exception {
+  public Certificates(Path folder) throws Exception {
     this.folder = Files.createDirectories(folder);
     this.all = folder.resolve("all.p12");
     keytool(
@@ -46,8 +47,17 @@ final class Certificates {
     return folder.resolve("trusted.p12");
   }
 
+  /** The authority's certificate as a PEM file. */
+  public Path authorityPem() throws Exception {
+    String text =
+        Base64.getMimeEncoder().encodeToString(load(all).getCertificate(AUTHORITY).getEncoded());
+    return Files.writeString(
+        folder.resolve("authority.pem"),
+        "-----BEGIN CERTIFICATE-----\n" + text + "\n-----END CERTIFICATE-----\n");
+  }
+
   /** A key, and a certificate of this authority for the address. */
-  Path keyStore(String name, String address) throws Exception {
+  public Path keyStore(String name, String address) throws Exception {
     keytool(
         "-alias", name, "-dname", "CN=" + name, "-ext", "san=ip:" + address, "-signer", AUTHORITY);
     var signed = load(all);

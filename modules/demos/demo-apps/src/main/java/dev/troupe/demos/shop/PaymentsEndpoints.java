@@ -43,14 +43,15 @@ public final class PaymentsEndpoints {
                             WHAT,
                             to -> new Read(customer, from, limit, to)));
               }),
-          Endpoint.idempotent(
-              Endpoint.post(
-                  "/payments/by-day/rebuild",
-                  (endpoints, params) ->
-                      endpoints.at(
-                          home ->
-                              endpoints.actors.ask(
-                                  PaymentsReport.KEY, home, WHAT, Rebuild::new)))));
+          Endpoint.admin(
+              Endpoint.idempotent(
+                  Endpoint.post(
+                      "/payments/by-day/rebuild",
+                      (endpoints, params) ->
+                          endpoints.at(
+                              home ->
+                                  endpoints.actors.ask(
+                                      PaymentsReport.KEY, home, WHAT, Rebuild::new))))));
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 

@@ -52,17 +52,20 @@ public final class SagaEndpoints {
               "/sagas/overview?limit=20",
               (endpoints, params) ->
                   endpoints.overview((int) params.number("limit", 1, Saga.MOST_PER_PAGE, 20))),
-          Endpoint.post(
-              "/sagas" + ONE + "/resume",
-              ResumeRequest.class,
-              (endpoints, params, word) ->
-                  endpoints.resume(params.part("client"), params.number("sequence"), word)),
-          Endpoint.idempotent(
+          Endpoint.admin(
               Endpoint.post(
-                  "/sagas" + ONE + "/abandon",
-                  AbandonRequest.class,
+                  "/sagas" + ONE + "/resume",
+                  ResumeRequest.class,
                   (endpoints, params, word) ->
-                      endpoints.abandon(params.part("client"), params.number("sequence"), word))));
+                      endpoints.resume(params.part("client"), params.number("sequence"), word))),
+          Endpoint.admin(
+              Endpoint.idempotent(
+                  Endpoint.post(
+                      "/sagas" + ONE + "/abandon",
+                      AbandonRequest.class,
+                      (endpoints, params, word) ->
+                          endpoints.abandon(
+                              params.part("client"), params.number("sequence"), word)))));
 
   private CompletionStage<Response> list(RequestParams params) {
     return list(

@@ -1,5 +1,6 @@
 package dev.troupe.node.api;
 
+import dev.troupe.core.access.AccessRole;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,9 @@ import java.util.concurrent.CompletionStage;
  * <p>An endpoint other than a GET rejects the header {@code Idempotency-Key}, unless it declares
  * why a retry is safe: see {@link #keyed}, {@link #deduplicated}, {@link #idempotent} and {@link
  * #idempotentWith}.
+ *
+ * <p>If the node has tokens, a GET needs the role read and any other request the role write, unless
+ * the endpoint is declared {@link #admin} or {@link #probe}.
  *
  * @param <D> the type of the object that handles it
  */
@@ -43,6 +47,7 @@ public final class Endpoint<D> {
   private final Optional<Class<?>> body;
   private final Reader<D> reader;
   private final IdempotencyKey key;
+  private final AccessRole role;
   private final RenamedRoutes renames;
 
   private Endpoint(
@@ -50,12 +55,14 @@ public final class Endpoint<D> {
       PathTemplate path,
       Optional<Class<?>> body,
       Reader<D> reader,
-      IdempotencyKey key) {
+      IdempotencyKey key,
+      AccessRole role) {
     this.method = method;
     this.path = path;
     this.body = body;
     this.reader = reader;
     this.key = key;
+    this.role = role;
     this.renames = new RenamedRoutes(method + " " + path.toString().replaceFirst("\\?.*", ""));
   }
 
@@ -69,7 +76,18 @@ public final class Endpoint<D> {
             ? new IdempotencyKey.NotNeeded()
             : new IdempotencyKey.Unsupported(
                 "Omit the header, and check whether the request was applied before you retry it",
-                Optional.empty()));
+                Optional.empty()),
+        method.equals("GET") ? AccessRole.READ : AccessRole.WRITE);
+  }
+
+  /** Declares that the endpoint is for operators, and needs the role admin. */
+  public static <D> Endpoint<D> admin(Endpoint<D> endpoint) {
+    return endpoint.with(AccessRole.ADMIN);
+  }
+
+  /** Declares a health probe, which needs no token. */
+  public static <D> Endpoint<D> probe(Endpoint<D> endpoint) {
+    return endpoint.with(AccessRole.NONE);
   }
 
   /**
@@ -112,14 +130,19 @@ public final class Endpoint<D> {
   }
 
   private Endpoint<D> with(IdempotencyKey other) {
-    return new Endpoint<>(method, path, body, reader, other);
+    return new Endpoint<>(method, path, body, reader, other, role);
+  }
+
+  private Endpoint<D> with(AccessRole other) {
+    return new Endpoint<>(method, path, body, reader, key, other);
   }
 
   /**
    * Declares a GET endpoint.
    *
    * @param path a template with {@code {name}} for path parameters, and an example of each query
-   *     parameter: {@code /registers/{key}?read=local}
+   *     parameter: {@code /registers/{key}?read=local}. A {@code !} after an example documents that
+   *     the handler requires the parameter
    */
   public static <D> Endpoint<D> get(String path, Handler<D> handler) {
     return of("GET", path, handler);
@@ -144,7 +167,8 @@ public final class Endpoint<D> {
    * Declares a POST endpoint that takes a JSON object.
    *
    * @param path as in {@link #get}
-   * @param body a record with the object's fields, all of which are required
+   * @param body a record with the object's fields, all of which are required.
+   *     {@code @JsonSetter(nulls = SET)} documents that a field may be null
    */
   public static <D, B extends Record> Endpoint<D> post(
       String path, Class<B> body, BodyHandler<D, B> handler) {
@@ -183,6 +207,19 @@ public final class Endpoint<D> {
 
   PathTemplate path() {
     return path;
+  }
+
+  Optional<Class<?>> body() {
+    return body;
+  }
+
+  IdempotencyKey key() {
+    return key;
+  }
+
+  /** Returns the least role that may call it. */
+  public AccessRole role() {
+    return role;
   }
 
   RenamedRoutes renames() {

@@ -1,5 +1,6 @@
 package dev.troupe.node.api;
 
+import dev.troupe.core.access.AccessRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,9 @@ public final class Endpoints {
     /** Returns the size limit for its body. */
     BodyLimit limit();
 
+    /** Returns the least role that may make it. */
+    AccessRole role();
+
     /**
      * Executes the request. An invalid request results in an error response.
      *
@@ -65,6 +69,11 @@ public final class Endpoints {
                   @Override
                   public BodyLimit limit() {
                     return limit;
+                  }
+
+                  @Override
+                  public AccessRole role() {
+                    return endpoint.role();
                   }
 
                   @Override

@@ -91,7 +91,7 @@ public final class Json {
     return Arrays.stream(type.getRecordComponents()).map(Json::name).toList();
   }
 
-  private static String name(RecordComponent component) {
+  static String name(RecordComponent component) {
     var named = component.getAccessor().getAnnotation(JsonProperty.class);
     return named == null ? component.getName() : named.value();
   }

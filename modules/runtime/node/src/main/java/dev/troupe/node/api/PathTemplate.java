@@ -13,8 +13,9 @@ import java.util.stream.Collectors;
  *
  * @param segments the path segments; one like {@code {key}} matches any non-empty segment
  * @param query an example value for each query parameter
+ * @param required the query parameters that a request must have
  */
-record PathTemplate(List<String> segments, Map<String, String> query) {
+record PathTemplate(List<String> segments, Map<String, String> query, List<String> required) {
 
   /**
    * @param text such as {@code /registers/{key}?read=local}
@@ -23,13 +24,28 @@ record PathTemplate(List<String> segments, Map<String, String> query) {
     int mark = text.indexOf('?');
     String path = mark < 0 ? text : text.substring(0, mark);
     var query = new LinkedHashMap<String, String>();
+    var required = new ArrayList<String>();
     if (mark >= 0) {
       for (String parameter : text.substring(mark + 1).split("&")) {
         int is = parameter.indexOf('=');
-        query.put(parameter.substring(0, is), parameter.substring(is + 1));
+        String name = parameter.substring(0, is);
+        query.put(name, parameter.substring(is + 1).replace("!", ""));
+        if (parameter.endsWith("!")) {
+          required.add(name);
+        }
       }
     }
-    return new PathTemplate(List.of(path.substring(1).split("/", -1)), query);
+    return new PathTemplate(List.of(path.substring(1).split("/", -1)), query, required);
+  }
+
+  /** Returns the path without its query, such as {@code /registers/{key}}. */
+  String template() {
+    return "/" + String.join("/", segments);
+  }
+
+  /** Returns the names of the path parameters. */
+  List<String> names() {
+    return segments.stream().filter(PathTemplate::isName).map(PathTemplate::name).toList();
   }
 
   private static boolean isName(String segment) {

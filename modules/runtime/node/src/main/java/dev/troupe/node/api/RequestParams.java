@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 public record RequestParams(
     Map<String, String> parts, Map<String, String> query, Optional<String> idempotencyKey) {
 
-  private static final Pattern TIME = Pattern.compile("(\\d{1,9})(ms|s|m)");
+  static final Pattern TIME = Pattern.compile("(\\d{1,9})(ms|s|m)");
 
   /** Creates a request without an idempotency key. */
   public RequestParams(Map<String, String> parts, Map<String, String> query) {

@@ -1,8 +1,9 @@
 /**
  * The HTTP API as a table. An {@link dev.troupe.node.api.Endpoint} declares path, query, body and
  * handler in one place, and {@link dev.troupe.node.api.Endpoints} routes requests. The HTTP server
- * serves the table, {@code GET /} lists it, and simulated clients call it without HTTP, so the same
- * code parses requests on real JVMs and in the simulation.
+ * serves the table, {@code GET /} lists it, {@link dev.troupe.node.api.OpenApi} describes it, and
+ * simulated clients call it without HTTP, so the same code parses requests on real JVMs and in the
+ * simulation.
  *
  * <pre>
  * static final List&lt;Endpoint&lt;LockEndpoints&gt;&gt; ENDPOINTS = List.of(

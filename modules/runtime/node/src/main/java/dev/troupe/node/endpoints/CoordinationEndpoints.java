@@ -79,7 +79,7 @@ public final class CoordinationEndpoints {
                       new LockAcquisition(endpoints.group, params, form).run())),
           Endpoint.deduplicated(
               Endpoint.delete(
-                  "/locks/{name}?lease=1",
+                  "/locks/{name}?lease=1!",
                   (endpoints, params) ->
                       endpoints.group.change(
                           params,
@@ -130,7 +130,7 @@ public final class CoordinationEndpoints {
                           limit(params)))),
           Endpoint.deduplicated(
               Endpoint.post(
-                  "/jobs/{queue}/attempts?lease=1&timeout=30s",
+                  "/jobs/{queue}/attempts?lease=1!&timeout=30s",
                   (endpoints, params) ->
                       endpoints.group.change(
                           params,
@@ -140,7 +140,7 @@ public final class CoordinationEndpoints {
                               claimMillis(params))))),
           Endpoint.idempotent(
               Endpoint.put(
-                  "/attempts/{token}?job=1&timeout=30s",
+                  "/attempts/{token}?job=1!&timeout=30s",
                   (endpoints, params) ->
                       endpoints.group.ask(
                           new Job.Extend(
@@ -149,14 +149,14 @@ public final class CoordinationEndpoints {
                               claimMillis(params))))),
           Endpoint.deduplicated(
               Endpoint.delete(
-                  "/attempts/{token}?job=1",
+                  "/attempts/{token}?job=1!",
                   (endpoints, params) ->
                       endpoints.group.change(
                           params,
                           new Job.Complete(positive(params, "job"), params.number("token"))))),
           Endpoint.deduplicated(
               Endpoint.post(
-                  "/attempts/{token}/failure?job=1&delay=1s",
+                  "/attempts/{token}/failure?job=1!&delay=1s",
                   Failure.class,
                   (endpoints, params, form) ->
                       endpoints.group.change(
@@ -178,7 +178,7 @@ public final class CoordinationEndpoints {
                       endpoints.changeJob(params, new Job.Revive(params.number("job"))))),
           Endpoint.notIdempotent(
               Endpoint.post(
-                  "/limits/{name}/permits?per_second=100",
+                  "/limits/{name}/permits?per_second=100!",
                   (endpoints, params) ->
                       endpoints.permit(
                           params.part("name"), required(params, "per_second", 1_000_000))),

@@ -33,11 +33,12 @@ public final class GossipEndpoints {
   static final List<Endpoint<GossipEndpoints>> ENDPOINTS =
       List.of(
           Endpoint.get("/gossip", (gossip, params) -> gossip.answer()),
-          Endpoint.idempotent(
-              Endpoint.put(
-                  "/gossip/profile",
-                  ProfileBody.class,
-                  (gossip, params, description) -> gossip.describe(description))));
+          Endpoint.admin(
+              Endpoint.idempotent(
+                  Endpoint.put(
+                      "/gossip/profile",
+                      ProfileBody.class,
+                      (gossip, params, description) -> gossip.describe(description)))));
 
   /** The discovery key of a node's emergent leader actor. */
   public static final ProtocolKey<Emergent.Command> EMERGENT =

@@ -40,36 +40,42 @@ public final class GroupEndpoints {
       List.of(
           Endpoint.get(
               "/groups/{name}", (endpoints, params) -> endpoints.status(params.part("name"))),
-          Endpoint.idempotent(
-              Endpoint.post(
-                  "/groups/{name}/leader",
-                  NewLeader.class,
-                  (endpoints, params, body) ->
-                      endpoints.transfer(params.part("name"), id("to", body.to())))),
-          Endpoint.idempotent(
-              Endpoint.put(
-                  "/groups/{name}/members/{node}?as=voter|learner&allow_unknown=false",
-                  (endpoints, params) ->
-                      endpoints.add(
-                          params.part("name"),
-                          member(params),
-                          as(params),
-                          params.flag("allow_unknown")))),
-          Endpoint.idempotent(
-              Endpoint.delete(
-                  "/groups/{name}/members/{node}",
-                  (endpoints, params) -> endpoints.remove(params.part("name"), member(params)))),
-          Endpoint.idempotent(
-              Endpoint.put(
-                  "/groups/{name}/rules",
-                  RulesBody.class,
-                  (endpoints, params, rules) -> endpoints.rules(params.part("name"), rules))),
-          Endpoint.idempotent(
-              Endpoint.post(
-                  "/groups/{name}/force-new-cluster",
-                  LostVoters.class,
-                  (endpoints, params, body) ->
-                      endpoints.forceNewCluster(params.part("name"), body.ids()))));
+          Endpoint.admin(
+              Endpoint.idempotent(
+                  Endpoint.post(
+                      "/groups/{name}/leader",
+                      NewLeader.class,
+                      (endpoints, params, body) ->
+                          endpoints.transfer(params.part("name"), id("to", body.to()))))),
+          Endpoint.admin(
+              Endpoint.idempotent(
+                  Endpoint.put(
+                      "/groups/{name}/members/{node}?as=voter|learner&allow_unknown=false",
+                      (endpoints, params) ->
+                          endpoints.add(
+                              params.part("name"),
+                              member(params),
+                              as(params),
+                              params.flag("allow_unknown"))))),
+          Endpoint.admin(
+              Endpoint.idempotent(
+                  Endpoint.delete(
+                      "/groups/{name}/members/{node}",
+                      (endpoints, params) ->
+                          endpoints.remove(params.part("name"), member(params))))),
+          Endpoint.admin(
+              Endpoint.idempotent(
+                  Endpoint.put(
+                      "/groups/{name}/rules",
+                      RulesBody.class,
+                      (endpoints, params, rules) -> endpoints.rules(params.part("name"), rules)))),
+          Endpoint.admin(
+              Endpoint.idempotent(
+                  Endpoint.post(
+                      "/groups/{name}/force-new-cluster",
+                      LostVoters.class,
+                      (endpoints, params, body) ->
+                          endpoints.forceNewCluster(params.part("name"), body.ids())))));
 
   /**
    * The body of {@code POST /groups/NAME/leader}.

@@ -4,6 +4,7 @@ import static dev.troupe.node.endpoints.EndpointGroup.small;
 
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.node.Application;
+import dev.troupe.node.api.Endpoint;
 import dev.troupe.node.api.Endpoints;
 import dev.troupe.node.api.Endpoints.BodyLimit;
 import dev.troupe.node.registers.RegistersSettings;
@@ -74,9 +75,9 @@ public final class NodeEndpoints {
     return endpoints;
   }
 
-  /** Returns a one-line summary of each of those endpoints. */
-  public static List<String> listed() {
-    return all().flatMap(group -> group.endpoints().stream()).map(Object::toString).toList();
+  /** Returns the declarations of those endpoints. */
+  public static Stream<Endpoint<?>> declared() {
+    return all().flatMap(group -> group.endpoints().stream());
   }
 
   private static BodyLimit limit(StoreSettings store) {

@@ -23,14 +23,19 @@ public record OutboxEndpoints(ActorSystem<?> system) {
           Endpoint.get("/outboxes", (endpoints, params) -> endpoints.list()),
           Endpoint.get("/outboxes/{name}", (endpoints, params) -> endpoints.standing(params)),
           Endpoint.get(LETTERS, (endpoints, params) -> endpoints.deadLetters(params)),
-          Endpoint.post(
-              LETTERS + "/{key}/redrive", (endpoints, params) -> endpoints.revive(params)),
-          Endpoint.post(
-              "/outboxes/{name}/redrive", (endpoints, params) -> endpoints.redriveAll(params)),
-          Endpoint.post(
-              "/outboxes/{name}/reset", (endpoints, params) -> endpoints.resetOffset(params)),
-          Endpoint.delete(
-              LETTERS + "/{key}?reason=refunded", (endpoints, params) -> endpoints.drop(params)));
+          Endpoint.admin(
+              Endpoint.post(
+                  LETTERS + "/{key}/redrive", (endpoints, params) -> endpoints.revive(params))),
+          Endpoint.admin(
+              Endpoint.post(
+                  "/outboxes/{name}/redrive", (endpoints, params) -> endpoints.redriveAll(params))),
+          Endpoint.admin(
+              Endpoint.post(
+                  "/outboxes/{name}/reset", (endpoints, params) -> endpoints.resetOffset(params))),
+          Endpoint.admin(
+              Endpoint.delete(
+                  LETTERS + "/{key}?reason=refunded",
+                  (endpoints, params) -> endpoints.drop(params))));
 
   private CompletionStage<Response> list() {
     return CompletableFuture.completedFuture(

@@ -1,5 +1,7 @@
 package dev.troupe.node.endpoints;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.troupe.consensus.replicatedlog.Forwarder;
 import dev.troupe.consensus.replicatedlog.ReadPolicy;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Applied;
@@ -48,7 +50,7 @@ public final class RegisterEndpoints {
   /**
    * @param expect the expected value; null if the key must be absent
    */
-  record Exchange(String expect, String value) {}
+  record Exchange(@JsonSetter(nulls = Nulls.SET) String expect, String value) {}
 
   private static final String USE_A_SESSION =
       "Open a session with POST /registers-sessions, and send the same session and sequence with every attempt";

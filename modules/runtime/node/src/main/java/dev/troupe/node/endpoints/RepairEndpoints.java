@@ -21,8 +21,9 @@ public final class RepairEndpoints {
 
   static final List<Endpoint<RepairEndpoints>> ENDPOINTS =
       List.of(
-          Endpoint.idempotent(
-              Endpoint.post("/repair", (endpoints, params) -> endpoints.ask(Repair::new))),
+          Endpoint.admin(
+              Endpoint.idempotent(
+                  Endpoint.post("/repair", (endpoints, params) -> endpoints.ask(Repair::new)))),
           Endpoint.get("/repair", (endpoints, params) -> endpoints.ask(GetProgress::new)));
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);

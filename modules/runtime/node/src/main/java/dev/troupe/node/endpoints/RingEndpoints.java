@@ -29,12 +29,15 @@ public final class RingEndpoints {
   static final List<Endpoint<RingEndpoints>> ENDPOINTS =
       List.of(
           Endpoint.get("/ring", (endpoints, params) -> endpoints.get()),
-          Endpoint.idempotent(
-              Endpoint.post("/ring/{node}", (endpoints, params) -> endpoints.join(node(params)))),
-          Endpoint.idempotent(
-              Endpoint.delete(
-                  "/ring/{node}?gone=false",
-                  (endpoints, params) -> endpoints.leave(node(params), params.flag("gone")))));
+          Endpoint.admin(
+              Endpoint.idempotent(
+                  Endpoint.post(
+                      "/ring/{node}", (endpoints, params) -> endpoints.join(node(params))))),
+          Endpoint.admin(
+              Endpoint.idempotent(
+                  Endpoint.delete(
+                      "/ring/{node}?gone=false",
+                      (endpoints, params) -> endpoints.leave(node(params), params.flag("gone"))))));
 
   /** Equal to the time for which a node retries a change of the ring. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);

@@ -1,6 +1,8 @@
 package dev.troupe.node.endpoints;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
@@ -27,7 +29,7 @@ import java.util.TreeSet;
  * @param limits of the state machine
  */
 public record RulesBody(
-    JsonNode quorum,
+    @JsonSetter(nulls = Nulls.SET) JsonNode quorum,
     @JsonProperty("max_sessions") int sessions,
     @JsonProperty("responses_per_session") int answersEach,
     SortedMap<String, Long> limits) {

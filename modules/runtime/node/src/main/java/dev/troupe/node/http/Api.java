@@ -1,12 +1,15 @@
 package dev.troupe.node.http;
 
+import dev.troupe.core.access.Tokens;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.node.Node;
 import dev.troupe.node.api.BadRequest;
 import dev.troupe.node.api.Endpoint;
 import dev.troupe.node.api.Endpoints;
 import dev.troupe.node.api.Endpoints.Call;
 import dev.troupe.node.api.Json;
+import dev.troupe.node.api.OpenApi;
 import dev.troupe.node.api.Response;
 import dev.troupe.node.endpoints.EndpointSettings;
 import dev.troupe.node.endpoints.NodeEndpoints;
@@ -17,7 +20,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -41,14 +43,18 @@ public final class Api {
               "/",
               (self, params) ->
                   CompletableFuture.completedFuture(
-                      Response.of(200, "node", self.name(), "paths", listed()))));
+                      Response.of(200, "node", self.name(), "paths", listed()))),
+          Endpoint.get(
+              "/openapi.json", (self, params) -> CompletableFuture.completedFuture(openApi())));
 
   private final ActorSystem<?> system;
   private final Endpoints endpoints;
+  private final Tokens tokens;
   private final LongPolls longPolls;
 
-  private Api(ActorSystem<?> system, Endpoints endpoints) {
+  private Api(ActorSystem<?> system, Endpoints endpoints, Tokens tokens) {
     this.system = system;
+    this.tokens = tokens;
     this.endpoints = endpoints;
     this.longPolls = new LongPolls(system.settings().config());
   }
@@ -62,26 +68,36 @@ public final class Api {
 
   /** Returns the node's API. */
   public static Route routes(
-      ActorSystem<?> system, NodeContext node, EndpointSettings settings, Metrics metrics) {
+      ActorSystem<?> system,
+      NodeContext node,
+      EndpointSettings settings,
+      Metrics metrics,
+      Tokens tokens) {
     var endpoints =
         NodeEndpoints.of(system, node, settings)
             .with(ClusterEndpoints.ENDPOINTS, new ClusterEndpoints(system, node, settings, metrics))
             .with(INDEX, node.id());
-    return route(system, endpoints);
+    return route(system, endpoints, tokens);
   }
 
-  /** Lists the routes of all roles. */
+  /** Returns the endpoints of all roles. */
+  public static List<Endpoint<?>> declared() {
+    Stream<Endpoint<?>> own = Stream.concat(INDEX.stream(), ClusterEndpoints.ENDPOINTS.stream());
+    return Stream.concat(own, NodeEndpoints.declared()).toList();
+  }
+
+  /** Returns a one-line summary of each endpoint. */
   public static List<String> listed() {
-    return Stream.of(
-            INDEX.stream().map(Object::toString),
-            ClusterEndpoints.ENDPOINTS.stream().map(Object::toString),
-            NodeEndpoints.listed().stream())
-        .flatMap(Function.identity())
-        .toList();
+    return declared().stream().map(Object::toString).toList();
   }
 
-  static Route route(ActorSystem<?> system, Endpoints endpoints) {
-    Route all = Directives.handle(new Api(system, endpoints)::answer);
+  /** Returns the response to {@code GET /openapi.json}. */
+  public static Response openApi() {
+    return new Response(200, OpenApi.of(declared(), Node.VERSION));
+  }
+
+  static Route route(ActorSystem<?> system, Endpoints endpoints, Tokens tokens) {
+    Route all = Directives.handle(new Api(system, endpoints, tokens)::answer);
     return RequestTimeout.told(ClientDeadline.heeded(system, all));
   }
 
@@ -96,36 +112,44 @@ public final class Api {
                         "the request has no Raw-Request-URI header, so it cannot be routed: bind the server with raw-request-uri-header on (withRawRequestUriHeader)"));
     var stranger = otherOrigin(request);
     if (stranger.isPresent()) {
-      request.discardEntityBytes(system);
-      return CompletableFuture.completedFuture(
-          response(
-              Response.error(
-                  403, "cross-origin requests from %s are not allowed".formatted(stranger.get()))));
+      String reason = "cross-origin requests from %s are not allowed".formatted(stranger.get());
+      return reject(request, response(Response.error(403, reason)));
+    }
+    Call call;
+    try {
+      call = endpoints.call(request.method().name(), target);
+    } catch (BadRequest e) {
+      return reject(request, refused(e, target));
+    }
+    var denial =
+        tokens.check(request.getHeader("Authorization").map(HttpHeader::value), call.role());
+    if (denial.isPresent()) {
+      return reject(request, denied(denial.get()));
     }
     if (!LongPolls.matches(target)) {
-      return serve(request, target);
+      return serve(request, call, target);
     }
     return longPolls
         .admit(
             () ->
                 ChangeStream.of(system, endpoints, longPolls, request, target)
-                    .orElseGet(() -> serve(request, target)))
-        .orElseGet(
-            () -> {
-              request.discardEntityBytes(system);
-              return CompletableFuture.completedFuture(longPolls.rejection());
-            });
+                    .orElseGet(() -> serve(request, call, target)))
+        .orElseGet(() -> reject(request, longPolls.rejection()));
   }
 
-  private CompletionStage<HttpResponse> serve(HttpRequest request, String target) {
+  /** Drains the body, so that the connection can be reused. */
+  private CompletionStage<HttpResponse> reject(HttpRequest request, HttpResponse response) {
+    request.discardEntityBytes(system);
+    return CompletableFuture.completedFuture(response);
+  }
+
+  private static HttpResponse denied(Tokens.Denial denial) {
+    return response(Response.error(denial.status(), denial.message()))
+        .addHeader(RawHeader.create("WWW-Authenticate", denial.challenge()));
+  }
+
+  private CompletionStage<HttpResponse> serve(HttpRequest request, Call call, String target) {
     String method = request.method().name();
-    Call call;
-    try {
-      call = endpoints.call(method, target);
-    } catch (BadRequest e) {
-      request.discardEntityBytes(system);
-      return CompletableFuture.completedFuture(refused(e, target));
-    }
     return Unmarshaller.entityToByteArray()
         .unmarshal(request.entity().withSizeLimit(call.limit().bytes()), system)
         .thenCompose(body -> call.with(body, idempotencyKey(request)))

@@ -17,10 +17,12 @@ final class ClusterEndpoints {
 
   static final List<Endpoint<ClusterEndpoints>> ENDPOINTS =
       List.of(
-          Endpoint.get("/health", (endpoints, params) -> completedFuture(endpoints.health())),
-          Endpoint.get(
-              "/ready",
-              (endpoints, params) -> endpoints.view.waitingFor().thenApply(endpoints::ready)),
+          Endpoint.probe(
+              Endpoint.get("/health", (endpoints, params) -> completedFuture(endpoints.health()))),
+          Endpoint.probe(
+              Endpoint.get(
+                  "/ready",
+                  (endpoints, params) -> endpoints.view.waitingFor().thenApply(endpoints::ready))),
           Endpoint.get(
               "/members",
               (endpoints, params) -> completedFuture(new Response(200, endpoints.view.members()))),

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.core.access.Tokens;
 import dev.troupe.node.api.Endpoint;
 import dev.troupe.node.api.Endpoints;
 import dev.troupe.node.api.Endpoints.BodyLimit;
@@ -92,7 +93,7 @@ class ApiTest {
         Http.get(kit.system())
             .newServerAt("127.0.0.1", 0)
             .withSettings(Api.settings(kit.system()))
-            .bind(Api.route(kit.system(), Endpoints.none().with(ROWS, "desk", limit)))
+            .bind(Api.route(kit.system(), Endpoints.none().with(ROWS, "desk", limit), Tokens.NONE))
             .toCompletableFuture()
             .get();
     client = HttpClient.newHttpClient();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.core.access.Tokens;
 import dev.troupe.node.api.Endpoint;
 import dev.troupe.node.api.Endpoints;
 import dev.troupe.node.api.Response;
@@ -80,7 +81,7 @@ class ChangeStreamTest {
         Http.get(kit.system())
             .newServerAt("127.0.0.1", 0)
             .withSettings(Api.settings(kit.system()))
-            .bind(Api.route(kit.system(), Endpoints.none().with(rows, "desk")))
+            .bind(Api.route(kit.system(), Endpoints.none().with(rows, "desk"), Tokens.NONE))
             .toCompletableFuture()
             .get();
     client = HttpClient.newHttpClient();
