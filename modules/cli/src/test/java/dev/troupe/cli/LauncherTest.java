@@ -142,6 +142,23 @@ class LauncherTest {
     }
   }
 
+  @Test
+  void nodeGetsServerSettingsAndOtherCommandsStartQuickly() throws Exception {
+    assertThat(troupe("node", "node.conf").out())
+        .contains("<-XX:+UseG1GC>", "<-XX:MaxGCPauseMillis=50>", "<-XX:+ExitOnOutOfMemoryError>")
+        .doesNotContain("TieredStopAtLevel", "SerialGC", "AgentLoading");
+    assertThat(troupe("list").out()).contains("<-XX:TieredStopAtLevel=1>", "<-XX:+UseSerialGC>");
+  }
+
+  @Test
+  void usersJvmOptionsComeLastAndReplaceTheCollector() throws Exception {
+    machine.environment.put("TROUPE_JAVA_OPTIONS", " -XX:+UseZGC\n -Xlog:gc* * ");
+    assertThat(troupe("node", "node.conf").out())
+        .contains("<-XX:+UseZGC>\n<-Xlog:gc*>\n<*>\n<-cp>")
+        .doesNotContain("UseG1GC");
+    assertThat(troupe("list").out()).contains("<-XX:+UseZGC>").doesNotContain("UseSerialGC");
+  }
+
   // A failure to start exits with 2, because 1 would mean that a pattern failed
 
   @Test
