@@ -36,6 +36,10 @@
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-cluster-typed_${scala.binary}</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-testkit_${scala.binary}</artifactId>
       <scope>test</scope>
     </dependency>

@@ -1,5 +1,6 @@
 package dev.troupe.transactions.cqrs;
 
+import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.journal.query.ConsumerOffsets;
 import dev.troupe.resilience.Guard;
@@ -15,6 +16,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -44,6 +46,9 @@ final class Projector extends AbstractBehavior<Projector.Message> {
 
   /** A request to rebuild the view. */
   record Rebuild(boolean isReset, CompletableFuture<Done> begun) implements Message {}
+
+  /** Like {@link Rebuild}, but it can come from another node. */
+  record RequestRebuild(boolean isReset, ActorRef<Done> replyTo) implements Message, Wire {}
 
   private enum Tick implements Message {
     REFRESH,
@@ -122,6 +127,13 @@ final class Projector extends AbstractBehavior<Projector.Message> {
         .onMessageEquals(Tick.REFRESH, this::refresh)
         .onMessageEquals(Tick.RELEASE, this::releaseIfCaughtUp)
         .onMessage(Rebuild.class, this::rebuild)
+        .onMessage(
+            RequestRebuild.class,
+            request -> {
+              var begun = new CompletableFuture<Done>();
+              begun.thenAccept(request.replyTo()::tell);
+              return rebuild(new Rebuild(request.isReset(), begun));
+            })
         .onMessage(Refreshed.class, this::startStreams)
         .onMessage(StreamEnded.class, this::ended)
         .onSignal(

@@ -1,17 +1,23 @@
 package dev.troupe.transactions.cqrs;
 
+import dev.troupe.core.ask.Asks;
+import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.transactions.cqrs.Projector.Rebuild;
+import dev.troupe.transactions.cqrs.Projector.RequestRebuild;
+import dev.troupe.transactions.placement.Placement;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import javax.sql.DataSource;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apiguardian.api.API;
 
 /** A view in an SQL database that is kept up to date with a stream of events. Thread-safe. */
 public final class ReadModel {
@@ -30,13 +36,17 @@ public final class ReadModel {
 
   private final Generations generations;
   private final Blocking blocking;
-  private final ActorRef<Projector.Message> projector;
+
+  /** Requests a rebuild; the argument says whether it is a reset. */
+  private final Function<Boolean, CompletionStage<Done>> rebuilder;
 
   private ReadModel(
-      Generations generations, Blocking blocking, ActorRef<Projector.Message> projector) {
+      Generations generations,
+      Blocking blocking,
+      Function<Boolean, CompletionStage<Done>> rebuilder) {
     this.generations = generations;
     this.blocking = blocking;
-    this.projector = projector;
+    this.rebuilder = rebuilder;
   }
 
   /**
@@ -54,26 +64,58 @@ public final class ReadModel {
       DataSource database,
       Projection projection,
       Projection... older) {
-    if (!projection.name().matches("[a-z][a-z0-9_]{0,39}")) {
-      throw new IllegalArgumentException(
-          "a view's name has 1 to 40 lowercase letters, digits and underscores, and begins with a letter, not "
-              + projection.name());
-    }
-    var system = context.getSystem();
-    var settings = CqrsSettings.from(system.settings().config());
-    var versions = new TreeMap<Integer, Projection>();
-    for (Projection one : older) {
-      versions.put(one.version(), one);
-    }
-    versions.put(projection.version(), projection);
+    var versions = versions(projection, older);
+    var settings = CqrsSettings.from(context.getSystem().settings().config());
     var generations = new Generations(database, projection);
-    var blocking = Blocking.of(system);
+    var blocking = Blocking.of(context.getSystem());
     var projector =
         context.spawn(
             Projector.create(node, settings, generations, versions, blocking),
             "view-" + projection.name());
     context.watch(projector);
-    return new ReadModel(generations, blocking, projector);
+    return new ReadModel(
+        generations,
+        blocking,
+        isReset -> {
+          var begun = new CompletableFuture<Done>();
+          projector.tell(new Rebuild(isReset, begun));
+          return begun.minimalCompletionStage();
+        });
+  }
+
+  /** Starts updating a view once per journal. A rebuild request times out after a minute. */
+  @API(status = API.Status.INTERNAL)
+  public static ReadModel start(
+      Placement placement, DataSource database, Projection projection, Projection... older) {
+    var system = placement.system();
+    var node = Troupe.get(system).node();
+    var settings = CqrsSettings.from(placement.configWithReadJournal("troupe.cqrs.read-journal"));
+    var generations = new Generations(database, projection);
+    var blocking = Blocking.of(system);
+    var behavior =
+        Projector.create(node, settings, generations, versions(projection, older), blocking);
+    var projector = placement.oncePerJournal("view-" + projection.name(), behavior);
+    var asks = Asks.get(system);
+    return new ReadModel(
+        generations,
+        blocking,
+        isReset ->
+            asks.<Projector.Message, Done>ask(
+                projector, it -> new RequestRebuild(isReset, it), Duration.ofMinutes(1)));
+  }
+
+  private static TreeMap<Integer, Projection> versions(Projection projection, Projection... older) {
+    if (!projection.name().matches("[a-z][a-z0-9_]{0,39}")) {
+      throw new IllegalArgumentException(
+          "a view's name has 1 to 40 lowercase letters, digits and underscores, and begins with a letter, not "
+              + projection.name());
+    }
+    var versions = new TreeMap<Integer, Projection>();
+    for (Projection one : older) {
+      versions.put(one.version(), one);
+    }
+    versions.put(projection.version(), projection);
+    return versions;
   }
 
   /**
@@ -92,7 +134,7 @@ public final class ReadModel {
    * @return completes when the rebuild is recorded, so that it resumes after a crash
    */
   public CompletionStage<Done> rebuild() {
-    return rebuild(false);
+    return rebuilder.apply(false);
   }
 
   /**
@@ -104,13 +146,7 @@ public final class ReadModel {
    * @return completes when the reset is recorded, so that it resumes after a crash
    */
   public CompletionStage<Done> reset() {
-    return rebuild(true);
-  }
-
-  private CompletionStage<Done> rebuild(boolean isReset) {
-    var begun = new CompletableFuture<Done>();
-    projector.tell(new Rebuild(isReset, begun));
-    return begun.minimalCompletionStage();
+    return rebuilder.apply(true);
   }
 
   /** Returns the generations of the view, oldest first. */

@@ -1,8 +1,10 @@
 package dev.troupe.transactions.outbox;
 
 import dev.troupe.core.ask.Asks;
+import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.transactions.outbox.OutboxProtocol.Command;
+import dev.troupe.transactions.outbox.OutboxProtocol.DeadLetters;
 import dev.troupe.transactions.outbox.OutboxProtocol.Drop;
 import dev.troupe.transactions.outbox.OutboxProtocol.GetMetrics;
 import dev.troupe.transactions.outbox.OutboxProtocol.ListDeadLetters;
@@ -10,7 +12,7 @@ import dev.troupe.transactions.outbox.OutboxProtocol.Metrics;
 import dev.troupe.transactions.outbox.OutboxProtocol.Redrive;
 import dev.troupe.transactions.outbox.OutboxProtocol.RedriveAll;
 import dev.troupe.transactions.outbox.OutboxProtocol.ResetOffset;
-import dev.troupe.transactions.outbox.OutboxState.DeadLetterQueue;
+import dev.troupe.transactions.placement.Placement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -173,6 +175,27 @@ public final class Outbox {
         context.spawn(
             OutboxActor.create(node, settings, name, events, mapper, sink), "outbox-" + name);
     context.watch(actor);
+    return register(system, name, actor);
+  }
+
+  /** Starts an outbox once per journal. */
+  static Outbox start(
+      Placement placement,
+      String name,
+      String tag,
+      Function<EventEnvelope, Optional<String>> payload,
+      Sink sink) {
+    ActorSystem<?> system = placement.system();
+    var node = Troupe.get(system).node();
+    var settings =
+        OutboxSettings.from(placement.configWithReadJournal("troupe.outbox.read-journal"));
+    var events = new TaggedEvents(system, node.trace(), name, tag, settings.readJournal());
+    var mapper = new MessageMapper(event -> "", payload, SerializationExtension.get(system));
+    var behavior = OutboxActor.create(node, settings, name, events, mapper, sink);
+    return register(system, name, placement.oncePerJournal("outbox-" + name, behavior));
+  }
+
+  private static Outbox register(ActorSystem<?> system, String name, ActorRef<Command> actor) {
     var outbox = new Outbox(system, actor);
     system.registerExtension(Registry.ID).byName().put(name, outbox);
     return outbox;
@@ -198,22 +221,18 @@ public final class Outbox {
                     it.problem()));
   }
 
-  /** Returns the dead letters, sorted by key. */
+  /**
+   * Returns the dead letters, sorted by key. If the outbox runs on another node, it returns the
+   * first 25, with payloads truncated to 1,000 characters.
+   */
   public CompletionStage<List<DeadLetter>> deadLetters() {
     return Asks.get(system)
-        .<Command, List<DeadLetterQueue>>ask(actor, ListDeadLetters::new, TIMEOUT)
-        .thenApply(queues -> queues.stream().map(Outbox::deadLetter).toList());
+        .<Command, DeadLetters>ask(actor, ListDeadLetters::new, TIMEOUT)
+        .thenApply(reply -> reply.keys().stream().map(Outbox::deadLetter).toList());
   }
 
-  private static DeadLetter deadLetter(DeadLetterQueue queue) {
-    var failure = queue.failure().orElseThrow();
-    List<QueuedMessage> messages = queue.messages();
-    return new DeadLetter(
-        messages.getFirst().published(),
-        failure.reason(),
-        failure.attempts(),
-        failure.at(),
-        messages.size() - 1);
+  private static DeadLetter deadLetter(OutboxProtocol.Blocked it) {
+    return new DeadLetter(it.message(), it.reason(), it.attempts(), it.at(), it.behind());
   }
 
   /**

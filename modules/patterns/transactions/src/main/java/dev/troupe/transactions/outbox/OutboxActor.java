@@ -11,6 +11,7 @@ import dev.troupe.transactions.outbox.MessageMapper.Skipped;
 import dev.troupe.transactions.outbox.OffsetTracker.Checkpoint;
 import dev.troupe.transactions.outbox.OutboxProtocol.Attempted;
 import dev.troupe.transactions.outbox.OutboxProtocol.Command;
+import dev.troupe.transactions.outbox.OutboxProtocol.DeadLetters;
 import dev.troupe.transactions.outbox.OutboxProtocol.Drop;
 import dev.troupe.transactions.outbox.OutboxProtocol.GetMetrics;
 import dev.troupe.transactions.outbox.OutboxProtocol.ListDeadLetters;
@@ -182,7 +183,10 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
       }
       case Tick.RELEASE -> Effect().none().thenRun(now -> releaseIfIdle());
       case GetMetrics(var replyTo) -> Effect().reply(replyTo, metrics(state));
-      case ListDeadLetters(var replyTo) -> Effect().reply(replyTo, state.blockedQueues());
+      case ListDeadLetters(var replyTo) -> {
+        boolean isRemote = replyTo.path().address().hasGlobalScope();
+        yield Effect().reply(replyTo, DeadLetters.of(state.blockedQueues(), isRemote));
+      }
       case Redrive(var key, var replyTo) -> unblock(state, key, Revived::redriven, replyTo);
       case Drop(var key, var reason, var replyTo) ->
           unblock(

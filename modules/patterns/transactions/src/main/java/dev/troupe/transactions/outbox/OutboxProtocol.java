@@ -1,13 +1,16 @@
 package dev.troupe.transactions.outbox;
 
+import dev.troupe.core.Wire;
+import dev.troupe.text.Texts;
 import dev.troupe.transactions.outbox.OutboxState.DeadLetterQueue;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** The messages of the outbox actor. They never leave their node. */
+/** The messages of the outbox actor. Those that implement {@link Wire} can cross nodes. */
 final class OutboxProtocol {
 
   private OutboxProtocol() {}
@@ -16,27 +19,47 @@ final class OutboxProtocol {
 
   // From the application
 
-  record GetMetrics(ActorRef<Metrics> replyTo) implements Command {}
+  record GetMetrics(ActorRef<Metrics> replyTo) implements Command, Wire {}
 
   /** The components of the public status. */
   record Metrics(
-      long sent,
-      int waiting,
-      int inFlight,
-      Duration lag,
-      int deadLetters,
-      Optional<String> problem) {}
+      long sent, int waiting, int inFlight, Duration lag, int deadLetters, Optional<String> problem)
+      implements Wire {}
 
-  /** Answered with the queues that a dead letter blocks. */
-  record ListDeadLetters(ActorRef<List<DeadLetterQueue>> replyTo) implements Command {}
+  record ListDeadLetters(ActorRef<DeadLetters> replyTo) implements Command, Wire {}
 
-  record Redrive(String key, ActorRef<Boolean> replyTo) implements Command {}
+  /** One {@link Blocked} per key that a dead letter blocks. */
+  record DeadLetters(List<Blocked> keys) implements Wire {
 
-  record RedriveAll(ActorRef<Integer> replyTo) implements Command {}
+    /** A reply to another node must fit into a frame, so it has few keys and short payloads. */
+    static DeadLetters of(List<DeadLetterQueue> queues, boolean isRemote) {
+      return new DeadLetters(
+          queues.stream()
+              .limit(isRemote ? 25 : queues.size())
+              .map(it -> blocked(it, isRemote))
+              .toList());
+    }
 
-  record Drop(String key, String reason, ActorRef<Boolean> replyTo) implements Command {}
+    private static Blocked blocked(DeadLetterQueue queue, boolean isRemote) {
+      var failure = queue.failure().orElseThrow();
+      var first = queue.messages().getFirst();
+      var message = isRemote ? first.withPayload(Texts.cut(first.payload(), 1_000)) : first;
+      int behind = queue.messages().size() - 1;
+      return new Blocked(
+          message.published(), failure.reason(), failure.attempts(), failure.at(), behind);
+    }
+  }
 
-  record ResetOffset(ActorRef<Done> replyTo) implements Command {}
+  /** The components of a public dead letter. */
+  record Blocked(Message message, String reason, int attempts, Instant at, int behind) {}
+
+  record Redrive(String key, ActorRef<Boolean> replyTo) implements Command, Wire {}
+
+  record RedriveAll(ActorRef<Integer> replyTo) implements Command, Wire {}
+
+  record Drop(String key, String reason, ActorRef<Boolean> replyTo) implements Command, Wire {}
+
+  record ResetOffset(ActorRef<Done> replyTo) implements Command, Wire {}
 
   // From the actor itself
 

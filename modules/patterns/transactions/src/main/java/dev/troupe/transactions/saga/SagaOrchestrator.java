@@ -43,7 +43,9 @@ public final class SagaOrchestrator {
     definitions.participants().forEach(settings::home);
     return Behaviors.<Object>setup(
             context -> {
-              var shards = context.spawn(new Shards(node.id()), "shards");
+              var shards =
+                  context.spawn(
+                      Behaviors.<Shards.Use>setup(it -> new Shards(node.id(), it)), "shards");
               context.watch(shards);
               shards.tell(new Shards.Use(settings.shards(), homes, context.getSelf().narrow()));
               return Behaviors.receive(Object.class)

@@ -2,23 +2,24 @@ package dev.troupe.transactions.saga;
 
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.core.settings.SettingsException;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
 /**
  * Persists every number of shards and every list of owner nodes that a node has used. A saga stays
  * where it started and is looked up under all of them. Otherwise it would stall, or a duplicate
  * start would run it twice.
  */
-final class Shards extends EventSourcedBehavior<Shards.Use, ShardsSet, Shards.Layout> {
+final class Shards extends PersistentActor<Shards.Use, ShardsSet, Shards.Layout> {
 
   /** Sets the layout for new sagas. Answered when that is persisted. */
   record Use(int shards, SagaHomes owners, ActorRef<Layout> replyTo) {}
@@ -52,8 +53,8 @@ final class Shards extends EventSourcedBehavior<Shards.Use, ShardsSet, Shards.La
     }
   }
 
-  Shards(NodeId node) {
-    super(PersistenceId.of("saga-shards", node.name()));
+  Shards(NodeId node, ActorContext<?> context) {
+    super(PersistenceId.of("saga-shards", node.name()), context, NO_SNAPSHOTS);
   }
 
   @Override
@@ -62,7 +63,7 @@ final class Shards extends EventSourcedBehavior<Shards.Use, ShardsSet, Shards.La
   }
 
   @Override
-  public EventHandler<Layout, ShardsSet> eventHandler() {
+  protected EventHandler<Layout, ShardsSet> applyEvent() {
     return Layout::with;
   }
 

@@ -4,6 +4,7 @@ import dev.troupe.text.Texts;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import org.apiguardian.api.API;
 
 /**
  * One action of a saga at one participant, with its compensation.
@@ -62,6 +63,22 @@ public record Step(
       String name, String participant, String what, Function<Known, Facts> request) {
     var action = new Action(what, request, Retry.USUAL);
     return new Step(name, participant, action, Optional.empty(), false);
+  }
+
+  /**
+   * Creates a step that is named after its action and sends the saga's data. It makes 30 attempts
+   * in about five minutes, which outlasts the failover of a participant.
+   */
+  @API(status = API.Status.EXPERIMENTAL)
+  public static Step of(String participant, String action) {
+    return of(action, participant, action, Known::data)
+        .retried(Retry.of(30, Retry.USUAL.timeout()));
+  }
+
+  /** Returns this step with a compensation that sends the saga's data, with 30 attempts. */
+  @API(status = API.Status.EXPERIMENTAL)
+  public Step undoneBy(String compensation) {
+    return undoneBy(compensation, Known::data, Retry.of(30, Retry.USUAL.timeout()));
   }
 
   /** Returns this step with another retry policy for its action. */

@@ -1,0 +1,88 @@
+package dev.troupe.transactions;
+
+import dev.troupe.transactions.cqrs.Projection;
+import dev.troupe.transactions.cqrs.ReadModel;
+import dev.troupe.transactions.cqrs.ViewBuilder;
+import dev.troupe.transactions.outbox.OutboxBuilder;
+import dev.troupe.transactions.placement.Placement;
+import dev.troupe.transactions.saga.SagaDefinition;
+import dev.troupe.transactions.typedsaga.SagaParticipant;
+import dev.troupe.transactions.typedsaga.SagaService;
+import dev.troupe.transactions.typedsaga.Sagas;
+import javax.sql.DataSource;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.ExtensionId;
+import org.apiguardian.api.API;
+
+/**
+ * The Pekko extension for sagas, outboxes and views. Thread-safe.
+ *
+ * <p>Start each of them on every node, when the node starts. If the nodes share a journal, each
+ * name runs once, as a cluster singleton. Otherwise each node runs its own outboxes and views, and
+ * sagas need a single node. Starting a name again returns a handle to the running one.
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public final class Transactions implements Extension {
+
+  private static final ExtensionId<Transactions> ID =
+      new ExtensionId<>() {
+        @Override
+        public Transactions createExtension(ActorSystem<?> system) {
+          return new Transactions(system);
+        }
+      };
+
+  private final Placement placement;
+
+  private Transactions(ActorSystem<?> system) {
+    this.placement = new Placement(system);
+  }
+
+  public static Transactions get(ActorSystem<?> system) {
+    return ID.apply(system);
+  }
+
+  /**
+   * Starts the orchestrator of one kind of saga.
+   *
+   * @param older earlier versions of the definition, for the sagas that started with them
+   */
+  public <T> Sagas<T> sagas(Class<T> data, SagaDefinition definition, SagaDefinition... older) {
+    return Sagas.start(placement, data, definition, older);
+  }
+
+  /** Returns a builder for a participant whose state Troupe stores, so each step applies once. */
+  public <T, S> SagaParticipant.Builder<T, S> participant(
+      String name, Class<T> data, Class<S> state) {
+    return new SagaParticipant.Builder<>(placement, name, data, state);
+  }
+
+  /** Starts a participant that calls your own entities or another service. */
+  public <T> void service(String name, Class<T> data, SagaService<T> service) {
+    SagaService.start(placement, name, data, service);
+  }
+
+  /**
+   * Returns a builder for an outbox that publishes the events of this type, and skips others.
+   *
+   * @param name a stable name, under which the outbox stores its offset; also the default tag
+   */
+  public <E> OutboxBuilder<E> outbox(String name, Class<E> events) {
+    return OutboxBuilder.of(placement, name, events);
+  }
+
+  /**
+   * Returns a builder for a view that is defined by SQL statements.
+   *
+   * @param name see {@link Projection#name}; also the default tag
+   */
+  public ViewBuilder view(String name) {
+    return new ViewBuilder(placement, name);
+  }
+
+  /** Starts a view. If the nodes share a journal, they must also share the database. */
+  public ReadModel view(DataSource database, Projection projection, Projection... older) {
+    return ReadModel.start(placement, database, projection, older);
+  }
+}

@@ -1,0 +1,94 @@
+package dev.troupe.transactions.cqrs;
+
+import dev.troupe.transactions.placement.Placement;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import javax.sql.DataSource;
+import org.apache.pekko.persistence.query.EventEnvelope;
+import org.apiguardian.api.API;
+
+/** Builds a {@link Projection} from SQL statements, and starts its view. Not thread-safe. */
+@API(status = API.Status.EXPERIMENTAL)
+public final class ViewBuilder {
+
+  private record Rule(Class<?> type, String sql, Function<Object, List<?>> parameters) {}
+
+  private record Statements(
+      String name, int version, Events events, List<String> schema, List<Rule> rules)
+      implements Projection {
+
+    @Override
+    public void create(Connection connection) throws SQLException {
+      for (String sql : schema) {
+        execute(connection, sql, List.of());
+      }
+    }
+
+    @Override
+    public void apply(Connection connection, EventEnvelope envelope) throws SQLException {
+      for (Rule rule : rules) {
+        if (rule.type().isInstance(envelope.event())) {
+          execute(connection, rule.sql(), rule.parameters().apply(envelope.event()));
+        }
+      }
+    }
+
+    private static void execute(Connection connection, String sql, List<?> values)
+        throws SQLException {
+      try (var statement = connection.prepareStatement(sql)) {
+        for (int i = 0; i < values.size(); i++) {
+          statement.setObject(i + 1, values.get(i));
+        }
+        statement.execute();
+      }
+    }
+  }
+
+  private final Placement placement;
+  private final String name;
+  private final List<String> schema = new ArrayList<>();
+  private final List<Rule> rules = new ArrayList<>();
+  private String tag;
+  private int version = 1;
+
+  @API(status = API.Status.INTERNAL)
+  public ViewBuilder(Placement placement, String name) {
+    this.placement = placement;
+    this.name = name;
+    this.tag = name;
+  }
+
+  /** Selects the events with this tag. */
+  public ViewBuilder tag(String other) {
+    tag = other;
+    return this;
+  }
+
+  /** Sets the version, 1 by default. Raise it when a statement changes, to rebuild the view. */
+  public ViewBuilder version(int other) {
+    version = other;
+    return this;
+  }
+
+  /** Adds a statement that creates a table or an index. */
+  public ViewBuilder create(String sql) {
+    schema.add(sql);
+    return this;
+  }
+
+  /** Adds a statement that runs for each event of this type, with the function's parameters. */
+  public <E> ViewBuilder on(Class<E> type, String sql, Function<E, List<?>> parameters) {
+    rules.add(new Rule(type, sql, parameters.compose(type::cast)));
+    return this;
+  }
+
+  /** Starts the view. If the nodes share a journal, they must also share the database. */
+  public ReadModel start(DataSource database) {
+    var projection =
+        new Statements(name, version, Events.tagged(tag), List.copyOf(schema), List.copyOf(rules));
+    return ReadModel.start(placement, database, projection);
+  }
+}

@@ -1,0 +1,87 @@
+package dev.troupe.transactions.typedsaga;
+
+import dev.troupe.core.Wire;
+import dev.troupe.core.extension.RejectedException;
+import dev.troupe.text.Texts;
+import dev.troupe.transactions.saga.Facts;
+import dev.troupe.transactions.saga.Participant;
+import dev.troupe.transactions.saga.Participant.Perform;
+import dev.troupe.transactions.saga.Saga;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * The state of a {@link SagaParticipant}, and the rules of {@link Participant}. Mutable.
+ *
+ * @param values the application's state per key, as JSON
+ * @param outcomes per saga, its entries: {@code done:STEP}, {@code undone:STEP}, and {@code
+ *     refused:REQUEST} with the reason
+ */
+record ParticipantState(
+    TreeMap<String, String> values, TreeMap<String, TreeMap<String, String>> outcomes)
+    implements Wire {
+
+  private static final int MAX_STATE_BYTES = 64 * 1024;
+
+  /** The application's function, from the request's data and the stored states. */
+  record Action(boolean compensates, BiFunction<Facts, Function<String, String>, Change> change) {}
+
+  record Change(String key, String json) {}
+
+  /** The persisted event. It holds the outcome, so a replay calls no application code. */
+  record Decided(String saga, String entry, String reason, Optional<Change> change)
+      implements Wire {}
+
+  /** Returns the event to persist before the reply; empty for a duplicate. */
+  Optional<Decided> decide(Perform request, Action action) {
+    var known = outcomes.getOrDefault(request.saga(), new TreeMap<>());
+    String entry = (action.compensates() ? "undone:" : "done:") + request.step();
+    if (known.containsKey(entry) || known.containsKey(refusal(request))) {
+      return Optional.empty();
+    }
+    if (known.containsKey("undone:" + request.step())) {
+      return refuse(request, "the step was compensated before its action arrived");
+    }
+    if (action.compensates() && !known.containsKey("done:" + request.step())) {
+      return Optional.of(new Decided(request.saga(), entry, "", Optional.empty()));
+    }
+    try {
+      Change change = action.change().apply(request.facts(), values::get);
+      String stored = Texts.whole("key", change.key()) + change.json();
+      if (stored.getBytes(StandardCharsets.UTF_8).length > MAX_STATE_BYTES) {
+        return refuse(request, "the new state exceeds %d bytes".formatted(MAX_STATE_BYTES));
+      }
+      return Optional.of(new Decided(request.saga(), entry, "", Optional.of(change)));
+    } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
+      return refuse(request, e instanceof RejectedException ? "" + e.getMessage() : e.toString());
+    }
+  }
+
+  private static Optional<Decided> refuse(Perform request, String reason) {
+    String cut = Texts.cut(reason, Saga.LONGEST_REASON);
+    return Optional.of(new Decided(request.saga(), refusal(request), cut, Optional.empty()));
+  }
+
+  private static String refusal(Perform request) {
+    return "refused:" + request.key() + "/" + request.what();
+  }
+
+  ParticipantState apply(Decided event) {
+    outcomes
+        .computeIfAbsent(event.saga(), it -> new TreeMap<>())
+        .put(event.entry(), event.reason());
+    event.change().ifPresent(change -> values.put(change.key(), change.json()));
+    return this;
+  }
+
+  /** Returns the reply to a request that has been decided. */
+  Participant.Reply reply(Perform request) {
+    String reason = outcomes.get(request.saga()).get(refusal(request));
+    return reason == null
+        ? new Participant.Done(request.key(), Facts.NONE)
+        : new Participant.Refused(request.key(), reason);
+  }
+}

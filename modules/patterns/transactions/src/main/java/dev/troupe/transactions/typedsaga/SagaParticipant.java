@@ -1,0 +1,134 @@
+package dev.troupe.transactions.typedsaga;
+
+import dev.troupe.core.Wire;
+import dev.troupe.core.extension.JsonValues;
+import dev.troupe.core.extension.OutcomeUnknownException;
+import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.transactions.placement.Placement;
+import dev.troupe.transactions.saga.Facts;
+import dev.troupe.transactions.saga.Participant;
+import dev.troupe.transactions.typedsaga.ParticipantState.Action;
+import dev.troupe.transactions.typedsaga.ParticipantState.Change;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.apache.pekko.Done;
+import org.apiguardian.api.API;
+
+/**
+ * A participant that follows the rules of {@link Participant} by construction. It has one state of
+ * type {@code S} per key, and persists each new state in one event with the step's outcome. One
+ * actor holds all states in memory. Thread-safe.
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public final class SagaParticipant<T, S> {
+
+  /** Builds a participant from pure functions. One that throws refuses its request. */
+  public static final class Builder<T, S> {
+    private final Placement placement;
+    private final String name;
+    private final JsonValues<T> data;
+    private final JsonValues<S> states;
+    private final TreeMap<String, Action> actions = new TreeMap<>();
+    private Function<T, String> keyOf;
+    private String initial;
+
+    @API(status = API.Status.INTERNAL)
+    public Builder(Placement placement, String name, Class<T> data, Class<S> state) {
+      this.placement = placement;
+      this.name = name;
+      this.data = JsonValues.of(placement.system(), data);
+      this.states = JsonValues.of(placement.system(), state);
+    }
+
+    /** Selects the state that a request changes, and sets the state of a new key. Required. */
+    public Builder<T, S> statePer(Function<T, String> key, S initialState) {
+      keyOf = key;
+      initial = states.write(initialState);
+      return this;
+    }
+
+    /** Adds an action, which returns the new state. */
+    public Builder<T, S> action(String action, BiFunction<S, T, S> function) {
+      return add(action, false, function);
+    }
+
+    /** Adds a compensation. It is called only if the action of its step was performed. */
+    public Builder<T, S> compensation(String action, BiFunction<S, T, S> function) {
+      return add(action, true, function);
+    }
+
+    private Builder<T, S> add(String action, boolean compensates, BiFunction<S, T, S> function) {
+      BiFunction<Facts, Function<String, String>, Change> change =
+          (facts, stored) -> {
+            T request = data.read(facts.text(Sagas.DATA));
+            String key = keyOf.apply(request);
+            S before = states.read(Objects.requireNonNullElse(stored.apply(key), initial));
+            return new Change(key, states.write(function.apply(before, request)));
+          };
+      actions.put(action, new Action(compensates, change));
+      return this;
+    }
+
+    /** Starts the participant. */
+    public SagaParticipant<T, S> start() {
+      Objects.requireNonNull(keyOf, "Call statePer before you start the participant " + name);
+      var behavior = ParticipantActor.create(placement, name, new TreeMap<>(actions));
+      var actor = placement.once(Participant.key(name).name(), behavior);
+      return new SagaParticipant<>(this, new Resender<>(placement.system(), actor));
+    }
+  }
+
+  private final Builder<T, S> built;
+  private final Resender<Wire> actor;
+
+  private SagaParticipant(Builder<T, S> built, Resender<Wire> actor) {
+    this.built = built;
+    this.actor = actor;
+  }
+
+  /** Returns the state of a key. Fails with {@link UnavailableException} after a minute. */
+  public CompletionStage<S> state(String key) {
+    return actor
+        .<ParticipantActor.Value>ask(
+            replyTo -> new ParticipantActor.Get(key, replyTo),
+            Resender.TIMEOUT,
+            () ->
+                new UnavailableException(
+                    "The participant '%s' did not reply".formatted(built.name)))
+        .thenApply(value -> built.states.read(value.json().orElse(built.initial)));
+  }
+
+  /**
+   * Performs an action outside a saga, for example to restock an item.
+   *
+   * @param key an idempotency key, which is remembered for {@code troupe.saga.sessions.window}
+   * @return fails with {@link RejectedException} if the action is refused, and with {@link
+   *     OutcomeUnknownException} after a minute
+   */
+  public CompletionStage<Done> perform(String key, String action, T data) {
+    String what = "'%s' with the key '%s' at '%s'".formatted(action, key, built.name);
+    return CompletableFuture.completedStage(key)
+        .thenCompose(
+            unchecked -> {
+              var id = Sagas.checkedId(":", unchecked);
+              var facts = Sagas.facts(built.data, data);
+              return actor.<Participant.Reply>ask(
+                  replyTo ->
+                      new Participant.Perform(id, id.toString(), action, action, facts, replyTo),
+                  Resender.TIMEOUT,
+                  () -> new OutcomeUnknownException(what + " got no reply: retry with that key"));
+            })
+        .thenApply(
+            reply -> {
+              if (reply instanceof Participant.Refused refused) {
+                throw new RejectedException(what + " was refused: " + refused.reason());
+              }
+              return Done.done();
+            });
+  }
+}

@@ -1,0 +1,199 @@
+package dev.troupe.transactions.typedsaga;
+
+import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.core.extension.JsonValues;
+import dev.troupe.core.extension.OutcomeUnknownException;
+import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.Troupe;
+import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.resilience.deadline.Deadline;
+import dev.troupe.text.Texts;
+import dev.troupe.transactions.placement.Placement;
+import dev.troupe.transactions.saga.Definitions;
+import dev.troupe.transactions.saga.Facts;
+import dev.troupe.transactions.saga.Saga;
+import dev.troupe.transactions.saga.SagaDefinition;
+import dev.troupe.transactions.saga.SagaOrchestrator;
+import dev.troupe.transactions.saga.SagaSettings;
+import dev.troupe.transactions.saga.SagaStatus;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.pattern.Patterns;
+import org.apiguardian.api.API;
+
+/**
+ * The sagas of one definition, with data of type {@code T}. A key identifies one saga on all nodes,
+ * so every method is safe to retry with the same key and data. Thread-safe.
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public final class Sagas<T> {
+
+  /** The entry of a saga's {@link Facts} that holds its data. */
+  static final String DATA = "json";
+
+  private final String name;
+  private final JsonValues<T> json;
+  private final Resender<Saga.Command> orchestrator;
+
+  private Sagas(String name, JsonValues<T> json, Resender<Saga.Command> orchestrator) {
+    this.name = name;
+    this.json = json;
+    this.orchestrator = orchestrator;
+  }
+
+  @API(status = API.Status.INTERNAL)
+  public static <T> Sagas<T> start(
+      Placement placement, Class<T> data, SagaDefinition newest, SagaDefinition... older) {
+    var system = placement.system();
+    var owner =
+        new SagaOwner(Troupe.get(system).node(), new NodeId("saga-" + newest.name()), placement);
+    var all = Stream.concat(Stream.of(newest), Stream.of(older)).toArray(SagaDefinition[]::new);
+    var config = system.settings().config();
+    for (String it : Stream.of(all).flatMap(it -> it.participants().stream()).toList()) {
+      var here = ConfigValueFactory.fromAnyRef(owner.id().name());
+      config = config.withFallback(here.atPath("troupe.saga.owners." + it));
+    }
+    var behavior = SagaOrchestrator.create(owner, SagaSettings.from(config), Definitions.of(all));
+    var actor = placement.once(owner.id().name(), behavior);
+    return new Sagas<>(newest.name(), JsonValues.of(system, data), new Resender<>(system, actor));
+  }
+
+  /**
+   * Starts a saga unless its key is known, and awaits its outcome.
+   *
+   * @return the saga when it has finished or is parked. Fails like {@link #start}, and with {@link
+   *     OutcomeUnknownException} after the timeout, which does not stop the saga
+   */
+  public CompletionStage<Saga.Standing> run(String key, T data, Duration timeout) {
+    var deadline = Deadline.in(orchestrator.system(), timeout);
+    return start(key, data, deadline).thenCompose(started -> await(key, deadline));
+  }
+
+  /**
+   * Starts a saga unless its key is known.
+   *
+   * @return completes when the saga is persisted. Fails with {@link RejectedException} if key or
+   *     data are invalid or the key belongs to other data, with {@link UnavailableException} if too
+   *     many sagas run, and with {@link OutcomeUnknownException} after a minute
+   */
+  public CompletionStage<Done> start(String key, T data) {
+    return start(key, data, Deadline.in(orchestrator.system(), Resender.TIMEOUT));
+  }
+
+  private CompletionStage<Done> start(String key, T data, Deadline deadline) {
+    var firstAttempt = Deadline.in(orchestrator.system(), Resender.INTERVAL);
+    return CompletableFuture.completedStage(key)
+        .thenApply(it -> facts(json, data))
+        .thenCompose(
+            facts -> {
+              var id = id(key);
+              return orchestrator.<Saga.StartReply>ask(
+                  replyTo -> new Saga.Start(id, name, facts, replyTo),
+                  deadline.left(),
+                  () -> unknown(key, "may have started: its orchestrator did not reply in time"));
+            })
+        .thenApply(
+            reply ->
+                switch (reply) {
+                  case Saga.Started started -> Done.done();
+                  case Saga.AlreadyStarted started -> Done.done();
+                  // Equal sets and maps can have different JSON.
+                  case Saga.Conflict it when json.read(it.facts().text(DATA)).equals(data) ->
+                      Done.done();
+                  case Saga.Conflict it ->
+                      throw new RejectedException(
+                          about(key, "exists with other data: use another key"));
+                  case Saga.StartExpired it ->
+                      throw unknown(key, "finished too long ago to be known");
+                  case Saga.NoSuchDefinition it ->
+                      throw new RejectedException(about(key, "has no definition"));
+                  case Saga.Overloaded it when firstAttempt.hasPassed() ->
+                      throw unknown(key, "may yet start, but the orchestrator is at " + it.limit());
+                  case Saga.Overloaded it ->
+                      throw new UnavailableException(
+                          about(key, "was not started: reached " + it.limit()));
+                });
+  }
+
+  private CompletionStage<Saga.Standing> await(String key, Deadline deadline) {
+    return orchestrator
+        .<Saga.GetReply>ask(
+            replyTo -> new Saga.AwaitEnd(id(key), replyTo),
+            deadline.left(),
+            () -> unknown(key, "has started, but not finished in time. It continues"))
+        .thenCompose(
+            reply -> {
+              if (!(reply instanceof Saga.Standing saga)) {
+                throw unknown(key, "has finished, and was evicted: see troupe.saga.max-finished");
+              }
+              if (saga.status().ended() || saga.status() == SagaStatus.PARKED) {
+                return CompletableFuture.completedStage(saga);
+              }
+              if (deadline.hasPassed()) {
+                throw unknown(key, "is still " + saga.status());
+              }
+              // The orchestrator has no room for another waiter.
+              return Patterns.after(
+                  Resender.INTERVAL, orchestrator.system(), () -> await(key, deadline));
+            });
+  }
+
+  /** Returns a saga's state; empty if it was never started, or has finished and was evicted. */
+  public CompletionStage<Optional<Saga.Standing>> find(String key) {
+    return CompletableFuture.completedStage(key)
+        .thenApply(this::id)
+        .thenCompose(id -> find(orchestrator, id));
+  }
+
+  static CompletionStage<Optional<Saga.Standing>> find(
+      Resender<Saga.Command> actor, RequestKey id) {
+    return actor
+        .<Saga.GetReply>ask(
+            replyTo -> new Saga.Get(id, replyTo),
+            Resender.TIMEOUT,
+            () -> new UnavailableException("The orchestrator of %s did not reply".formatted(id)))
+        .thenApply(reply -> Optional.ofNullable(reply instanceof Saga.Standing it ? it : null));
+  }
+
+  /** Returns the orchestrator's actor, with which an operator lists, resumes and abandons sagas. */
+  public ActorRef<Saga.Command> orchestrator() {
+    return orchestrator.target();
+  }
+
+  /** Includes the definition, so that participants can tell sagas of different kinds apart. */
+  private RequestKey id(String key) {
+    return checkedId(name + ":", key);
+  }
+
+  static RequestKey checkedId(String prefix, String key) {
+    int limit = Saga.LONGEST_CLIENT - prefix.length();
+    if (key.isBlank() || !Texts.cut(key, limit).equals(key)) {
+      throw new RejectedException(
+          "Invalid key: use 1 to %d characters of valid Unicode".formatted(limit));
+    }
+    return RequestKey.of(prefix + key);
+  }
+
+  static <T> Facts facts(JsonValues<T> json, T data) {
+    try {
+      return Facts.of(DATA, json.write(data));
+    } catch (IllegalArgumentException e) {
+      throw new RejectedException("The saga's data is too large: " + e.getMessage());
+    }
+  }
+
+  private OutcomeUnknownException unknown(String key, String what) {
+    return new OutcomeUnknownException(about(key, what));
+  }
+
+  private String about(String key, String what) {
+    return "The saga '%s' with the key '%s' %s".formatted(name, key, what);
+  }
+}
