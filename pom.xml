@@ -62,6 +62,9 @@
     <scala.binary>2.13</scala.binary>
     <pekko.version>1.7.0</pekko.version>
     <pekko-http.version>1.4.2</pekko-http.version>
+    <pekko-management.version>1.1.1</pekko-management.version>
+    <pekko-discovery.version>1.2.1</pekko-discovery.version>
+    <pekko-http-spray-json.version>1.1.0</pekko-http-spray-json.version>
     <scalatest.version>3.2.19</scalatest.version>
     <junit.version>5.13.4</junit.version>
     <apiguardian.version>1.1.2</apiguardian.version>

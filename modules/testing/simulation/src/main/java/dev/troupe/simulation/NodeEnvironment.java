@@ -7,6 +7,7 @@ import dev.troupe.simulation.network.Packet;
 import dev.troupe.simulation.network.Route;
 import dev.troupe.simulation.pekko.Incarnation;
 import dev.troupe.simulation.pekko.SharedState;
+import java.util.List;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.receptionist.Receptionist;
 
@@ -78,6 +79,14 @@ record NodeEnvironment(Simulation simulation, SimulatedNode node)
       throw unknown;
     }
     return there;
+  }
+
+  @Override
+  public List<String> runningHosts() {
+    return simulation.nodes().stream()
+        .filter(SimulatedNode::isUp)
+        .map(SimulatedNode::systemName)
+        .toList();
   }
 
   @Override

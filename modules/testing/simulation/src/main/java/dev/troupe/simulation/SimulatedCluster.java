@@ -1,15 +1,21 @@
 package dev.troupe.simulation;
 
 import dev.troupe.simulation.pekko.ActorLocations;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
+import org.apache.pekko.cluster.UniqueAddress;
+import org.apiguardian.api.API;
 
 /**
  * The actual state of the Pekko Cluster that the nodes form, regardless of what each node believes.
@@ -37,14 +43,42 @@ public final class SimulatedCluster {
     return true;
   }
 
+  /**
+   * Returns the separate clusters that the running nodes have formed. Two nodes are in one cluster
+   * if either lists the other as a member, directly or through further nodes. A node that has not
+   * joined, or has been downed, is in none.
+   */
+  @API(status = API.Status.EXPERIMENTAL)
+  public List<List<SimulatedNode>> clusters() {
+    List<SimulatedNode> members = simulation.nodes().stream().filter(this::isMember).toList();
+    List<Set<UniqueAddress>> views = new ArrayList<>();
+    for (SimulatedNode node : members) {
+      var view = new HashSet<UniqueAddress>(); // never iterated
+      clusterOf(node).state().getMembers().forEach(member -> view.add(member.uniqueAddress()));
+      view.add(clusterOf(node).selfUniqueAddress());
+      var overlapping = views.stream().filter(it -> !Collections.disjoint(it, view)).toList();
+      views.removeAll(overlapping);
+      overlapping.forEach(view::addAll);
+      views.add(view);
+    }
+    return views.stream()
+        .map(
+            view ->
+                members.stream()
+                    .filter(node -> view.contains(clusterOf(node).selfUniqueAddress()))
+                    .toList())
+        .toList();
+  }
+
+  private static Cluster clusterOf(SimulatedNode node) {
+    return Cluster.get(Adapter.toClassic(node.incarnation().system()));
+  }
+
   /** Returns whether the node is running and considers itself up. */
   boolean isMember(SimulatedNode node) {
     return node.isUp()
         && !node.isPaused()
-        && Cluster.get(Adapter.toClassic(node.incarnation().system()))
-            .selfMember()
-            .status()
-            .equals(MemberStatus.up());
+        && clusterOf(node).selfMember().status().equals(MemberStatus.up());
   }
 
   private static boolean seesAll(ActorSystem<?> system, int nodes) {

@@ -211,6 +211,9 @@ final class CallSites extends ClassVisitor {
       String call = name.equals("<init>") ? "new " + owner : owner + "." + name;
       if (ForbiddenCalls.contains(owner, name)) {
         refuse(call);
+      } else if (usersOwn && ForbiddenCalls.opensSocket(owner, name)) {
+        super.visitLdcInsn(call.replace('/', '.'));
+        call(EscapeSites.ESCAPES, "ownSocket", "(Ljava/lang/String;)V");
       } else if (ForbiddenCalls.isOfMachine(owner, name)) {
         refuse(call, "refuseToNodes");
       }
@@ -309,16 +312,18 @@ final class CallSites extends ClassVisitor {
 
   /** Matches a call that starts or continues a future on the common pool. */
   private static boolean isUnplaced(String owner, String name, String descriptor) {
-    return FUTURES.contains(owner)
-        && name.endsWith("Async")
-        && !descriptor.contains(EXECUTOR + ")");
+    return isAsync(owner, name) && !descriptor.contains(EXECUTOR + ")");
+  }
+
+  static boolean isAsync(String owner, String name) {
+    return FUTURES.contains(owner) && name.endsWith("Async");
   }
 
   private static String placed(String descriptor) {
     return descriptor.replace(")", EXECUTOR + ")");
   }
 
-  private static String withReceiver(String receiver, String descriptor) {
+  static String withReceiver(String receiver, String descriptor) {
     return "(" + Type.getObjectType(receiver).getDescriptor() + descriptor.substring(1);
   }
 }

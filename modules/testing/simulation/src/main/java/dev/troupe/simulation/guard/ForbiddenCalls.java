@@ -32,7 +32,7 @@ final class ForbiddenCalls {
           "java/util/concurrent/CompletableFuture.orTimeout",
           "java/util/concurrent/CompletableFuture.completeOnTimeout");
 
-  /** The machine's real files, network and processes. */
+  /** The machine's real files and processes. */
   private static final Set<String> MACHINE =
       Set.of(
           "java/io/FileInputStream.<init>",
@@ -42,7 +42,19 @@ final class ForbiddenCalls {
           "java/io/RandomAccessFile.<init>",
           "java/nio/channels/AsynchronousFileChannel.open",
           "java/nio/channels/FileChannel.open",
+          "java/lang/ProcessBuilder.start",
+          "java/lang/Runtime.exec");
+
+  private static final Set<String> SOCKETS =
+      Set.of(
+          "java/nio/channels/AsynchronousServerSocketChannel.open",
+          "java/nio/channels/AsynchronousSocketChannel.open",
           "java/nio/channels/DatagramChannel.open",
+          "java/nio/channels/Selector.open",
+          "javax/net/SocketFactory.createSocket",
+          "javax/net/ssl/SSLSocketFactory.createSocket",
+          "java/net/http/HttpClient.send",
+          "java/net/http/HttpClient.sendAsync",
           "java/nio/channels/ServerSocketChannel.open",
           "java/nio/channels/SocketChannel.open",
           "java/net/DatagramSocket.<init>",
@@ -51,18 +63,20 @@ final class ForbiddenCalls {
           "java/net/URL.openConnection",
           "java/net/URL.openStream",
           "java/net/http/HttpClient.newHttpClient",
-          "java/net/http/HttpClient.newBuilder",
-          "java/lang/ProcessBuilder.start",
-          "java/lang/Runtime.exec");
+          "java/net/http/HttpClient.newBuilder");
 
   private ForbiddenCalls() {}
 
   /**
-   * Returns whether a call uses real files, sockets or processes. Only the test around the nodes
-   * may do that.
+   * Returns whether a call uses real files or processes. Only the test around the nodes may do
+   * that.
    */
   static boolean isOfMachine(String owner, String name) {
     return MACHINE.contains(owner + "." + name) || owner.equals("java/nio/file/Files");
+  }
+
+  static boolean opensSocket(String owner, String name) {
+    return SOCKETS.contains(owner + "." + name);
   }
 
   static boolean contains(String owner, String name) {

@@ -149,8 +149,10 @@ public final class Guard implements ClassFileTransformer {
     }
     ClassReader reader = new ClassReader(file);
     ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
-    CallSites sites = new CallSites(writer, LIBRARIES.stream().noneMatch(name::startsWith));
-    reader.accept(sites, 0);
-    return sites.changed() ? writer.toByteArray() : null;
+    boolean usersOwn = LIBRARIES.stream().noneMatch(name::startsWith);
+    CallSites sites = new CallSites(writer, usersOwn);
+    EscapeSites escapes = new EscapeSites(sites, usersOwn);
+    reader.accept(escapes, 0);
+    return sites.changed() || escapes.changed() ? writer.toByteArray() : null;
   }
 }

@@ -32,6 +32,11 @@
  *       package may use them at its own risk.
  *   <li>Opening files, sockets and processes: likewise forbidden in the steps of nodes, but allowed
  *       in the test's own actions ({@code Simulation.after}).
+ *   <li>Pekko IO and the servers and clients of Pekko HTTP: forbidden in the steps of nodes. Like
+ *       the JDK's sockets, they throw, so that nothing is opened. Pekko Management uses the
+ *       simulated network.
+ *   <li>A Scala {@code Future} or a {@code CompletionStage} on a real thread pool, such as {@code
+ *       ExecutionContext.global}: forbidden; in a virtualised package it runs on the loop.
  *   <li>{@code Set.of}, {@code Map.of}, {@code copyOf}, {@code ofEntries} and collectors to sets
  *       and maps: in all classes they keep insertion order instead of depending on the JVM's random
  *       salt.
@@ -52,6 +57,7 @@
  *
  * <p><b>Classes.</b> {@link dev.troupe.simulation.guard.Guard} installs a class file transformer.
  * {@code CallSites} rewrites calls according to {@code Replacement} and {@code ForbiddenCalls}.
+ * {@code EscapeSites} routes sockets and pools to {@link dev.troupe.simulation.guard.Escapes}.
  * {@link dev.troupe.simulation.guard.Ambient} and {@link
  * dev.troupe.simulation.guard.OrderedCollections} implement the replacements, and {@link
  * dev.troupe.simulation.guard.Watchdog} detects blocked steps.

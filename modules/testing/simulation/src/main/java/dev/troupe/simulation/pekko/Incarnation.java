@@ -79,6 +79,9 @@ public final class Incarnation extends Label implements Host {
     /** Returns the current incarnation of the node with this system name, or {@code null}. */
     Incarnation incarnationOf(String systemName);
 
+    /** Returns the hosts of the nodes that are up. */
+    List<String> runningHosts();
+
     /** Returns the replacement for Pekko's receptionist. */
     Receptionist receptionist(ActorSystem<?> system);
 
@@ -122,7 +125,7 @@ public final class Incarnation extends Label implements Host {
     boolean isInCluster = SystemConfig.isCluster(config);
     ActorSystemSetup common =
         ActorSystemSetup.create(
-            BootstrapSetup.create(config).withClassloader(QUIET),
+            BootstrapSetup.create(ManagementConfig.at(systemName, config)).withClassloader(QUIET),
             JacksonObjectMapperProviderSetup.create(node.sharedState().mappers(config)),
             new JournalStorageSetup(plugin -> folder(folderOf(plugin)), node::monotonicNanos),
             new ClockSetup(node::monotonicNanos),
@@ -175,6 +178,10 @@ public final class Incarnation extends Label implements Host {
   /** Returns the ActorSystem, which is also the guardian's reference. */
   public ActorSystem<?> system() {
     return system;
+  }
+
+  ExtendedActorSystem classic() {
+    return classic;
   }
 
   Loop loop() {

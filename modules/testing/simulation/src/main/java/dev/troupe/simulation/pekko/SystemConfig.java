@@ -82,17 +82,16 @@ public final class SystemConfig {
       newest = make(users);
       newestUsers = users;
     }
-    boolean needsSeeds = isCluster(newest) && !hasSeeds(newest) && !hasEmptySeedList(users);
-    return needsSeeds && !formsItself(newest) ? withSeeds(newest, hosts) : newest;
+    boolean needsSeeds = isCluster(newest) && !hasSeeds(newest) && !joinsByItself(users);
+    return needsSeeds ? withSeeds(newest, hosts) : newest;
   }
 
-  private static boolean formsItself(Config config) {
-    return config.getBoolean("troupe.cluster.formation") && config.getStringList(SEEDS).isEmpty();
-  }
-
-  /** With an empty list of seed nodes, the application joins the cluster itself. */
-  private static boolean hasEmptySeedList(Config users) {
-    return users.hasPath(SEEDS) && newest.getStringList(SEEDS).isEmpty();
+  /** The application uses Troupe's formation or Cluster Bootstrap, or the test wants no seeds. */
+  private static boolean joinsByItself(Config users) {
+    return newest.getStringList(SEEDS).isEmpty()
+        && (users.hasPath(SEEDS)
+            || newest.getBoolean("troupe.cluster.formation")
+            || ManagementConfig.usesBootstrap(newest));
   }
 
   private static boolean hasSeeds(Config config) {
@@ -129,6 +128,7 @@ public final class SystemConfig {
     Config all = users.withFallback(FAILING).withFallback(classPath).resolve();
     Map<String, Object> overrides = new TreeMap<>();
     dispatchers("", all.root(), overrides);
+    ManagementConfig.addOverrides(all, overrides);
     boolean isInCluster = isCluster(all);
     if (isInCluster && !all.hasPath(SEEDS)) {
       throw new IllegalArgumentException(

@@ -1,0 +1,42 @@
+package dev.troupe.simulation.pekko;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
+import java.util.Map;
+
+/** Adapts the settings of Pekko Management and Cluster Bootstrap, if they are on the class path. */
+final class ManagementConfig {
+
+  static final int PORT = 7626;
+
+  private static final String HTTP = "pekko.management.http.";
+  private static final String METHOD =
+      "pekko.management.cluster.bootstrap.contact-point-discovery.discovery-method";
+  private static final String DEFAULT_METHOD = "pekko.discovery.method";
+
+  private ManagementConfig() {}
+
+  /** Returns whether the application has given Cluster Bootstrap a discovery method. */
+  static boolean usesBootstrap(Config all) {
+    return all.hasPath(METHOD)
+        && all.hasPath(DEFAULT_METHOD)
+        && !(all.getString(METHOD).equals("pekko.discovery")
+            && all.getString(DEFAULT_METHOD).equals("<method>"));
+  }
+
+  static void addOverrides(Config all, Map<String, Object> found) {
+    if (all.hasPath(HTTP + "port")) {
+      found.put(HTTP + "port", PORT);
+    }
+    if (usesBootstrap(all)) {
+      found.put(METHOD, "config"); // does no I/O; SimulatedDiscovery replaces its results
+    }
+  }
+
+  /** Returns the settings of the node at this host. */
+  static Config at(String host, Config config) {
+    return config.hasPath(HTTP + "hostname")
+        ? config.withValue(HTTP + "hostname", ConfigValueFactory.fromAnyRef(host))
+        : config;
+  }
+}
