@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-stream_${scala.binary}</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-testkit_${scala.binary}</artifactId>
       <scope>test</scope>
     </dependency>

@@ -16,6 +16,12 @@ final class Started extends CompletableFuture<Coordination> implements Extension
         }
       };
 
+  /** The service as soon as it is started; null before. Guarded by this. */
+  Coordination running;
+
+  /** Whether the extension has started it, and not {@code Coordination.start}. */
+  volatile boolean isShared;
+
   static Started in(ActorSystem<?> system) {
     return system.registerExtension(ID);
   }

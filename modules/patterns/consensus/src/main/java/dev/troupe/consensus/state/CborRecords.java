@@ -34,7 +34,7 @@ public final class CborRecords {
   static final ObjectMapper CBOR = mapper().build();
 
   /** Returns the configuration of {@link #CBOR}. */
-  static CBORMapper.Builder mapper() {
+  public static CBORMapper.Builder mapper() {
     return CBORMapper.builder(Cbor.factory())
         .addModule(new Jdk8Module())
         .addModule(new JavaTimeModule())

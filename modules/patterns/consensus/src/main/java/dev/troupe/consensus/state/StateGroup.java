@@ -34,6 +34,8 @@ import org.apiguardian.api.API;
  */
 public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, StateForm<S> form) {
 
+  private static final Replicator.Plugins DEFAULT_PLUGINS = new Replicator.Plugins("", "");
+
   /** Returns the key under which a node discovers its own client of the group. */
   public static ProtocolKey<StateClient.Message> key(String name) {
     return new ProtocolKey<>("client-of-" + name, StateClient.Message.class);
@@ -48,6 +50,16 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
    */
   public Behavior<StateClient.Message> create(
       NodeContext node, ReplicatedLogSettings settings, boolean hasMember) {
+    return create(node, settings, hasMember, DEFAULT_PLUGINS);
+  }
+
+  /** Creates a client whose member uses these persistence plugins. */
+  @API(status = API.Status.INTERNAL)
+  public Behavior<StateClient.Message> create(
+      NodeContext node,
+      ReplicatedLogSettings settings,
+      boolean hasMember,
+      Replicator.Plugins plugins) {
     return Behaviors.setup(
         context -> {
           var client =
@@ -55,7 +67,7 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
                   node,
                   form,
                   hasMember
-                      ? forwarder(context, node, settings, member(context, node, settings))
+                      ? forwarder(context, node, settings, member(context, node, settings, plugins))
                       : stranger(context, node, settings),
                   keepers(node, settings, hasMember),
                   settings);
@@ -76,7 +88,7 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
     return Behaviors.setup(
         context -> {
           var standby = new Standby(node, name, settings.founders().all(), candidates);
-          var member = member(context, node, settings);
+          var member = member(context, node, settings, DEFAULT_PLUGINS);
           ActorRef<StateClient.Message> client = context.getSelf();
           spawn(
               context,
@@ -91,7 +103,10 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
   }
 
   private ActorRef<Command> member(
-      ActorContext<?> context, NodeContext node, ReplicatedLogSettings settings) {
+      ActorContext<?> context,
+      NodeContext node,
+      ReplicatedLogSettings settings,
+      Replicator.Plugins plugins) {
     var keeper = spawn(context, StateKeeper.create(node, name, empty, form), "waiting");
     Consumer<Changed<S>> observer = changed -> keeper.tell(StateKeeper.news(changed));
     var limits = empty.foundingLimits();
@@ -101,7 +116,8 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
             node,
             name,
             () -> new TypedMachine<>(this, node.trace(), observer),
-            limits.isEmpty() ? settings : settings.withLimits(limits)),
+            limits.isEmpty() ? settings : settings.withLimits(limits),
+            plugins),
         "member");
   }
 

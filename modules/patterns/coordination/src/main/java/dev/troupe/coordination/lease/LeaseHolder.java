@@ -18,8 +18,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
@@ -48,6 +50,10 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
    * @param subscriber receives {@link Held} and {@link Lost}
    */
   public record Subscribe(ActorRef<News> subscriber) implements Message {}
+
+  /** Revokes all leases without replacing them, and replies when the group has answered. */
+  @API(status = API.Status.INTERNAL)
+  public record RevokeAll(ActorRef<Done> replyTo) implements Message {}
 
   private record SubscriberStopped(ActorRef<News> subscriber) implements Message {}
 
@@ -89,6 +95,9 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
   private final TreeMap<Long, HeldLease> leases = new TreeMap<>();
   private final List<ActorRef<News>> awaitingLease = new ArrayList<>();
   private long renewedAt;
+
+  /** Completes when no revocation is in flight. */
+  private CompletableFuture<?> revoked = CompletableFuture.completedFuture(null);
 
   /** Whether the latest grant was rejected, so that a series of rejections is logged once. */
   private boolean rejected;
@@ -189,6 +198,12 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
         // The subscriber has stopped.
       }
       case SubscriberStopped(var subscriber) -> leave(subscriber);
+      case RevokeAll(var replyTo) -> {
+        awaitingLease.clear();
+        subscribers.forEach((lease, subscriber) -> subscriber.tell(new Lost(leases.get(lease))));
+        List.copyOf(leaseOf.keySet()).forEach(this::leave);
+        revoked.thenRun(() -> replyTo.tell(Done.done()));
+      }
     }
     return this;
   }
@@ -271,7 +286,9 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
 
   /** Revokes a lease, so that others need not wait for it to expire. */
   private void revoke(long lease) {
-    ask(new Revoke(lease), revoked -> new Tick());
+    var outcome = StateGroup.ask(getContext().getSystem(), group, new Revoke(lease), length);
+    getContext().pipeToSelf(outcome, (done, never) -> new Tick());
+    revoked = CompletableFuture.allOf(revoked, outcome.toCompletableFuture());
   }
 
   private void leave(ActorRef<News> subscriber) {

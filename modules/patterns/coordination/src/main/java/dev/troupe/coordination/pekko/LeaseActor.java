@@ -1,7 +1,7 @@
 package dev.troupe.coordination.pekko;
 
 import com.typesafe.config.Config;
-import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
+import dev.troupe.consensus.extension.RaftGroup;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Outcome;
 import dev.troupe.consensus.state.Outcome.Answered;
@@ -190,7 +190,7 @@ final class LeaseActor extends AbstractBehavior<LeaseActor.Message> {
             ? timeouts.getHeartbeatTimeout()
             : CoordinationSettings.from(config).lease();
     Duration interval = Collections.min(List.of(timeouts.getHeartbeatInterval(), ttl.dividedBy(3)));
-    double drift = ReplicatedLogSettings.from(config, Coordination.GROUP).timing().drift();
+    double drift = RaftGroup.settings(coordination.system(), Coordination.GROUP).timing().drift();
     var own = LeaseHolder.create(coordination.node(), coordination.group(), ttl, interval, drift);
     return getContext()
         .spawn(Behaviors.supervise(own).onFailure(SupervisorStrategy.resume()), "holder");

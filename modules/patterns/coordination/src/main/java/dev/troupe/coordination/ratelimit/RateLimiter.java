@@ -1,10 +1,15 @@
 package dev.troupe.coordination.ratelimit;
 
+import dev.troupe.consensus.extension.Stages;
 import dev.troupe.coordination.Coordination;
+import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.text.Texts;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.pattern.Patterns;
+import org.apiguardian.api.API;
 
 /**
  * A cluster-wide rate limit that is checked locally: {@link #tryAcquire} sends no request. Every
@@ -56,6 +61,20 @@ public final class RateLimiter {
    */
   public CompletionStage<Boolean> acquire() {
     return tryAcquire() ? CompletableFuture.completedFuture(true) : retryWhileWarmingUp();
+  }
+
+  /**
+   * Makes the call if {@link #acquire} gets a permit, or fails with {@link UnavailableException}.
+   */
+  @API(status = API.Status.EXPERIMENTAL)
+  public <T> CompletionStage<T> call(Supplier<? extends CompletionStage<T>> call) {
+    return Stages.call(() -> acquire().thenCompose(admitted -> admitted ? call.get() : rejected()));
+  }
+
+  private <T> CompletionStage<T> rejected() {
+    throw new UnavailableException(
+        "rate limit '%s' of %d per second: this node has no permit now"
+            .formatted(Texts.cut(name, 100), perSecond));
   }
 
   private CompletionStage<Boolean> retryWhileWarmingUp() {

@@ -1,55 +1,114 @@
 package dev.troupe.coordination.example;
 
-import dev.troupe.consensus.state.Outcome;
-import dev.troupe.coordination.Coordination;
-import dev.troupe.coordination.config.Watcher;
-import dev.troupe.coordination.jobs.Job;
-import dev.troupe.coordination.jobs.Job.Enqueue;
-import dev.troupe.coordination.jobs.Job.Enqueued;
-import dev.troupe.coordination.jobs.Worker;
-import dev.troupe.coordination.ratelimit.RateLimiter;
+import dev.troupe.coordination.config.Key;
+import dev.troupe.coordination.config.Key.Condition;
+import dev.troupe.coordination.config.Key.Operation;
+import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.coordination.registry.Election;
 import dev.troupe.coordination.registry.Services;
+import java.time.Duration;
+import java.util.List;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** The coordination needs of an online shop. */
-record Shop(ActorContext<?> context, Coordination coordination, String node) {
+/** The coordination needs of an online shop. It reports what it does to {@code log}. */
+record Shop(ActorSystem<?> system, CoordinationService coordination, Consumer<String> log) {
 
-  /** Reports the keys with the prefix {@code shop/}, now and after every change. */
-  void follow(Consumer<SortedMap<String, String>> settings) {
-    context.spawn(Watcher.all(coordination, "shop/", settings), "settings");
+  record Mail(String customer, String subject) {}
+
+  static Shop of(ActorSystem<?> system, Consumer<String> log) {
+    var coordination = CoordinationService.get(system);
+    return new Shop(system, coordination, log);
   }
 
-  /** Registers this node's address, and observes the addresses of all instances. */
-  void join(String address, Consumer<SortedMap<String, String>> others) {
-    context.spawn(Services.register(coordination, "orders", node, address), "address");
-    context.spawn(Services.observe(coordination, "orders", others), "addresses");
+  CompletionStage<String> billOnce() {
+    return coordination.withLock(
+        "billing",
+        Duration.ofSeconds(30), // how long to wait for the lock
+        lock -> bill(lock.token(), lock.lost())); // lost() completes if the work must stop
   }
 
-  /** Reports each new leader. */
-  void hear(Consumer<String> leader) {
+  CompletionStage<Long> countVisit() {
+    return coordination.keys(Long.class).update("visits", old -> old.orElse(0L) + 1);
+  }
+
+  CompletionStage<Boolean> claim(String owner) {
+    var keys = coordination.keys(String.class);
+    return keys.get("owner").thenCompose(read -> keys.compareAndSet(read, owner));
+  }
+
+  CompletionStage<Key.WriteReply> open() {
+    var puts = List.of(Operation.put("shop/state", "open"), Operation.put("shop/color", "red"));
+    long noLease = 0;
+    return coordination.ask(new Key.Write(noLease, List.of(Condition.absent("shop/state")), puts));
+  }
+
+  void follow() {
+    var settings = coordination.keys(String.class).watch("shop/");
+    settings.runForeach(all -> log.accept("settings " + all), system);
+  }
+
+  void campaign() {
+    coordination.runWhileLocked("nightly-mails", held -> mailer(held.token()));
+  }
+
+  void observe(ActorContext<?> context, Consumer<String> leader) {
     context.spawn(
         Election.observe(
-            coordination, "nightly-mails", now -> now.ifPresent(it -> leader.accept(it.note()))),
+            coordination.protocol(),
+            "nightly-mails",
+            now -> now.ifPresent(holder -> leader.accept(holder.note()))),
         "leader");
   }
 
-  /** Enqueues a job for any worker to run. */
-  CompletionStage<Outcome<Enqueued>> mailLater(String customer) {
-    return coordination.ask(new Enqueue("mails", customer, 5, 0, 3));
+  /** Registers this node's address, and observes the addresses of all instances. */
+  void join(ActorContext<?> context, String address, Consumer<SortedMap<String, String>> all) {
+    var protocol = coordination.protocol();
+    var instance = protocol.node().id().name();
+    context.spawn(Services.register(protocol, "orders", instance, address), "address");
+    context.spawn(Services.observe(protocol, "orders", all), "addresses");
   }
 
-  /** Starts a worker. A job that fails three times is dead-lettered. */
-  void mail(Function<Job.Taken, CompletionStage<?>> work) {
-    context.spawn(Worker.create(coordination, "mails", work), "worker");
+  CompletionStage<Long> mailLater(String customer) {
+    var mails = coordination.jobQueue("mails", Mail.class).withMaxAttempts(5);
+    return mails.enqueue(new Mail(customer, "Welcome"));
   }
 
-  /** Limits all nodes together to 100 requests per second. */
-  RateLimiter bank() {
-    return RateLimiter.start(coordination, "bank", 100);
+  void work() {
+    coordination.jobQueue("mails", Mail.class).process(job -> send(job.payload()));
+  }
+
+  CompletionStage<String> pay() {
+    var bank = coordination.rateLimiter("bank", 100); // per second, for all nodes together
+    return bank.call(() -> charge());
+  }
+
+  private CompletionStage<String> bill(long token, CompletionStage<?> lost) {
+    lost.thenRun(() -> log.accept("lost"));
+    return done("billed");
+  }
+
+  private Behavior<Void> mailer(long token) {
+    log.accept("leads");
+    return Behaviors.empty();
+  }
+
+  private CompletionStage<String> send(Mail mail) {
+    return done("mailed " + mail.customer());
+  }
+
+  private CompletionStage<String> charge() {
+    return done("charged");
+  }
+
+  private CompletionStage<String> done(String what) {
+    log.accept(what);
+    return CompletableFuture.completedFuture(what);
   }
 }

@@ -1,0 +1,183 @@
+package dev.troupe.consensus.extension;
+
+import dev.troupe.consensus.replicatedlog.Members;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Follower;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.TransferLeadership;
+import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
+import dev.troupe.consensus.replicatedlog.Replicator.Plugins;
+import dev.troupe.consensus.state.Ask;
+import dev.troupe.consensus.state.Outcome;
+import dev.troupe.consensus.state.StateClient;
+import dev.troupe.consensus.state.StateGroup;
+import dev.troupe.core.ask.Asks;
+import dev.troupe.core.extension.OutcomeUnknownException;
+import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.Troupe;
+import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.core.node.Peers;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apiguardian.api.API;
+
+/**
+ * An extension's view of one Raft group. It turns outcomes into exceptions that name the cause, and
+ * transfers this node's leadership at shutdown. Thread-safe.
+ */
+@API(status = API.Status.INTERNAL)
+public final class RaftGroup {
+
+  /** A member's log must be on its own disk, whatever the system's default journal is. */
+  static final Plugins PLUGINS = new Plugins("troupe.journal", "troupe.snapshot-store");
+
+  private static final String VOTERS = "troupe.replicated-log.voters";
+  private static final Duration STATUS_TIMEOUT = Duration.ofMillis(500);
+  private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(2);
+
+  private final ActorSystem<?> system;
+  private final NodeContext node;
+  private final String name;
+  private final ReplicatedLogSettings settings;
+  private final Peers<Command> members;
+  private CompletableFuture<Optional<String>> diagnosis = CompletableFuture.completedFuture(null);
+
+  public RaftGroup(ActorSystem<?> system, NodeContext node, String name) {
+    this.system = system;
+    this.node = node;
+    this.name = name;
+    this.members = node.discovery().peers(ReplicatedLog.key(name));
+    this.settings = settings(system, name);
+    settings.founders().all().forEach(members::find); // starts the lookups
+    CoordinatedShutdown.get(system)
+        .addTask(CoordinatedShutdown.PhaseBeforeClusterShutdown(), "leave-" + name, this::resign);
+  }
+
+  /** Reads a group's settings. Its voters default to {@code troupe.voters}. */
+  public static ReplicatedLogSettings settings(ActorSystem<?> system, String name) {
+    var config = system.settings().config();
+    boolean hasVoters =
+        config.hasPath("troupe.replicated-log.groups." + name + ".voters")
+            || !config.getStringList(VOTERS).isEmpty();
+    return ReplicatedLogSettings.from(
+        hasVoters ? config : Troupe.get(system).configWithVoters(VOTERS), name);
+  }
+
+  public ReplicatedLogSettings settings() {
+    return settings;
+  }
+
+  /** Starts this node's client of the group, and its member if the node is a voter. */
+  public static ActorRef<StateClient.Message> start(ActorSystem<?> system, StateGroup<?> state) {
+    var troupe = Troupe.get(system);
+    var settings = settings(system, state.name());
+    boolean isVoter = settings.founders().isVoter(troupe.node().id());
+    var client = state.create(troupe.node(), settings, isVoter, PLUGINS);
+    return troupe.spawnEssential(client, "group-" + state.name());
+  }
+
+  /** Sends a request. After a timeout, finding the cause takes up to half a second more. */
+  public <R> CompletionStage<R> ask(
+      ActorRef<StateClient.Message> client, Ask<R> request, Duration timeout) {
+    return StateGroup.ask(system, client, request, timeout)
+        .thenCompose(
+            outcome ->
+                switch (outcome) {
+                  case Outcome.Answered<R>(R reply) -> CompletableFuture.completedFuture(reply);
+                  case Outcome.Refused<R>(String reason) -> throw new RejectedException(reason);
+                  case Outcome.NotDone<R>(String reason) -> fail(reason, UnavailableException::new);
+                  case Outcome.Unknown<R>(String reason) when request instanceof Ask.Change ->
+                      fail(reason, OutcomeUnknownException::new);
+                  case Outcome.Unknown<R>(String reason) -> fail(reason, UnavailableException::new);
+                });
+  }
+
+  private <R> CompletionStage<R> fail(String reason, Function<String, RuntimeException> exception) {
+    return diagnose()
+        .thenApply(cause -> exception.apply("group '%s': %s".formatted(name, cause.orElse(reason))))
+        .thenCompose(CompletableFuture::failedFuture);
+  }
+
+  /** Asks the voters for their status. Requests that fail together share one round. */
+  private synchronized CompletionStage<Optional<String>> diagnose() {
+    if (diagnosis.isDone()) {
+      var replies = settings.founders().voters().stream().map(this::status).toList();
+      diagnosis =
+          CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new))
+              .thenApply(all -> cause(replies.stream().flatMap(it -> it.join().stream()).toList()));
+    }
+    return diagnosis;
+  }
+
+  private Optional<String> cause(List<Status> replies) {
+    var newest = replies.stream().max(Comparator.comparingLong(Status::commit));
+    Members group = newest.map(Status::members).orElse(settings.founders());
+    var responding = new TreeSet<>(replies.stream().map(Status::node).toList());
+    String silent =
+        settings.founders().voters().stream()
+            .filter(voter -> !responding.contains(voter))
+            .map(NodeId::name)
+            .collect(Collectors.joining(", "));
+    if (silent.isEmpty()) {
+      return Optional.empty();
+    } else if (newest.isPresent() && newest.get().last() == 0) {
+      return Optional.of(
+          "no quorum: waiting for %s. Every voter must start a new group".formatted(silent));
+    }
+    return Optional.of("no quorum: waiting for " + silent)
+        .filter(text -> !group.committing(settings.quorum()).isMetBy(responding));
+  }
+
+  private CompletionStage<Done> resign() {
+    return status(node.id())
+        .thenCompose(
+            status ->
+                status
+                    .flatMap(RaftGroup::successor)
+                    .map(
+                        to ->
+                            send(
+                                node.id(),
+                                it -> new TransferLeadership(0, to, it),
+                                TRANSFER_TIMEOUT))
+                    .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())))
+        .thenApply(reply -> Done.done());
+  }
+
+  /** Only a leader has followers. */
+  private static Optional<NodeId> successor(Status status) {
+    return status.followers().stream()
+        .filter(it -> it.roundTrip().isPresent() && status.members().isVoter(it.node()))
+        .max(Comparator.comparingLong(Follower::match))
+        .map(Follower::node);
+  }
+
+  private CompletableFuture<Optional<Status>> status(NodeId of) {
+    return send(of, replyTo -> new ReplicatedLog.GetStatus(0, replyTo), STATUS_TIMEOUT)
+        .thenApply(reply -> reply.filter(Status.class::isInstance).map(Status.class::cast));
+  }
+
+  private CompletableFuture<Optional<Reply>> send(
+      NodeId to, Function<ActorRef<Reply>, Command> request, Duration timeout) {
+    return members
+        .find(to)
+        .map(member -> Asks.get(system).ask(member, request, timeout).toCompletableFuture())
+        .orElseGet(() -> CompletableFuture.completedFuture(null))
+        .handle((reply, silence) -> Optional.ofNullable(reply));
+  }
+}

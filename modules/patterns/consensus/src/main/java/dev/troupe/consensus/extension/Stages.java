@@ -1,0 +1,32 @@
+package dev.troupe.consensus.extension;
+
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.apiguardian.api.API;
+
+/** Makes the stages that pass between the extensions and the application's code. */
+@API(status = API.Status.INTERNAL)
+public final class Stages {
+
+  private Stages() {}
+
+  /**
+   * Returns a copy of the code's stage, which also fails if the code throws or returns null. It
+   * fails with the cause itself, not with a {@link CompletionException}.
+   */
+  public static <T> CompletionStage<T> call(Supplier<? extends CompletionStage<T>> code) {
+    var copy = new CompletableFuture<T>();
+    CompletableFuture.completedFuture(code)
+        .thenCompose(Supplier::get)
+        .handle(
+            (value, failure) ->
+                failure == null
+                    ? copy.complete(value)
+                    : copy.completeExceptionally(
+                        Objects.requireNonNullElse(failure.getCause(), failure)));
+    return copy;
+  }
+}

@@ -1,0 +1,148 @@
+package dev.troupe.coordination.extension;
+
+import dev.troupe.consensus.extension.RaftGroup;
+import dev.troupe.consensus.extension.Stages;
+import dev.troupe.consensus.extension.Tasks;
+import dev.troupe.consensus.state.Ask;
+import dev.troupe.coordination.Coordination;
+import dev.troupe.coordination.CoordinationSettings;
+import dev.troupe.coordination.lease.LeaseHolder;
+import dev.troupe.coordination.lock.Exclusive;
+import dev.troupe.coordination.ratelimit.RateLimiter;
+import dev.troupe.core.ask.Asks;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.ExtensionId;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apiguardian.api.API;
+
+/**
+ * The Pekko extension for locks, keys, job queues and rate limits. Thread-safe. Its stages fail
+ * with a {@link dev.troupe.core.extension.TroupeException}. The functions that you pass run in
+ * actors, so they must not block.
+ *
+ * <p>Every voter must start it, by a call or by listing {@link Id} in {@code
+ * pekko.actor.typed.library-extensions}. Coordinated shutdown releases what it holds.
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public final class CoordinationService implements Extension {
+
+  /** The extension's id, for Pekko's configuration. */
+  public static final class Id extends ExtensionId<CoordinationService> {
+    private static final Id INSTANCE = new Id();
+
+    private Id() {}
+
+    public static Id getInstance() {
+      return INSTANCE;
+    }
+
+    @Override
+    public CoordinationService createExtension(ActorSystem<?> system) {
+      return new CoordinationService(system);
+    }
+  }
+
+  private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
+
+  final CoordinationSettings settings;
+  final Tasks tasks;
+  private final RaftGroup group;
+  private final Coordination protocol;
+
+  private CoordinationService(ActorSystem<?> system) {
+    var shared = Coordination.shared(system);
+    var node = shared.node();
+    var client = shared.group();
+    settings = CoordinationSettings.from(system.settings().config());
+    tasks = new Tasks(system, Coordination.GROUP);
+    group = new RaftGroup(system, node, Coordination.GROUP);
+    // Its own lease holder, because singletons and shards need their leases in later phases.
+    var holder =
+        LeaseHolder.create(node, client, settings.lease(), group.settings().timing().drift());
+    var resuming = Behaviors.supervise(holder).onFailure(SupervisorStrategy.resume());
+    var leases = system.systemActorOf(resuming, "troupe-extension-leases", Props.empty());
+    protocol = new Coordination(system, node, client, leases, settings.timeout());
+    CoordinatedShutdown.get(system)
+        .addTask(CoordinatedShutdown.PhaseServiceStop(), "troupe-coordination", this::shutDown);
+  }
+
+  /** Returns the extension, and starts it on first use. */
+  public static CoordinationService get(ActorSystem<?> system) {
+    return Id.INSTANCE.apply(system);
+  }
+
+  /**
+   * Acquires a lock, starts the work, and releases the lock when the work's stage completes. Each
+   * call is a holder of its own, so calls on one node exclude each other, and are not reentrant.
+   *
+   * @param timeout how long to wait for the lock; finding the cause of a failure takes up to two
+   *     seconds more
+   * @return the work's result or failure; {@code UnavailableException} if it never started; {@code
+   *     OutcomeUnknownException} if it succeeded, but the lock was lost before it did
+   */
+  public <T> CompletionStage<T> withLock(
+      String name, Duration timeout, Function<HeldLock, ? extends CompletionStage<T>> work) {
+    return Stages.call(() -> new LockedCall(this, name).run(timeout, work));
+  }
+
+  /**
+   * Runs an actor on one of the nodes that call this, while that node holds the lock. If the actor
+   * fails or the lock is lost, the node queues again. If it stops or is cancelled, the node leaves.
+   */
+  public Cancellable runWhileLocked(String name, Function<Exclusive.Held, Behavior<?>> work) {
+    return tasks.start(exclusive(name, work));
+  }
+
+  /** Returns a view of the keys. A {@code String} is stored as it is, any other type as JSON. */
+  public <T> KeyValues<T> keys(Class<T> type) {
+    return new KeyValues<>(this, new Payloads<>(type));
+  }
+
+  /** Returns a job queue. A {@code String} is stored as it is, any other type as JSON. */
+  public <T> JobQueue<T> jobQueue(String name, Class<T> type) {
+    return new JobQueue<>(this, name, new Payloads<>(type), 5, Duration.ZERO, 3);
+  }
+
+  /** Returns this node's limiter for a limit of the whole cluster: {@link RateLimiter#start}. */
+  public RateLimiter rateLimiter(String name, long permitsPerSecond) {
+    return RateLimiter.start(protocol, name, permitsPerSecond);
+  }
+
+  /** Sends any request of the protocols, with the timeout {@code troupe.coordination.timeout}. */
+  public <R> CompletionStage<R> ask(Ask<R> request) {
+    return Stages.call(() -> ask(request, settings.timeout()));
+  }
+
+  /** Returns the handle that the actors of the protocols take, such as {@code Services}. */
+  public Coordination protocol() {
+    return protocol;
+  }
+
+  <R> CompletionStage<R> ask(Ask<R> request, Duration timeout) {
+    return group.ask(protocol.group(), request, timeout);
+  }
+
+  Behavior<?> exclusive(String name, Function<Exclusive.Held, Behavior<?>> work) {
+    return Exclusive.create(protocol, name, protocol.node().id().name(), work);
+  }
+
+  /** If the group does not respond, the leases expire instead. */
+  private CompletionStage<Done> shutDown() {
+    var asks = Asks.get(protocol.system());
+    return tasks
+        .stopAll()
+        .thenCompose(
+            done -> asks.ask(protocol.leases(), LeaseHolder.RevokeAll::new, RELEASE_TIMEOUT))
+        .handle((revoked, timeout) -> Done.done());
+  }
+}
