@@ -185,7 +185,7 @@ class ConsensusTest {
         };
     var single = cluster(1, 1, (node, it) -> it.runOnLeader("job", failsTwice));
     try (var sim =
-        single.config("troupe.voters = []").allowFailure(ArithmeticException.class).start()) {
+        single.config("troupe.voters = [n1]").allowFailure(ArithmeticException.class).start()) {
       sim.runFor(ofSeconds(10));
       assertThat(tokens).hasSize(3);
       assertThat(sim.node("n1").isUp()).isTrue();

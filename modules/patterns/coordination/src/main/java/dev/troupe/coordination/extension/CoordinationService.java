@@ -10,6 +10,7 @@ import dev.troupe.coordination.lease.LeaseHolder;
 import dev.troupe.coordination.lock.Exclusive;
 import dev.troupe.coordination.ratelimit.RateLimiter;
 import dev.troupe.core.ask.Asks;
+import dev.troupe.core.extension.JsonValues;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -105,12 +106,12 @@ public final class CoordinationService implements Extension {
 
   /** Returns a view of the keys. A {@code String} is stored as it is, any other type as JSON. */
   public <T> KeyValues<T> keys(Class<T> type) {
-    return new KeyValues<>(this, new Payloads<>(type));
+    return new KeyValues<>(this, payloads(type));
   }
 
   /** Returns a job queue. A {@code String} is stored as it is, any other type as JSON. */
   public <T> JobQueue<T> jobQueue(String name, Class<T> type) {
-    return new JobQueue<>(this, name, new Payloads<>(type), 5, Duration.ZERO, 3);
+    return new JobQueue<>(this, name, payloads(type), 5, Duration.ZERO, 3);
   }
 
   /** Returns this node's limiter for a limit of the whole cluster: {@link RateLimiter#start}. */
@@ -134,6 +135,10 @@ public final class CoordinationService implements Extension {
 
   Behavior<?> exclusive(String name, Function<Exclusive.Held, Behavior<?>> work) {
     return Exclusive.create(protocol, name, protocol.node().id().name(), work);
+  }
+
+  private <T> Payloads<T> payloads(Class<T> type) {
+    return new Payloads<>(JsonValues.of(protocol.system(), type));
   }
 
   /** If the group does not respond, the leases expire instead. */

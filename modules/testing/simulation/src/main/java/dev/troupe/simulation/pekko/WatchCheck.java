@@ -75,6 +75,8 @@ final class WatchCheck {
     return STACK
         .walk(frames -> fromTheCaller.apply(frames).findFirst())
         .filter(WatchCheck::isTroupes)
+        // Its watcher is a sibling, whose first step may come later.
+        .filter(frame -> !frame.getMethodName().equals("spawnEssential"))
         .map(frame -> frame.getFileName() + ":" + frame.getLineNumber());
   }
 
