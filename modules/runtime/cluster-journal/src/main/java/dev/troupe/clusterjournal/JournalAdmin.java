@@ -1,13 +1,22 @@
 package dev.troupe.clusterjournal;
 
+import dev.troupe.clusterjournal.JournalBackup.Content;
+import dev.troupe.clusterjournal.admin.Plans;
+import dev.troupe.clusterjournal.backup.BackupSettings;
+import dev.troupe.clusterjournal.backup.Blocking;
+import dev.troupe.clusterjournal.protocol.Admin.Plan;
+import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.TroupeException;
 import dev.troupe.core.extension.UnavailableException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
@@ -84,7 +93,10 @@ public final class JournalAdmin implements Extension {
 
   /** Returns the journal's status within about a second. It needs no quorum, and does not fail. */
   public CompletionStage<JournalStatus> status() {
-    return groups.surveyor().survey().thenApply(it -> StatusReport.of(it, groups.placement()));
+    return groups
+        .surveyor()
+        .survey(List.of())
+        .thenApply(it -> StatusReport.of(it, groups.placement()));
   }
 
   /**
@@ -94,7 +106,14 @@ public final class JournalAdmin implements Extension {
    */
   public CompletionStage<Health> readiness() {
     Health live = liveness();
-    return live.healthy() ? probe.check() : CompletableFuture.completedStage(live);
+    if (!live.healthy()) {
+      return CompletableFuture.completedStage(live);
+    }
+    return groups
+        .restore()
+        .obstacle()
+        .map(reason -> CompletableFuture.completedStage(new Health(false, reason)))
+        .orElseGet(probe::check);
   }
 
   /**
@@ -111,57 +130,116 @@ public final class JournalAdmin implements Extension {
 
   /**
    * Moves the replicas so that each group has {@code replicationFactor} voters among these nodes,
-   * while actors keep writing.
+   * while actors keep writing. The request is recorded in the journal and survives the crash of any
+   * node. It supersedes one that is still in progress.
    *
+   * @param nodes the names of running nodes, each of which lists itself in {@code
+   *     troupe.cluster-journal.nodes}. Other nodes lose their replicas, and may be down
    * @param timeout how long to wait. The resizing continues afterwards
    * @return the status after the resizing
    */
   public CompletionStage<JournalStatus> resize(
       List<String> nodes, int replicationFactor, Duration timeout) {
-    return notImplemented();
+    var names = List.copyOf(nodes);
+    return move(names, plans -> plans.resizing(names, replicationFactor), timeout);
   }
 
   /**
-   * Moves all replicas of one node to another.
+   * Moves all replicas of one node to another, in the same way as {@link #resize}. A node that has
+   * only lost its disk needs no replacement: start it with empty folders.
    *
+   * @param oldNode a node that holds replicas, running or not
+   * @param newNode a running node that lists itself in {@code troupe.cluster-journal.nodes}, and
+   *     shares no group with the old one
    * @param timeout how long to wait. The replacement continues afterwards
    * @return the status after the replacement
    */
   public CompletionStage<JournalStatus> replace(String oldNode, String newNode, Duration timeout) {
-    return notImplemented();
+    return move(
+        List.of(oldNode, newNode), plans -> plans.replacing(oldNode, newNode, false), timeout);
+  }
+
+  private CompletionStage<JournalStatus> move(
+      List<String> nodes, Function<Plans, Plan> request, Duration timeout) {
+    return groups.resizer().run(nodes, request, timeout).thenCompose(done -> status());
   }
 
   /**
    * Makes the groups that have permanently lost their quorum continue on their surviving replicas.
+   * <b>Acknowledged writes that no survivor has are lost.</b> Every actor has to recover again
+   * before it can write, and the lost disks are rejected if they return. Call {@link #resize}
+   * afterwards to restore the redundancy.
    *
-   * @param lostNodes the nodes whose disks are lost
+   * <p>It is rejected while the reachable nodes have a quorum. It cannot tell a lost node from one
+   * behind a partition, so make sure that every unreachable node is stopped.
+   *
+   * @param lostNodes the nodes whose disks are lost: every voter of those groups that is
+   *     unreachable, or runs with an empty disk
    * @param dryRun whether to report what would be done, and change nothing
    */
   public CompletionStage<Recovery> forceNewCluster(List<String> lostNodes, boolean dryRun) {
-    return notImplemented();
+    return new ForcedRecovery(system, groups).run(List.copyOf(lostNodes), dryRun);
   }
 
-  /** Writes a backup to a new file on this node, and verifies it. */
+  /**
+   * Writes a backup while actors keep writing, and verifies it. {@link JournalBackup} describes its
+   * content. A failure leaves no file.
+   *
+   * @param file a path on this node that does not exist yet, in a folder that does
+   */
   public CompletionStage<Backup> backup(Path file) {
-    return notImplemented();
+    long reserve = BackupSettings.from(system.settings().config()).reserve();
+    // Without a quorum this fails after one timeout, whereas a backup retries for minutes.
+    var written =
+        groups.catalog().thenCompose(any -> JournalBackup.writeVerified(system, file, reserve));
+    return classified(described(file, written), UnavailableException::new);
   }
 
-  /** Reads a whole backup file on this node, and fails if it is damaged or incomplete. */
+  /**
+   * Decodes a whole backup file on this node and checks its checksum. It needs no quorum.
+   *
+   * @return fails with {@link RejectedException} if the file is missing, damaged or incomplete
+   */
   public CompletionStage<Backup> verifyBackup(Path file) {
-    return notImplemented();
+    var verified = JournalBackup.verify(system, file);
+    return classified(described(file, verified), UnavailableException::new);
   }
 
-  /** Restores a backup file on this node into an empty journal. */
+  /**
+   * Restores a backup file on this node into an empty journal. If it is interrupted, call it again.
+   * An application that persists as soon as it starts needs {@code
+   * troupe.cluster-journal.restore-from} instead.
+   */
   public CompletionStage<Backup> restore(Path file) {
-    return notImplemented();
+    var restored = JournalBackup.restore(system, file, progress -> {});
+    return classified(
+        described(file, restored),
+        reason -> new OutcomeUnknownException("the restore is incomplete: repeat it. " + reason));
   }
 
   /** Rewrites the files of all replicas, as {@link ClusterJournalMaintenance#compact} does. */
   public CompletionStage<Done> compact() {
-    return ClusterJournalMaintenance.of(system).compact();
+    return classified(ClusterJournalMaintenance.of(system).compact(), UnavailableException::new);
   }
 
-  private static <T> CompletionStage<T> notImplemented() {
-    return CompletableFuture.failedStage(new RejectedException("this is not implemented yet"));
+  private CompletionStage<Backup> described(Path file, CompletionStage<Content> content) {
+    return content.thenCompose(
+        it ->
+            Blocking.call(
+                system,
+                () -> new Backup(file.toString(), Files.size(file), it.ids(), it.events())));
+  }
+
+  private static <T> CompletionStage<T> classified(
+      CompletionStage<T> result, Function<String, TroupeException> otherwise) {
+    return result.exceptionally(
+        failure -> {
+          Throwable cause = Failures.cause(failure);
+          boolean isInvalid =
+              cause instanceof IllegalArgumentException
+                  || cause instanceof JournalBackup.NotEmptyException;
+          String reason = Failures.message(cause);
+          throw isInvalid ? new RejectedException(reason) : otherwise.apply(reason);
+        });
   }
 }

@@ -52,7 +52,7 @@ import org.apache.pekko.stream.javadsl.Source;
  * kept for them. It may contain later writes, but for each actor it has a state that the actor
  * really had. An entity that is erased meanwhile is restored as it was, or without events; do not
  * use its id again until the backup has completed. Backup and restore survive outages of a few
- * minutes.
+ * minutes. {@link JournalAdmin} also verifies backups.
  */
 public final class JournalBackup {
 
@@ -63,6 +63,15 @@ public final class JournalBackup {
    * @param events the number of events, not counting states and snapshots
    */
   public record Content(long ids, long events) {}
+
+  /** A restore was rejected before it wrote anything. */
+  static final class NotEmptyException extends IllegalStateException {
+    private static final long serialVersionUID = 1;
+
+    NotEmptyException(String message) {
+      super(message);
+    }
+  }
 
   private static final Duration PACE = Duration.ofSeconds(1);
 
@@ -93,7 +102,25 @@ public final class JournalBackup {
    */
   public static CompletionStage<Content> write(
       ActorSystem<?> system, Path file, Consumer<Content> progress) {
-    return new JournalBackup(system, file, progress).write();
+    return new JournalBackup(system, file, progress).write(0);
+  }
+
+  /** Writes a backup and reads it back. A file that does not pass is deleted. */
+  static CompletionStage<Content> writeVerified(ActorSystem<?> system, Path file, long reserve) {
+    var backup = new JournalBackup(system, file, progress -> {});
+    return backup
+        .write(reserve)
+        .thenCompose(
+            written ->
+                verify(system, file).exceptionallyCompose(it -> backup.file.discard(file, it)));
+  }
+
+  /** Decodes a whole file, and fails with {@link IllegalArgumentException} if it is damaged. */
+  static CompletionStage<Content> verify(ActorSystem<?> system, Path file) {
+    var tally = new Tally();
+    return new JournalBackup(system, file, progress -> {})
+        .scan(tally::add)
+        .thenApply(ends -> tally.all);
   }
 
   /**
@@ -135,14 +162,14 @@ public final class JournalBackup {
 
   private record Counted(Object record, Content all) {}
 
-  private CompletionStage<Content> write() {
+  private CompletionStage<Content> write(long reserve) {
     var tally = new Tally();
     var source =
         new BackupSource(
             groups.uniqueNumber(),
             (slices, question) -> withRetries(() -> groups.read(slices, question)));
     return withRetries(groups::catalog)
-        .thenCompose(catalog -> file.write(withProgress(source.records(catalog), tally)))
+        .thenCompose(catalog -> file.write(withProgress(source.records(catalog), tally), reserve))
         .thenApply(done -> tally.all);
   }
 
@@ -154,24 +181,35 @@ public final class JournalBackup {
     }
   }
 
-  private CompletionStage<Content> restore() {
-    var erased = new ErasedEntities();
+  /** Reads the whole file, and fails unless it is complete. */
+  private CompletionStage<Ends> scan(Consumer<Object> visitor) {
     return file.read()
         .runFold(
             new Ends(null, Catalog.NONE, null),
             (ends, record) -> {
-              erased.add(record);
+              visitor.accept(record);
               return ends.with(record);
             },
             system)
-        .thenCompose(
+        .thenApply(
             ends -> {
-              if (ends.first() instanceof BackupBegun(long backup)
-                  && ends.last() instanceof BackupEnded(long position)) {
-                return restore(backup, ends.catalog(), position, erased.ids());
+              if (ends.first() instanceof BackupBegun && ends.last() instanceof BackupEnded) {
+                return ends;
               }
               throw file.damaged("its first or last record is missing");
             });
+  }
+
+  private CompletionStage<Content> restore() {
+    var erased = new ErasedEntities();
+    return scan(erased::add)
+        .thenCompose(
+            ends ->
+                restore(
+                    ((BackupBegun) ends.first()).backup(),
+                    ends.catalog(),
+                    ((BackupEnded) ends.last()).position(),
+                    erased.ids()));
   }
 
   private CompletionStage<Content> restore(
@@ -266,12 +304,15 @@ public final class JournalBackup {
 
   private CompletionStage<Object> restore(long backup, Object record) {
     return switch (record) {
-      case Entity entity ->
-          withRetries(() -> groups.change(entity.id(), new Restore(backup, entity)));
-      case SaveChunk chunk -> withRetries(() -> groups.change(chunk.id(), chunk));
-      case SavePart part -> withRetries(() -> groups.change(part.id(), part));
+      case Entity entity -> write(entity.id(), new Restore(backup, entity));
+      case SaveChunk chunk -> write(chunk.id(), chunk);
+      case SavePart part -> write(part.id(), part);
       default -> CompletableFuture.completedStage(record);
     };
+  }
+
+  private CompletionStage<Object> write(String id, Change change) {
+    return withRetries(() -> groups.changeEach(Slices.of(id), slices -> change));
   }
 
   /** Runs a request on each initial group in turn. Splits start only after the restore. */
@@ -288,7 +329,7 @@ public final class JournalBackup {
                 .thenApply(
                     answer -> {
                       if (answer instanceof Refused(String why)) {
-                        throw new IllegalStateException(why);
+                        throw new NotEmptyException(why);
                       }
                       open[0] += ((Restorable) answer).hasEnded() ? 0 : 1;
                       return answer;
@@ -296,8 +337,7 @@ public final class JournalBackup {
         .thenApply(
             all -> {
               if (open[0] == 0) {
-                throw new IllegalStateException(
-                    "this backup was already restored into this cluster");
+                throw new NotEmptyException("this backup was already restored into this cluster");
               }
               return all;
             });

@@ -1,6 +1,8 @@
 package dev.troupe.clusterjournal;
 
+import dev.troupe.clusterjournal.admin.Resizer;
 import dev.troupe.clusterjournal.admin.Surveyor;
+import dev.troupe.clusterjournal.backup.BackupSettings;
 import dev.troupe.clusterjournal.client.ActorClaim;
 import dev.troupe.clusterjournal.client.Claims;
 import dev.troupe.clusterjournal.client.GroupClients;
@@ -24,10 +26,7 @@ import dev.troupe.clusterjournal.protocol.Journal.GroupsBegun;
 import dev.troupe.clusterjournal.protocol.Journal.Question;
 import dev.troupe.clusterjournal.protocol.Journal.ReadGroups;
 import dev.troupe.clusterjournal.protocol.Slices;
-import dev.troupe.clusterjournal.protocol.Split.Giving;
-import dev.troupe.clusterjournal.protocol.Split.ReadStanding;
 import dev.troupe.clusterjournal.protocol.Split.Share;
-import dev.troupe.clusterjournal.protocol.Split.Standing;
 import dev.troupe.clusterjournal.replica.LocalCompaction;
 import dev.troupe.clusterjournal.replica.LocalNode;
 import dev.troupe.clusterjournal.replica.NodeAgent;
@@ -41,6 +40,7 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import dev.troupe.core.trace.Trace;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -49,7 +49,6 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
@@ -95,6 +94,8 @@ public final class JournalGroups implements Extension {
   private final Placement placement;
   private final LocalNode local;
   private final Surveyor surveyor;
+  private final Resizer resizer;
+  private final StartupRestore restore;
 
   private JournalGroups(ActorSystem<?> system) {
     this.system = system;
@@ -109,18 +110,25 @@ public final class JournalGroups implements Extension {
       this.placement = null;
       this.local = null;
       this.surveyor = null;
+      this.resizer = null;
+      this.restore = null;
       return;
     }
     String id = settings.node().isEmpty() ? system.address().getHost().orElse("") : settings.node();
     this.node = LiveNode.of(new NodeId(id), system, Trace.none());
     this.placement = new Placement(settings);
-    this.local = new LocalNode(system, node, settings);
     this.surveyor = new Surveyor(system, node, settings, placement);
     this.clients = new GroupClients(system, node, settings, placement);
     this.random = node.random("writers");
     this.claims = new Claims(system, this::claim);
     this.count = new GroupCount(settings.groups(), new Counted());
+    this.local = new LocalNode(system, node, settings, claims::revokeAll);
+    this.resizer = new Resizer(system, clients, surveyor);
+    var backups = BackupSettings.from(config);
+    this.restore = new StartupRestore(system, this, backups.restoreFrom());
     startReplicas();
+    restore.start();
+    BackupSchedule.start(system, this, backups);
   }
 
   /**
@@ -150,7 +158,8 @@ public final class JournalGroups implements Extension {
                 .onFailure(SupervisorStrategy.resume()),
             "cluster-journal-agent",
             Props.empty());
-    var shared = new JournalNode.Shared(node, settings, placement, agent, compaction, local);
+    var shared =
+        new JournalNode.Shared(node, settings, placement, agent, compaction, local, resizer);
     for (int group : hosted) {
       settings.log(system.settings().config(), group); // rejects bad settings at the node's start
       var splitter = new Splitter(clients, group, settings.groups(), maxBytes() / 4 * 3);
@@ -191,12 +200,28 @@ public final class JournalGroups implements Extension {
     return claims;
   }
 
+  NodeContext node() {
+    return node;
+  }
+
   LocalNode local() {
     return local;
   }
 
   Surveyor surveyor() {
     return surveyor;
+  }
+
+  Resizer resizer() {
+    return resizer;
+  }
+
+  StartupRestore restore() {
+    return restore;
+  }
+
+  Duration timeout() {
+    return settings.timeout();
   }
 
   Placement placement() {
@@ -242,15 +267,6 @@ public final class JournalGroups implements Extension {
   /** Returns the number of groups that the journal was bootstrapped with. */
   CompletionStage<Integer> initialGroups() {
     return count.routes().thenApply(Routes::initialGroups);
-  }
-
-  /** Returns the groups that were split off this one, or are being split off. */
-  CompletionStage<List<Integer>> splitOff(int group) {
-    return Failures.orIfOlder(read(group, new ReadStanding()), Standing.NONE)
-        .thenApply(Standing.class::cast)
-        .thenApply(
-            it -> Stream.concat(it.given().stream(), it.giving().map(Giving::share).stream()))
-        .thenApply(shares -> shares.map(Share::group).toList());
   }
 
   /** Returns a random positive number, to identify a claim, a write or a backup. */
@@ -302,9 +318,12 @@ public final class JournalGroups implements Extension {
     return clients.change(group, change);
   }
 
-  /** Replicates a change in each group that has some of these slices, one group after the other. */
+  /**
+   * Replicates a change in each group that has some of these slices, one group after the other. It
+   * does not wait for {@code restore-from}.
+   */
   CompletionStage<Object> changeEach(Slices slices, Function<Slices, Change> change) {
-    return ask(slices, share -> change(share.group(), change.apply(share.slices())))
+    return route(slices, share -> change(share.group(), change.apply(share.slices())))
         .thenCompose(
             it ->
                 slices
@@ -352,6 +371,11 @@ public final class JournalGroups implements Extension {
   }
 
   private CompletionStage<Answered> ask(
+      Slices slices, Function<Share, CompletionStage<Object>> group) {
+    return restore.whenRestored(() -> route(slices, group));
+  }
+
+  private CompletionStage<Answered> route(
       Slices slices, Function<Share, CompletionStage<Object>> group) {
     return count.routes().thenCompose(routes -> routes.ask(slices, group.compose(this::checked)));
   }

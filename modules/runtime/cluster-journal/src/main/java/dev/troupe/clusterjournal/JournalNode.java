@@ -1,8 +1,10 @@
 package dev.troupe.clusterjournal;
 
+import dev.troupe.clusterjournal.admin.Resizer;
 import dev.troupe.clusterjournal.protocol.Admin.Layout;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.protocol.Journal.Pass;
+import dev.troupe.clusterjournal.replica.DiskFence;
 import dev.troupe.clusterjournal.replica.LayoutFile;
 import dev.troupe.clusterjournal.replica.LocalCompaction;
 import dev.troupe.clusterjournal.replica.LocalNode;
@@ -75,7 +77,8 @@ final class JournalNode {
       Placement placement,
       ActorRef<NodeAgent.Message> agent,
       LocalCompaction compaction,
-      LocalNode local) {}
+      LocalNode local,
+      Resizer resizer) {}
 
   private record Foreign(String error) implements Message {}
 
@@ -95,6 +98,7 @@ final class JournalNode {
   private final ActorContext<Message> context;
   private final Shared shared;
   private final Registrar registrar;
+  private final DiskFence fence;
   private final NodeContext node;
   private final ClusterJournalSettings settings;
   private final Splitter splitter;
@@ -188,6 +192,7 @@ final class JournalNode {
     this.splitter = splitter;
     this.group = ClusterJournalSettings.group(splitter.group());
     this.storage = storage;
+    this.fence = new DiskFence(splitter.group(), shared.placement());
     this.replies = context.messageAdapter(ReplicatedLog.Reply.class, Replied::new);
     ActorRef<Message> self = context.getSelf();
     this.registrar =
@@ -214,6 +219,7 @@ final class JournalNode {
   private Behavior<Message> run(StorageLock lock) throws IOException {
     shared.local().opened(splitter.group(), storage);
     stored = LayoutFile.read(storage, splitter.group());
+    fence.update(stored);
     // Until the member reports who else is one, any listed node may be.
     var recorded = stored.voters(splitter.group()).orElse(List.of());
     usePeers(
@@ -243,7 +249,13 @@ final class JournalNode {
           member.replicator().tell(new GetStatus(0, replies));
         }
       }
-      case Replied(var reply) -> observed((Status) reply);
+      case Replied(var reply) -> {
+        observed((Status) reply);
+        if (fence.excludes((Status) reply)) {
+          return fail(
+              context, group + " was stopped", new IllegalStateException(DiskFence.EXCLUDED));
+        }
+      }
       case Damaged(var files, var cause) -> {
         if (files.orElse(member.files()) == member.files()) {
           damaged(cause);
@@ -294,7 +306,7 @@ final class JournalNode {
     var log = settings.log(context.getSystem().settings().config(), splitter.group());
     var replicator =
         spawn(
-            Replicator.create(node, group, () -> started, log, LOCAL_PLUGINS),
+            fence.around(Replicator.create(node, group, () -> started, log, LOCAL_PLUGINS)),
             "member",
             Props.empty());
     var growth = spawn(SplitDriver.create(replicator, splitter), "growth", Props.empty());
@@ -313,7 +325,9 @@ final class JournalNode {
     usePeers(status.leader().stream(), status.members().all());
     registrar.observed(status);
     status.leader().ifPresent(any -> shared.local().hasLeader(splitter.group()));
-    Layout known = stored.with(machine.layout());
+    Layout applied = machine.layout();
+    shared.resizer().observed(splitter.group(), status, applied);
+    Layout known = fence.update(stored.with(applied));
     if (status.stored() > 0 || status.commit() > 0) {
       known = known.with(splitter.group(), Registrar.voters(status));
     }

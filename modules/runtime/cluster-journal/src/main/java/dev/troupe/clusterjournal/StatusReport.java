@@ -3,16 +3,20 @@ package dev.troupe.clusterjournal;
 import dev.troupe.clusterjournal.JournalStatus.Group;
 import dev.troupe.clusterjournal.JournalStatus.Node;
 import dev.troupe.clusterjournal.JournalStatus.Replica;
+import dev.troupe.clusterjournal.JournalStatus.ScheduledBackup;
 import dev.troupe.clusterjournal.JournalStatus.State;
 import dev.troupe.clusterjournal.admin.GroupSurvey;
 import dev.troupe.clusterjournal.admin.Survey;
+import dev.troupe.clusterjournal.protocol.Admin.Plan;
 import dev.troupe.clusterjournal.replica.NodeInfo;
 import dev.troupe.clusterjournal.replica.Placement;
 import dev.troupe.consensus.replicatedlog.Members;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Follower;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
 import dev.troupe.core.node.NodeId;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -47,9 +51,40 @@ final class StatusReport {
         groups.stream().mapToInt(Group::toleratedFailures).min().orElse(-1),
         groups,
         nodes,
-        Optional.empty(),
-        Optional.empty(),
+        survey.layout().plan().filter(plan -> !plan.done()).map(this::progress),
+        lastBackup(),
         List.copyOf(problems));
+  }
+
+  private String progress(Plan plan) {
+    long moved =
+        plan.groups().stream()
+            .filter(it -> it.group() < survey.groups().size())
+            .filter(it -> survey.groups().get(it.group()).voterNames().equals(it.voters()))
+            .count();
+    plan.groups().stream()
+        .flatMap(it -> it.voters().stream())
+        .distinct()
+        .filter(node -> !survey.nodes().containsKey(node))
+        .forEach(
+            node ->
+                problems.add(
+                    "the request to %s may be waiting for %s: start that node, or resize without it"
+                        .formatted(plan.description(), node)));
+    return "%s: %d of %d groups have their new voters"
+        .formatted(plan.description(), moved, plan.groups().size());
+  }
+
+  private Optional<ScheduledBackup> lastBackup() {
+    return survey.nodes().values().stream()
+        .filter(info -> info.newestBackup().isPresent())
+        .max(Comparator.comparingLong(info -> info.newestBackup().orElseThrow().startedAt()))
+        .map(
+            info -> {
+              var newest = info.newestBackup().orElseThrow();
+              String startedAt = Instant.ofEpochMilli(newest.startedAt()).toString();
+              return new ScheduledBackup(info.node(), newest.file(), startedAt, newest.bytes());
+            });
   }
 
   private Group group(GroupSurvey group) {
@@ -136,6 +171,12 @@ final class StatusReport {
       return new Node(name, false, 0, 0);
     }
     info.failure().ifPresent(failure -> problems.add(name + " has failed: " + failure));
+    info.backups()
+        .flatMap(it -> it.task().failure())
+        .ifPresent(it -> problems.add("the last scheduled backup on " + name + " failed: " + it));
+    info.restore()
+        .flatMap(NodeInfo.Restore::obstacle)
+        .ifPresent(it -> problems.add("on " + name + ", " + it));
     var members = survey.members();
     if (members.contains(name) && !info.listed().containsAll(members)) {
       problems.add(

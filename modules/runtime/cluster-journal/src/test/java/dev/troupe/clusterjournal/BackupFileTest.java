@@ -74,7 +74,7 @@ class BackupFileTest {
 
   private static void write(Path file, List<Object> records) throws Exception {
     new BackupFile(file, KIT.system())
-        .write(Source.from(records))
+        .write(Source.from(records), 0)
         .toCompletableFuture()
         .get(30, TimeUnit.SECONDS);
   }

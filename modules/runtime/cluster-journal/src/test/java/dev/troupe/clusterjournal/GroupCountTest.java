@@ -85,7 +85,7 @@ class GroupCountTest {
           assertThat(JournalNodes.replace(kit.system(), "gone", "new", Duration.ofSeconds(4)))
               .failsWithin(Duration.ofSeconds(30))
               .withThrowableThat()
-              .withMessageMatching(".*has not yet joined cluster-journal-[23].*");
+              .withMessageMatching(".*has not yet joined.*cluster-journal-[23] has no leader.*");
         });
     with(common, 4, kit -> assertThat(events(kit)).containsExactly("a", "a"));
   }

@@ -177,7 +177,7 @@ class MaintenanceTest {
         new BackupFile(folder.resolve("whole"), old.kit.system())
             .read()
             .filterNot(it -> it instanceof Journal.SavePart part && part.id().equals("erased"));
-    now(new BackupFile(folder.resolve("backup"), old.kit.system()).write(records));
+    now(new BackupFile(folder.resolve("backup"), old.kit.system()).write(records, 0));
 
     var restored = new Node(TckConfig.in("restored"));
     now(JournalBackup.restore(restored.kit.system(), folder.resolve("backup"), progress -> {}));

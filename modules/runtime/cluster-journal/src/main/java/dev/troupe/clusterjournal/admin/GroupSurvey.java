@@ -56,6 +56,10 @@ public record GroupSurvey(
                     .map(names -> Members.of(names.stream().map(NodeId::new).toList())));
   }
 
+  public List<String> voterNames() {
+    return members().map(Members::voters).orElse(List.of()).stream().map(NodeId::name).toList();
+  }
+
   /** Returns whether this node has replied, and has a log that its vote counts for. */
   public boolean hasVote(NodeId node) {
     Status own = replies.get(node);

@@ -8,7 +8,11 @@ import dev.troupe.clusterjournal.replica.NodeInfo;
 import dev.troupe.clusterjournal.replica.Placement;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
+import dev.troupe.core.ask.Asks;
+import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
@@ -21,6 +25,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -63,14 +68,32 @@ public final class Surveyor {
     this.placement = placement;
   }
 
-  /** Returns the members of a group, by node. */
-  public Peers<ReplicatedLog.Command> members(int group) {
+  private Peers<ReplicatedLog.Command> members(int group) {
     return node.discovery().peers(ReplicatedLog.key(ClusterJournalSettings.group(group)));
   }
 
-  /** Asks every node that this one has heard of. Completes within a second. */
-  public CompletionStage<Survey> survey() {
+  /** Sends a request once to a member that has replied to a survey. */
+  public CompletionStage<Reply> ask(
+      int group, NodeId member, Function<ActorRef<Reply>, ReplicatedLog.Command> request) {
+    return members(group)
+        .find(member)
+        .map(actor -> Asks.get(system).ask(actor, request, settings.retryInterval()))
+        .orElseGet(
+            () -> CompletableFuture.failedStage(new UnavailableException(member + " has stopped")));
+  }
+
+  /**
+   * Asks these nodes, and every node that this one has heard of. Completes within a second.
+   *
+   * @return fails with {@link RejectedException} if a name is invalid
+   */
+  public CompletionStage<Survey> survey(List<String> nodes) {
     var round = new Round();
+    try {
+      nodes.forEach(name -> round.asked.add(new NodeId(name)));
+    } catch (IllegalArgumentException e) {
+      return CompletableFuture.failedStage(new RejectedException(e.getMessage()));
+    }
     system.systemActorOf(
         Behaviors.supervise(round.behavior()).onFailure(SupervisorStrategy.resume()),
         "cluster-journal-survey-" + taken.incrementAndGet(),

@@ -1,22 +1,24 @@
 package dev.troupe.clusterjournal.backup;
 
+import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.clusterjournal.protocol.Journal;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.stream.IOOperationIncompleteException;
 import org.apache.pekko.stream.javadsl.Compression;
 import org.apache.pekko.stream.javadsl.FileIO;
 import org.apache.pekko.stream.javadsl.Framing;
@@ -42,13 +44,28 @@ public record BackupFile(Path path, ActorSystem<?> system) {
 
   private static final int FAST = 1;
 
-  /** Writes to a temporary name, and renames the file once it is complete and durable. */
-  public CompletionStage<Done> write(Source<Object, NotUsed> records) {
+  /** The suffix of a file while it is being written. */
+  static final String INCOMPLETE = ".part";
+
+  private static final long BYTES_PER_SPACE_CHECK = 1 << 20;
+
+  /**
+   * Writes to a temporary name, and renames the file once it is complete and durable. A failure
+   * leaves no file.
+   *
+   * @param reserve the free space that must remain, because the journal may be on the same disk
+   */
+  public CompletionStage<Done> write(Source<Object, NotUsed> records, long reserve) {
+    Path folder = path.toAbsolutePath().getParent();
     if (Files.exists(path)) {
       return CompletableFuture.failedStage(
           new IllegalArgumentException(path + " already exists: choose a new file name"));
     }
-    Path part = path.resolveSibling(path.getFileName() + ".part");
+    if (!Files.isDirectory(folder)) {
+      return CompletableFuture.failedStage(
+          new IllegalArgumentException("the folder " + folder + " does not exist: create it"));
+    }
+    Path part = path.resolveSibling(path.getFileName() + INCOMPLETE);
     var options =
         EnumSet.of(
             StandardOpenOption.CREATE,
@@ -57,10 +74,36 @@ public record BackupFile(Path path, ActorSystem<?> system) {
     return records
         .map(BackupFile::framed)
         .via(Compression.gzip(FAST, false))
+        .groupedWeighted(BYTES_PER_SPACE_CHECK, piece -> (long) piece.size())
+        .mapAsync(1, pieces -> Blocking.call(system, () -> ifRoom(pieces, folder, reserve)))
+        .mapConcat(pieces -> pieces)
         .toMat(FileIO.toPath(part, options), Keep.right())
         .run(system)
-        .thenApplyAsync(
-            written -> finish(part), system.dispatchers().lookup(DispatcherSelector.blocking()));
+        .thenCompose(written -> Blocking.call(system, () -> finish(part, folder)))
+        .exceptionallyCompose(failure -> discard(part, failure));
+  }
+
+  private List<ByteString> ifRoom(List<ByteString> pieces, Path folder, long reserve)
+      throws IOException {
+    long free = Files.getFileStore(folder).getUsableSpace();
+    if (free - pieces.stream().mapToLong(ByteString::size).sum() < reserve) {
+      throw new IllegalStateException(
+          "the disk of %s is full: it has %d bytes free, and a backup leaves troupe.cluster-journal.backup.reserve = %d. Free some space, or keep fewer backups"
+              .formatted(folder, free, reserve));
+    }
+    return pieces;
+  }
+
+  /** Deletes a file that is not a valid backup, and fails with the reason. */
+  public <T> CompletionStage<T> discard(Path file, Throwable failure) {
+    Throwable cause = Failures.cause(failure);
+    Throwable reason =
+        cause instanceof IOOperationIncompleteException && cause.getCause() != null
+            ? Failures.cause(cause.getCause())
+            : cause;
+    return Blocking.call(system, () -> Files.deleteIfExists(file))
+        .handle((deleted, ignored) -> reason)
+        .thenCompose(CompletableFuture::failedStage);
   }
 
   private static ByteString framed(Object record) {
@@ -69,16 +112,17 @@ public record BackupFile(Path path, ActorSystem<?> system) {
         ByteBuffer.allocate(Integer.BYTES + bytes.length).putInt(bytes.length).put(bytes).array());
   }
 
-  private Done finish(Path part) {
-    try {
-      try (var file = FileChannel.open(part, StandardOpenOption.WRITE)) {
-        file.force(true);
-      }
-      Files.move(part, path, StandardCopyOption.ATOMIC_MOVE);
-      return Done.getInstance();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  private Done finish(Path part, Path folder) throws IOException {
+    try (var file = FileChannel.open(part, StandardOpenOption.WRITE)) {
+      file.force(true);
     }
+    Files.move(part, path, StandardCopyOption.ATOMIC_MOVE);
+    try (var names = FileChannel.open(folder, StandardOpenOption.READ)) {
+      names.force(true); // before retention deletes an older backup
+    } catch (AccessDeniedException windows) {
+      // A folder cannot be opened there.
+    }
+    return Done.getInstance();
   }
 
   /** Streams the records. If the file is damaged, the stream fails at its end at the latest. */

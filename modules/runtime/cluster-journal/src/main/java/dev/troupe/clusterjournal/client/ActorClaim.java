@@ -148,6 +148,15 @@ public final class ActorClaim {
     return allCompleted;
   }
 
+  /** Makes all further requests fail until the actor recovers again. */
+  synchronized CompletableFuture<Void> revoke(String reason) {
+    if (!grant.isDone()) {
+      return NOTHING; // the actor has read nothing yet
+    }
+    grant = CompletableFuture.failedFuture(new IllegalStateException(reason));
+    return allCompleted;
+  }
+
   void actorStopped() {
     hasActorStopped = true;
   }

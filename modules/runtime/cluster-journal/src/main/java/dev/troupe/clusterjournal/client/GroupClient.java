@@ -160,7 +160,13 @@ public final class GroupClient {
     boolean needsNoLeader =
         ask.after() == GroupRequests.LINEARIZABLE || ask.after() == GroupRequests.STALE;
     // Only the first attempt goes to the local member, which may be far behind.
-    send(lastId, needsNoLeader && isMember ? Optional.of(node.id()) : leader);
+    send(lastId, needsNoLeader && isMember && !wasRemoved() ? Optional.of(node.id()) : leader);
+  }
+
+  /** A removed member is not notified, and would delay each read until its retry. */
+  private boolean wasRemoved() {
+    var voters = placement.layout().voters(group);
+    return voters.filter(it -> !it.isEmpty() && !it.contains(node.id().name())).isPresent();
   }
 
   /** Retries as a linearizable read, under a new id so that a late stale reply is ignored. */

@@ -1,5 +1,6 @@
 package dev.troupe.clusterjournal.protocol;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.clusterjournal.protocol.Journal.Change;
 import dev.troupe.clusterjournal.protocol.Journal.ConsumerOffset;
 import dev.troupe.clusterjournal.protocol.Journal.OfId;
@@ -41,21 +42,80 @@ public final class Admin {
   public record Membership(int group, long index, List<String> voters) {}
 
   /**
+   * The voters that an operator has requested for each group.
+   *
+   * @param number higher than that of every earlier plan
+   * @param description completes the words "the request to"
+   */
+  public record Plan(long number, String description, List<Membership> groups, boolean done) {
+    public Plan completed() {
+      return new Plan(number, description, groups, true);
+    }
+  }
+
+  /**
+   * A voter's disk that a forced new cluster has excluded.
+   *
+   * @param identity the identity of its Raft log
+   */
+  public record LostDisk(int group, String node, long identity) {}
+
+  /**
+   * Merges a plan or lost disks into the group's layout, and replies with that {@link Layout}. New
+   * lost disks also make the group skip the positions that their writes may have had.
+   */
+  public record Amend(Layout layout) implements Operation {}
+
+  /**
    * The groups that are known to exist.
    *
    * @param journal the journal's random identity; 0 if it is not recorded yet
+   * @param plan the newest one. Only that in the log of group 0 is carried out
    */
-  public record Layout(long journal, List<Membership> groups) {
+  @JsonInclude(JsonInclude.Include.NON_ABSENT)
+  public record Layout(
+      long journal,
+      List<Membership> groups,
+      Optional<Plan> plan,
+      Optional<List<LostDisk>> lostDisks) {
     public static final Layout NONE = new Layout(0, List.of());
 
-    /** Merges two layouts. For each group, the newer membership wins. */
+    public Layout(long journal, List<Membership> groups) {
+      this(journal, groups, Optional.empty(), Optional.empty());
+    }
+
+    public static Layout of(Plan plan) {
+      return new Layout(0, List.of(), Optional.of(plan), Optional.empty());
+    }
+
+    public static Layout of(List<LostDisk> lost) {
+      return new Layout(0, List.of(), Optional.empty(), Optional.of(lost));
+    }
+
+    /** Merges two layouts. The newer plan wins, and for each group the newer membership. */
     public Layout with(Layout other) {
       var newer =
           Comparator.comparingLong(Membership::index).thenComparing(it -> !it.voters().isEmpty());
       var all = new TreeMap<Integer, Membership>();
       Stream.concat(other.groups.stream(), groups.stream())
           .forEach(it -> all.merge(it.group(), it, BinaryOperator.maxBy(newer)));
-      return new Layout(journal != 0 ? journal : other.journal, List.copyOf(all.values()));
+      var lost =
+          Stream.concat(lostDisks.stream(), other.lostDisks.stream())
+              .flatMap(List::stream)
+              .distinct()
+              .toList();
+      return new Layout(
+          journal != 0 ? journal : other.journal,
+          List.copyOf(all.values()),
+          Stream.concat(plan.stream(), other.plan.stream())
+              .reduce(
+                  BinaryOperator.maxBy(
+                      Comparator.comparingLong(Plan::number).thenComparing(Plan::done))),
+          Optional.of(lost).filter(it -> !it.isEmpty()));
+    }
+
+    public boolean isLost(LostDisk disk) {
+      return lostDisks.isPresent() && lostDisks.get().contains(disk);
     }
 
     public Layout with(int group, List<String> voters) {
@@ -99,6 +159,13 @@ public final class Admin {
 
   /** Replaces the gaps of a group while this backup is being restored into it. */
   public record RestoreGaps(long backup, List<Gap> gaps) implements Operation {}
+
+  public record ReadUse() implements Inquiry {}
+
+  /**
+   * @param hasData whether the group was ever written to, split or restored
+   */
+  public record Use(boolean restoring, boolean hasData) {}
 
   public record ReadCatalog() implements Inquiry {}
 

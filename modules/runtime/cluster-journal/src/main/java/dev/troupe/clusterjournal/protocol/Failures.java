@@ -1,5 +1,6 @@
 package dev.troupe.clusterjournal.protocol;
 
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -14,6 +15,16 @@ public final class Failures {
   /** Unwraps a failure. An {@link IllegalArgumentException} means that retrying cannot help. */
   public static Throwable cause(Throwable failure) {
     return failure instanceof CompletionException wrapped ? cause(wrapped.getCause()) : failure;
+  }
+
+  /**
+   * Returns a failure's message. That of an I/O error is often only a path, so it gets its type.
+   */
+  public static String message(Throwable failure) {
+    Throwable cause = cause(failure);
+    return cause instanceof IOException || cause.getMessage() == null
+        ? cause.toString()
+        : cause.getMessage();
   }
 
   /** Returns whether a request was refused only because some member runs an older build. */

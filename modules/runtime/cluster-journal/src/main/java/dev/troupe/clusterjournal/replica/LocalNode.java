@@ -12,8 +12,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -30,8 +32,16 @@ public final class LocalNode {
   private final Map<Integer, Storage> folders = new ConcurrentSkipListMap<>();
   private final Map<Integer, Long> lastContacts = new ConcurrentSkipListMap<>();
   private final AtomicReference<String> failure = new AtomicReference<>();
+  private final Supplier<CompletionStage<Void>> revokeClaims;
+  private volatile Optional<Supplier<NodeInfo.Backups>> backups = Optional.empty();
+  private volatile Optional<Supplier<NodeInfo.Restore>> restore = Optional.empty();
 
-  public LocalNode(ActorSystem<?> system, NodeContext node, ClusterJournalSettings settings) {
+  public LocalNode(
+      ActorSystem<?> system,
+      NodeContext node,
+      ClusterJournalSettings settings,
+      Supplier<CompletionStage<Void>> revokeClaims) {
+    this.revokeClaims = revokeClaims;
     this.system = system;
     this.node = node;
     this.settings = settings;
@@ -54,6 +64,19 @@ public final class LocalNode {
 
   public Optional<String> failure() {
     return Optional.ofNullable(failure.get());
+  }
+
+  /** Sets the source of {@link NodeInfo#backups}, which may block. */
+  public void reportBackups(Supplier<NodeInfo.Backups> source) {
+    backups = Optional.of(source);
+  }
+
+  public void reportRestore(Supplier<NodeInfo.Restore> source) {
+    restore = Optional.of(source);
+  }
+
+  CompletionStage<Void> revokeClaims() {
+    return revokeClaims.get();
   }
 
   /** Replies from another thread, because measuring the folders blocks. */
@@ -84,7 +107,14 @@ public final class LocalNode {
     }
     var listed = settings.nodes().stream().map(NodeId::name).toList();
     return new NodeInfo(
-        node.id().name(), replicas, used, replicas.isEmpty() ? 0 : free, listed, problem);
+        node.id().name(),
+        replicas,
+        used,
+        replicas.isEmpty() ? 0 : free,
+        listed,
+        problem,
+        backups.map(Supplier::get),
+        restore.map(Supplier::get));
   }
 
   private Storage raftLogs() throws IOException {

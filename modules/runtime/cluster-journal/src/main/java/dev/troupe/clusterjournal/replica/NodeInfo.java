@@ -13,6 +13,8 @@ import org.apiguardian.api.API;
  * @param freeBytes the least free space of their folders
  * @param listed its setting {@code nodes}
  * @param failure why one of its members has stopped
+ * @param backups empty unless it takes scheduled backups
+ * @param restore empty unless it has the setting {@code restore-from}
  */
 @API(status = API.Status.INTERNAL)
 public record NodeInfo(
@@ -21,13 +23,42 @@ public record NodeInfo(
     long usedBytes,
     long freeBytes,
     List<String> listed,
-    Optional<String> failure)
+    Optional<String> failure,
+    Optional<Backups> backups,
+    Optional<Restore> restore)
     implements Wire {
 
   /**
    * @param lastContact when it last had a leader, in epoch milliseconds; 0 if not since its start
    */
   public record Replica(int group, long bytes, long lastContact) {}
+
+  /**
+   * The state of a task that one node at a time runs.
+   *
+   * @param failures the number of attempts that have failed since the task became due
+   * @param failure the reason, until an attempt on this node succeeds
+   */
+  public record Task(boolean running, int failures, Optional<String> failure) {
+    public static final Task IDLE = new Task(false, 0, Optional.empty());
+  }
+
+  public record Backups(Task task, Optional<StoredBackup> newest) {}
+
+  /**
+   * @param startedAt in epoch milliseconds
+   */
+  public record StoredBackup(String file, long startedAt, long bytes) {}
+
+  /**
+   * @param obstacle why the node holds its requests back, if it does
+   * @param task empty if the node lacks the file
+   */
+  public record Restore(Optional<String> obstacle, Optional<Task> task) {}
+
+  public Optional<StoredBackup> newestBackup() {
+    return backups.flatMap(Backups::newest);
+  }
 
   public Optional<Replica> replica(int group) {
     return replicas.stream().filter(it -> it.group() == group).findFirst();

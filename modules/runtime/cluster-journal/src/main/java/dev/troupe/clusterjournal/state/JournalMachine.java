@@ -256,6 +256,12 @@ public final class JournalMachine implements StateMachine {
   private Object administer(Admin.Operation operation) throws IOException {
     return switch (operation) {
       case Register it -> layout.apply(it);
+      case Admin.Amend it -> {
+        if (layout.apply(it)) {
+          order.skipLostPositions();
+        }
+        yield layout();
+      }
       case StartAfter(var gap) -> {
         if (layout.initialGroups() == 0 && order.isEmpty()) {
           order.gaps(List.of(gap));
@@ -327,6 +333,7 @@ public final class JournalMachine implements StateMachine {
     if (restoring.isInProgress()
         && !(question instanceof ReadGroups
             || question instanceof ReadRestore
+            || question instanceof Admin.ReadUse
             || question instanceof ReadFiles
             || question instanceof ReadCatalog
             || question instanceof Split.Look)) {
@@ -343,6 +350,7 @@ public final class JournalMachine implements StateMachine {
       case ReadCatalog any -> new Catalog(layout(), order.gaps(), consumers.all());
       case PlanErasure it -> erasure.plan(it);
       case ReadEntities it -> copies.read(it, consumers.releasedTo());
+      case Admin.ReadUse any -> restoring.use();
       case ReadRestore(long backup) -> restoring.look(backup);
       case ReadState(var id) -> states.read(id);
       case ReadHighest(var id) -> new Highest(events.head(new EntityKeys(id)).highest());

@@ -47,6 +47,8 @@ final class Order {
 
   private static final int MAX_SKIPPED = 5000;
 
+  private static final long MAX_LOST_WRITES = 1L << 32;
+
   private final LsmTree tree;
   private boolean indexesIds;
 
@@ -72,6 +74,13 @@ final class Order {
   /** Makes all later positions higher than this one. */
   void pass(long position) throws IOException {
     count(Math.max(count(), position / Slices.COUNT));
+  }
+
+  /** After writes were lost, keeps later ones ahead of the offsets of consumers that saw them. */
+  void skipLostPositions() throws IOException {
+    if (!isEmpty()) {
+      count(count() + MAX_LOST_WRITES);
+    }
   }
 
   /** Returns whether nothing was ever written. */

@@ -1,5 +1,6 @@
 package dev.troupe.clusterjournal.state;
 
+import dev.troupe.clusterjournal.protocol.Admin;
 import dev.troupe.clusterjournal.protocol.Admin.Register;
 import dev.troupe.clusterjournal.protocol.Admin.RestoreGaps;
 import dev.troupe.clusterjournal.protocol.Journal;
@@ -98,10 +99,18 @@ final class Restoring {
       return new Refused(
           "the restore of another backup into this cluster is incomplete: run it again, or start the nodes with empty folders");
     }
-    return order.isEmpty() && shares.standing().equals(Standing.NONE)
+    return isEmpty()
         ? new Restorable(false)
         : new Refused(
             "the journal of this cluster is not empty, or its groups were split: restore the backup into a new cluster whose nodes have empty folders");
+  }
+
+  private boolean isEmpty() throws IOException {
+    return order.isEmpty() && shares.standing().equals(Standing.NONE);
+  }
+
+  Admin.Use use() throws IOException {
+    return new Admin.Use(isInProgress(), !isEmpty() || !last().equals(Backup.NONE));
   }
 
   /** Returns the refusal, if a restore in progress blocks this change. */
@@ -110,6 +119,7 @@ final class Restoring {
             || change instanceof Restoration
             || change instanceof RestoreGaps
             || change instanceof Register
+            || change instanceof Admin.Amend
             || change instanceof SetConsumer
             || change instanceof SavePart part && part.writer() == Journal.NO_WRITER
             || change instanceof SaveChunk chunk && chunk.writer() == Journal.NO_WRITER

@@ -1,5 +1,6 @@
 package dev.troupe.clusterjournal.state;
 
+import dev.troupe.clusterjournal.protocol.Admin.Amend;
 import dev.troupe.clusterjournal.protocol.Admin.Identity;
 import dev.troupe.clusterjournal.protocol.Admin.Layout;
 import dev.troupe.clusterjournal.protocol.Admin.Membership;
@@ -56,11 +57,24 @@ final class StoredLayout {
 
   Identity apply(Register change) {
     Layout next = registered.with(new Layout(change.journal(), change.groups()));
-    if (next.journal() == change.journal() && !next.equals(registered)) {
+    if (next.journal() == change.journal()) {
+      store(next);
+    }
+    return new Identity(registered.journal());
+  }
+
+  /** Returns whether the change has added lost disks. */
+  boolean apply(Amend change) {
+    Layout before = registered;
+    store(before.with(change.layout()));
+    return !registered.lostDisks().equals(before.lostDisks());
+  }
+
+  private void store(Layout next) {
+    if (!next.equals(registered)) {
       registered = next;
       tree.put(LAYOUT, Journal.CODEC.bytes(next));
     }
-    return new Identity(registered.journal());
   }
 
   /** Returns the layout, including initial groups that have not registered. Any thread. */

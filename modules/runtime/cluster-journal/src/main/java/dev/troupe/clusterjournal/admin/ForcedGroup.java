@@ -1,0 +1,122 @@
+package dev.troupe.clusterjournal.admin;
+
+import dev.troupe.clusterjournal.protocol.Admin.LostDisk;
+import dev.troupe.clusterjournal.replica.NodeInfo;
+import dev.troupe.consensus.replicatedlog.Members;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
+import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.node.NodeId;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * How a group that has permanently lost its quorum continues.
+ *
+ * @param source the survivor with the most up-to-date log
+ * @param survivors the voters afterwards
+ * @param lost the other voters
+ */
+@API(status = API.Status.INTERNAL)
+public record ForcedGroup(
+    GroupSurvey group, Status source, List<NodeId> survivors, List<NodeId> lost) {
+
+  /**
+   * Returns the groups that must be forced.
+   *
+   * @param lostNodes the nodes whose disks the operator declares lost
+   * @throws RejectedException if that is unnecessary, impossible, or contradicted by the survey
+   */
+  public static List<ForcedGroup> all(Survey survey, List<String> lostNodes) {
+    var leaderless = survey.existingGroups().stream().filter(it -> it.leader().isEmpty()).toList();
+    if (leaderless.isEmpty()) {
+      throw new RejectedException(
+          survey.existingGroups().isEmpty()
+              ? "no reachable node has any of the journal's data: start one that does, or restore a backup"
+              : "every group has a quorum, so nothing must be forced: replace the lost nodes instead");
+    }
+    for (String node : lostNodes) {
+      if (!survey.members().contains(node)) {
+        throw new RejectedException(
+            "'%s' holds no replica: check the name. The journal is on %s"
+                .formatted(node, survey.members()));
+      }
+    }
+    return leaderless.stream().map(group -> of(survey, group, lostNodes)).toList();
+  }
+
+  private static ForcedGroup of(Survey survey, GroupSurvey group, List<String> lostNodes) {
+    Status source =
+        group.replies().values().stream()
+            .filter(it -> group.hasVote(it.node()) && !wasRemoved(survey, group, it))
+            .max(GroupSurvey.BY_LOG)
+            .orElseThrow(
+                () ->
+                    new RejectedException(
+                        "no reachable node has a replica of %s, whose voters were %s: start one of them on its disk, or restore a backup"
+                            .formatted(group.name(), group.voterNames())));
+    Members members = source.members();
+    var voters = members.all().stream().filter(members::isVoter).toList();
+    var survivors = voters.stream().filter(group::hasVote).toList();
+    if (isMajority(survivors, members.voters())
+        && (!members.isJoint() || isMajority(survivors, members.outgoing()))) {
+      throw new UnavailableException(
+          "%s of %s are a quorum, so it must not be forced: wait for its election, and check the network between them"
+              .formatted(survivors, group.name()));
+    }
+    for (NodeId node : voters) {
+      if (survivors.contains(node) == lostNodes.contains(node.name())) {
+        throw new RejectedException(
+            (survivors.contains(node)
+                    ? "%s is running and has its replica of %s: do not name it as lost"
+                    : "%s is a voter of %s that is unreachable or has an empty disk: start it on its disk, or name it as lost")
+                .formatted(node, group.name()));
+      }
+    }
+    for (Status other : group.replies().values()) {
+      if (GroupSurvey.BY_LOG.compare(other, source) > 0) {
+        throw new RejectedException(
+            "%s has a newer log of %s than any voter, but no vote, so it could not follow them: stop it, and empty its folders"
+                .formatted(other.node(), group.name()));
+      }
+    }
+    var lost = voters.stream().filter(it -> !survivors.contains(it)).toList();
+    return new ForcedGroup(group, source, survivors, lost);
+  }
+
+  /** A removed member is not notified, and keeps an outdated log in which it is a voter. */
+  private static boolean wasRemoved(Survey survey, GroupSurvey group, Status member) {
+    return survey.layout().groups().stream()
+        .filter(it -> it.group() == group.number() && it.index() > member.last())
+        .anyMatch(it -> !it.voters().contains(member.node().name()));
+  }
+
+  private static boolean isMajority(List<NodeId> some, List<NodeId> voters) {
+    return 2 * some.stream().filter(voters::contains).count() > voters.size();
+  }
+
+  /** Returns the disks that must never take part in the group again. */
+  public List<LostDisk> lostDisks() {
+    var identities = source.members().identities();
+    return lost.stream()
+        .map(it -> new LostDisk(group.number(), it.name(), identities.getOrDefault(it, 0L)))
+        .toList();
+  }
+
+  /** Says which acknowledged writes the source may lack. */
+  public String mayBeLost(Survey survey) {
+    String contact =
+        Stream.ofNullable(survey.nodes().get(source.node().name()))
+            .flatMap(info -> info.replica(group.number()).stream())
+            .map(NodeInfo.Replica::lastContact)
+            .filter(millis -> millis > 0)
+            .map(millis -> "It last had a leader at " + Instant.ofEpochMilli(millis))
+            .findFirst()
+            .orElse(
+                "It has had no leader since it started, so check its logs for how long it was down");
+    return "Writes that %s acknowledged but %s had not received are lost: any after log index %d. %s. It may have lagged even then."
+        .formatted(lost, source.node(), source.last(), contact);
+  }
+}

@@ -1,0 +1,38 @@
+package dev.troupe.clusterjournal.backup;
+
+import com.typesafe.config.Config;
+import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
+import dev.troupe.core.settings.Keys;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/**
+ * The settings {@code backup} and {@code restore-from}; {@code reference.conf} explains them.
+ *
+ * @param folder empty if this node takes no scheduled backups
+ */
+@API(status = API.Status.INTERNAL)
+public record BackupSettings(
+    Optional<Path> folder, Duration interval, int keep, long reserve, Optional<Path> restoreFrom) {
+
+  private static final String PATH = ClusterJournalSettings.PATH + ".backup";
+
+  /**
+   * @throws dev.troupe.core.settings.SettingsException naming the key of a value that cannot work
+   */
+  public static BackupSettings from(Config config) {
+    var keys = new Keys(config);
+    return new BackupSettings(
+        path(config, PATH + ".folder"),
+        keys.duration(PATH + ".interval", Duration.ofSeconds(10)),
+        keys.integer(PATH + ".keep", 1, 100_000),
+        config.getBytes(PATH + ".reserve"),
+        path(config, ClusterJournalSettings.PATH + ".restore-from"));
+  }
+
+  private static Optional<Path> path(Config config, String key) {
+    return Optional.of(config.getString(key)).filter(it -> !it.isBlank()).map(Path::of);
+  }
+}

@@ -1,0 +1,29 @@
+package dev.troupe.clusterjournal.backup;
+
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apiguardian.api.API;
+
+/** Runs file I/O on Pekko's dispatcher for blocking calls. */
+@API(status = API.Status.INTERNAL)
+public final class Blocking {
+
+  private Blocking() {}
+
+  public static <T> CompletionStage<T> call(ActorSystem<?> system, Callable<T> call) {
+    var result = new CompletableFuture<T>();
+    Runnable task =
+        () -> {
+          try {
+            result.complete(call.call());
+          } catch (Exception e) {
+            result.completeExceptionally(e);
+          }
+        };
+    system.dispatchers().lookup(DispatcherSelector.blocking()).execute(task);
+    return result;
+  }
+}

@@ -1,0 +1,167 @@
+package dev.troupe.clusterjournal;
+
+import static dev.troupe.clusterjournal.OperatedJournal.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.clusterjournal.protocol.Admin.ReadUse;
+import dev.troupe.clusterjournal.protocol.Admin.Use;
+import dev.troupe.core.extension.RejectedException;
+import dev.troupe.simulation.junit.SimulationTest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class ScheduledBackupTest {
+
+  @TempDir private static Path folders;
+
+  private static String schedule(Path folder) {
+    return "troupe.cluster-journal.backup { folder = \"%s\", interval = 10s, keep = 2, reserve = 0 }"
+        .formatted(folder);
+  }
+
+  private static List<Path> files(Path folder) {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.sorted().toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static JournalStatus.ScheduledBackup awaitBackup(OperatedJournal cluster, int serial) {
+    String part = "-%06d-".formatted(serial);
+    var status = cluster.awaitStatus(it -> it.lastBackup().toString().contains(part));
+    cluster.sim.runFor(Duration.ofSeconds(1));
+    return status.lastBackup().orElseThrow();
+  }
+
+  @Test
+  void oneBackupIsTakenPerIntervalAndOnlyThisJournalsOldestAreDeleted() throws IOException {
+    Path folder = Files.createDirectory(folders.resolve("schedule"));
+    Path foreign = Files.writeString(folder.resolve("journal-7-000001-20200101T000000Z.gz"), "x");
+    try (var cluster = new OperatedJournal(1, schedule(folder))) {
+      awaitBackup(cluster, 1);
+      Duration first = cluster.sim.time();
+      var acknowledged = cluster.acknowledged().values().stream().mapToLong(it -> it).sum();
+      Path third = Path.of(awaitBackup(cluster, 3).file());
+      assertThat(cluster.sim.time().minus(first).toSeconds()).isBetween(19L, 24L);
+      assertThat(files(folder))
+          .hasSize(3)
+          .contains(foreign, third)
+          .noneMatch(it -> it.toString().contains("-000001-") && !it.equals(foreign));
+      assertThat(cluster.admin(it -> it.verifyBackup(third)).events()).isGreaterThan(acknowledged);
+    }
+  }
+
+  @Test
+  void fullDiskIsReportedKeepsItsBackupsAndAnotherNodeTakesOver() throws IOException {
+    Path folder = Files.createDirectory(folders.resolve("full"));
+    Path own = folder.resolve("n1");
+    try (var cluster = new OperatedJournal(1, "")) {
+      cluster.journal.restart("n1", schedule(own));
+      awaitBackup(cluster, 2);
+      var good = files(own);
+      cluster.journal.restart(
+          "n1", schedule(own) + "\ntroupe.cluster-journal.backup.reserve = 1EiB");
+      cluster.awaitStatus(
+          it -> it.problems().toString().matches(".*node-n1 failed: the disk of .* is full.*"));
+
+      cluster.journal.restart("n2", schedule(folder.resolve("n2")));
+      cluster.awaitStatus(it -> it.lastBackup().toString().contains("node=node-n2"));
+      assertThat(cluster.status().problems()).anyMatch(it -> it.contains("is full"));
+      assertThat(files(own)).hasSize(2).isEqualTo(good);
+      cluster.audit();
+    }
+  }
+
+  @Test
+  void damagedFilesAndJournalsWithDataAreRejected() throws IOException {
+    Path folder = Files.createDirectory(folders.resolve("damaged"));
+    try (var cluster = new OperatedJournal(1, "troupe.cluster-journal.backup.reserve = 0")) {
+      cluster.audit();
+      Path file = folder.resolve("backup");
+      var backup = cluster.admin(it -> it.backup(file));
+      assertThat(backup.ids()).isEqualTo(4);
+      var verified = cluster.admin(it -> it.verifyBackup(file));
+      assertThat(verified).isEqualTo(backup);
+
+      byte[] bytes = Files.readAllBytes(file);
+      byte[] flipped = bytes.clone();
+      flipped[bytes.length - 6] ^= 1; // in the checksum
+      for (byte[] bad : List.of(flipped, Arrays.copyOf(bytes, bytes.length - 1), new byte[0])) {
+        Path copy = Files.write(folder.resolve("copy"), bad);
+        assertThat(cluster.failure(it -> it.verifyBackup(copy)))
+            .isInstanceOf(RejectedException.class)
+            .hasMessageContaining("not a complete backup");
+      }
+      assertThat(
+              List.of(
+                  cluster.failure(it -> it.verifyBackup(folder.resolve("missing"))),
+                  cluster.failure(it -> it.backup(file)),
+                  cluster.failure(it -> it.backup(folder.resolve("missing/backup"))),
+                  cluster.failure(it -> it.restore(file))))
+          .hasOnlyElementsOfType(RejectedException.class);
+      assertThat(file).hasBinaryContent(bytes);
+    }
+  }
+
+  @SimulationTest(seeds = 1)
+  void restoreFromHoldsActorsBackUntilTheFileIsRestoredAndOnlyOnce(long seed) throws IOException {
+    Path folder = Files.createDirectory(folders.resolve("restore-" + seed));
+    String settings = "troupe.cluster-journal { groups = 2, backup.reserve = 0 }";
+    try (var cluster = new OperatedJournal(seed, settings)) {
+      cluster.audit();
+      cluster.sim.runFor(Duration.ofSeconds(20));
+      var backedUp = cluster.acknowledged();
+      Path backup = folder.resolve("backup-" + seed);
+      cluster.admin(it -> it.backup(backup));
+
+      Path file = folder.resolve("restore-" + seed);
+      cluster.rebuild("troupe.cluster-journal.restore-from = \"%s\"".formatted(file));
+      cluster.rewindTo(backedUp);
+      cluster.awaitStatus(it -> it.problems().toString().contains("has no such file"));
+      Files.writeString(file, "damaged");
+      cluster.awaitStatus(it -> it.problems().toString().contains("not a complete backup"));
+      assertThat(cluster.admin(JournalAdmin::readiness).reason()).contains("held back");
+      assertThat(cluster.acknowledged()).isEqualTo(backedUp);
+
+      Files.write(file, Files.readAllBytes(backup));
+      awaitRestoring(cluster);
+      restartAll(cluster);
+      cluster.audit();
+
+      restartAll(cluster);
+      cluster.audit();
+      Files.delete(file);
+      restartAll(cluster);
+      cluster.audit();
+      assertThat(cluster.awaitRedundancy(3).problems()).isEmpty();
+    }
+  }
+
+  /** Runs until a restore has begun in the first group, and not ended. */
+  private static void awaitRestoring(OperatedJournal cluster) {
+    Duration deadline = cluster.sim.time().plus(TIMEOUT);
+    while (!cluster
+        .journal
+        .await("n3", on -> JournalGroups.in(on).read(0, new ReadUse()))
+        .equals(new Use(true, true))) {
+      assertThat(cluster.sim.time()).isLessThan(deadline);
+    }
+  }
+
+  private static void restartAll(OperatedJournal cluster) {
+    cluster.sim.nodes().forEach(node -> node.crash());
+    cluster.sim.nodes().forEach(node -> node.restart());
+    cluster.startLoad();
+  }
+}
