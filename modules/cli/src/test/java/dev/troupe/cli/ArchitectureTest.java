@@ -286,8 +286,7 @@ class ArchitectureTest {
         .that()
         .areAssignableTo("org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior")
         .and()
-        .haveNameNotMatching(
-            ".*\\.(Shards|Census|RingKeeper|HomesKeeper)") // receive only a few messages, at
+        .haveNameNotMatching(".*\\.(Census|HomesKeeper)") // receive only a few messages, at
         // startup
         .should(
             ArchCondition.from(

@@ -2,6 +2,7 @@ package dev.troupe.replication.store;
 
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.replication.partition.Homes;
 import java.util.Optional;
@@ -10,12 +11,12 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
 /**
  * Persists the ring for which this node has stored its keys. With a fixed ring it fails if the
@@ -24,7 +25,7 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
  * after a restart.
  */
 final class RingKeeper
-    extends EventSourcedBehavior<RingKeeper.Command, RingKeeper.Event, RingKeeper.Known> {
+    extends PersistentActor<RingKeeper.Command, RingKeeper.Event, RingKeeper.Known> {
 
   sealed interface Command {}
 
@@ -63,12 +64,13 @@ final class RingKeeper
         context -> {
           ActorRef<Command> here = context.getSelf();
           here.tell(new Check());
-          return new RingKeeper(self, ring, isFixed, fits);
+          return new RingKeeper(context, self, ring, isFixed, fits);
         });
   }
 
-  private RingKeeper(NodeId self, Ring ring, boolean isFixed, Consumer<Known> fits) {
-    super(PersistenceId.of("store", self.name()));
+  private RingKeeper(
+      ActorContext<?> context, NodeId self, Ring ring, boolean isFixed, Consumer<Known> fits) {
+    super(PersistenceId.of("store", self.name()), context, NO_SNAPSHOTS);
     this.self = self;
     this.ring = ring;
     this.isFixed = isFixed;
@@ -81,7 +83,7 @@ final class RingKeeper
   }
 
   @Override
-  public EventHandler<Known, Event> eventHandler() {
+  protected EventHandler<Known, Event> applyEvent() {
     return (before, event) ->
         switch (event) {
           case Settled(var now) -> new Known(Optional.of(now), before.moved());

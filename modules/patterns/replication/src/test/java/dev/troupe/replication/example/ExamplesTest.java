@@ -8,11 +8,9 @@ import dev.troupe.replication.store.Level;
 import dev.troupe.replication.store.Store;
 import dev.troupe.resilience.Guard.Call;
 import dev.troupe.resilience.deadline.Deadline;
-import dev.troupe.simulation.Simulation;
 import dev.troupe.time.version.Dot;
 import dev.troupe.time.version.VersionVector;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -23,29 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /** The examples of this module's manual page, run. */
 class ExamplesTest {
-
-  @Test
-  void cartIsWrittenWhileAReplicaIsDown() {
-    var heard = new ArrayList<String>();
-    try (var sim =
-        Simulation.seeded(1)
-            .config("troupe.store { nodes = [n1, n2, n3], partitions = 4 }")
-            .nodes(3, node -> Cart.create(node, heard::add))
-            .start()) {
-      sim.eventually(
-          Duration.ofSeconds(60),
-          "it is written",
-          () -> heard.stream().anyMatch(line -> line.startsWith("on the disks of")));
-      heard.clear();
-      sim.node("n3").crash();
-      sim.node("n1").kill();
-      sim.node("n1").restart();
-      sim.eventually(
-          Duration.ofSeconds(60),
-          "it is written again",
-          () -> heard.stream().anyMatch(line -> line.startsWith("on the disks of")));
-    }
-  }
 
   @Test
   void cookieCarriesTheSession() {

@@ -4,6 +4,7 @@ import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.resilience.Dependency;
 import dev.troupe.resilience.HttpCall;
+import dev.troupe.resilience.Resilience;
 import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.resilience.deadline.LateMessages;
 import dev.troupe.resilience.deadline.Timed;
@@ -12,10 +13,13 @@ import dev.troupe.resilience.waitinglist.RequestId;
 import dev.troupe.resilience.waitinglist.RequestWaitingList;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -29,9 +33,21 @@ final class Bank {
   private final ActorSystem<?> system;
   private final Dependency bank;
 
-  Bank(ActorSystem<?> system, NodeContext node) {
+  Bank(ActorSystem<?> system) {
     this.system = system;
-    this.bank = Dependency.of(system, node, "bank");
+    this.bank = Resilience.get(system).dependency("bank");
+  }
+
+  CompletionStage<String> balance(Supplier<CompletionStage<String>> client) {
+    return Resilience.get(system).call("bank", Duration.ofSeconds(10), deadline -> client.get());
+  }
+
+  /** Continues the caller's deadline, or starts one where the request enters the system. */
+  Deadline deadlineOf(HttpHeaders headers) {
+    return headers
+        .firstValue(Deadline.HEADER)
+        .map(value -> Deadline.parse(system, value))
+        .orElseGet(() -> Deadline.in(system, Duration.ofSeconds(10)));
   }
 
   CompletionStage<String> pay(ActorRef<Charge> account, int cents, Deadline deadline) {

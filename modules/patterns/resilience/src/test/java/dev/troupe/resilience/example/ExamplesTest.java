@@ -3,9 +3,8 @@ package dev.troupe.resilience.example;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.troupe.core.live.LiveNode;
-import dev.troupe.core.node.NodeId;
-import dev.troupe.core.trace.Trace;
+import dev.troupe.core.extension.Troupe;
+import dev.troupe.core.node.NodeContext;
 import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.resilience.example.Bank.Price;
 import dev.troupe.resilience.example.Bank.Quote;
@@ -15,7 +14,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -27,7 +31,7 @@ class ExamplesTest {
 
   private static final ActorTestKit KIT = ActorTestKit.create();
 
-  private final LiveNode node = LiveNode.of(new NodeId("n1"), KIT.system(), Trace.none());
+  private final NodeContext node = Troupe.get(KIT.system()).node();
   private final Deadline deadline = Deadline.in(KIT.system(), Duration.ofSeconds(10));
 
   @AfterAll
@@ -36,9 +40,31 @@ class ExamplesTest {
   }
 
   @Test
+  void failedCallIsRetried() {
+    var attempts = new AtomicInteger();
+    var balance =
+        new Bank(KIT.system())
+            .balance(
+                () ->
+                    attempts.incrementAndGet() == 1
+                        ? CompletableFuture.failedStage(new IOException("reset"))
+                        : CompletableFuture.completedStage("7"));
+    assertThat(balance.toCompletableFuture().join()).isEqualTo("7");
+  }
+
+  @Test
+  void deadlineComesFromTheHeaderIfThereIsOne() {
+    var bank = new Bank(KIT.system());
+    var expired = HttpHeaders.of(Map.of(Deadline.HEADER, List.of("1n")), (name, value) -> true);
+    var none = HttpHeaders.of(Map.of(), (name, value) -> true);
+    assertThat(bank.deadlineOf(expired).left()).isLessThan(Duration.ofMillis(1));
+    assertThat(bank.deadlineOf(none).hasPassed()).isFalse();
+  }
+
+  @Test
   void anAccountIsCharged() {
     var account = KIT.spawn(Bank.account(node));
-    var paid = new Bank(KIT.system(), node).pay(account, 5, deadline).toCompletableFuture().join();
+    var paid = new Bank(KIT.system()).pay(account, 5, deadline).toCompletableFuture().join();
     assertThat(paid).isEqualTo("charged 5");
   }
 
@@ -55,7 +81,7 @@ class ExamplesTest {
     server.start();
     try (var client = HttpClient.newHttpClient()) {
       var uri = URI.create("http://localhost:" + server.getAddress().getPort() + "/");
-      var rates = new Bank(KIT.system(), node).rates(client, uri, deadline);
+      var rates = new Bank(KIT.system()).rates(client, uri, deadline);
       assertThat(rates.toCompletableFuture().join().body()).isEqualTo("1.5");
     } finally {
       server.stop(0);

@@ -27,6 +27,7 @@ public final class Placement {
   private final ActorSystem<?> system;
   private final Config config;
   private final String journal;
+  private final boolean isCluster;
   private final boolean isShared;
   private final Map<String, ActorRef<?>> actors = new ConcurrentSkipListMap<>();
 
@@ -34,9 +35,9 @@ public final class Placement {
     this.system = system;
     this.config = system.settings().config();
     this.journal = config.getString(JOURNAL);
+    this.isCluster = system.settings().classicSettings().HasCluster();
     this.isShared =
-        system.address().hasGlobalScope()
-            && !journal.matches("|troupe\\.journal|pekko\\.persistence\\.journal\\..*");
+        isCluster && !journal.matches("|troupe\\.journal|pekko\\.persistence\\.journal\\..*");
   }
 
   public ActorSystem<?> system() {
@@ -50,7 +51,7 @@ public final class Placement {
 
   /** Starts an actor of which there must be only one, whichever node uses it. */
   public <M> ActorRef<M> once(String name, Behavior<M> behavior) {
-    if (system.address().hasGlobalScope() && !isShared) {
+    if (isCluster && !isShared) {
       throw SettingsException.of(
           config, JOURNAL, name + " needs a journal that all nodes share: troupe.cluster-journal");
     }

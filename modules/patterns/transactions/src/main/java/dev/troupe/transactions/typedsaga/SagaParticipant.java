@@ -115,6 +115,9 @@ public final class SagaParticipant<T, S> {
     return CompletableFuture.completedStage(key)
         .thenCompose(
             unchecked -> {
+              if (!built.actions.containsKey(action) || built.actions.get(action).compensates()) {
+                throw new RejectedException(what + " is not one of the participant's actions");
+              }
               var id = Sagas.checkedId(":", unchecked);
               var facts = Sagas.facts(built.data, data);
               return actor.<Participant.Reply>ask(

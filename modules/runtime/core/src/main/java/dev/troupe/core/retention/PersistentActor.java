@@ -22,6 +22,12 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public abstract class PersistentActor<C, E, S> extends EventSourcedBehavior<C, E, S> {
 
+  /**
+   * The prefix of the name of an essential actor whose data belongs to its node. Its descendants
+   * use the embedded journal, whatever the default journal is.
+   */
+  public static final String NODE_LOCAL = "node-local-";
+
   /** The snapshot interval of an actor that takes no snapshots. */
   protected static final long NO_SNAPSHOTS = Long.MAX_VALUE;
 
@@ -108,7 +114,7 @@ public abstract class PersistentActor<C, E, S> extends EventSourcedBehavior<C, E
     };
   }
 
-  /** Uses the embedded journal if the application has configured none. */
+  /** Uses the embedded journal if the application has configured none, or for node-local data. */
   @Override
   public String journalPluginId() {
     return usesEmbeddedJournal() ? "troupe.journal" : "";
@@ -121,8 +127,13 @@ public abstract class PersistentActor<C, E, S> extends EventSourcedBehavior<C, E
 
   private boolean usesEmbeddedJournal() {
     var config = context.getSystem().settings().config();
-    return config.getString("pekko.persistence.journal.plugin").isEmpty()
-        && config.hasPath("troupe.journal.class");
+    return context
+            .getSelf()
+            .path()
+            .toStringWithoutAddress()
+            .startsWith("/system/troupe-" + NODE_LOCAL)
+        || config.getString("pekko.persistence.journal.plugin").isEmpty()
+            && config.hasPath("troupe.journal.class");
   }
 
   @Override

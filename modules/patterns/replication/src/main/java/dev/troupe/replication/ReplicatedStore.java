@@ -1,0 +1,117 @@
+package dev.troupe.replication;
+
+import dev.troupe.core.Bytes;
+import dev.troupe.core.extension.JsonValues;
+import dev.troupe.core.extension.OutcomeUnknownException;
+import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.replication.store.Level;
+import dev.troupe.replication.store.Store;
+import dev.troupe.time.version.VersionVector;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apiguardian.api.API;
+
+/**
+ * Values of type {@code V} in the store, as JSON. A stage fails with {@link RejectedException} for
+ * an invalid key or value, with {@link UnavailableException} if nothing was written, and with
+ * {@link OutcomeUnknownException} if a write may still appear. Immutable.
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public final class ReplicatedStore<V> {
+
+  /**
+   * The result of a read.
+   *
+   * @param values none if the key is absent, and several (siblings) after concurrent writes
+   */
+  public record Entry<V>(String key, List<V> values, VersionVector context) {}
+
+  private final Replication node;
+  private final String prefix;
+  private final JsonValues<V> json;
+  private final Level level;
+
+  ReplicatedStore(Replication node, String prefix, JsonValues<V> json, Level level) {
+    this.node = node;
+    this.prefix = prefix;
+    this.json = json;
+    this.level = level;
+  }
+
+  /** Returns the same store with another consistency level. */
+  public ReplicatedStore<V> withLevel(Level other) {
+    return new ReplicatedStore<>(node, prefix, json, other);
+  }
+
+  public CompletionStage<Entry<V>> get(String key) {
+    return node.<Store.GetReply>ask(replyTo -> new Store.Get(prefix + key, level, replyTo))
+        .handle(
+            (reply, timedOut) -> {
+              if (!(reply instanceof Store.Found found)) {
+                throw failure(key, reply, UnavailableException::new);
+              }
+              var stored = found.siblings().values().stream().flatMap(it -> it.value().stream());
+              var values = stored.map(bytes -> json.read(bytes.text())).toList();
+              return new Entry<>(key, values, found.siblings().context());
+            });
+  }
+
+  /** Replaces the values that were read. A concurrent write is kept as a sibling. */
+  public CompletionStage<Done> put(Entry<V> read, V value) {
+    return CompletableFuture.completedStage(value)
+        .thenApply(it -> Bytes.of(json.write(it)))
+        .thenCompose(
+            bytes ->
+                write(
+                    read,
+                    to -> new Store.Put(prefix + read.key(), bytes, read.context(), level, to)));
+  }
+
+  /** Deletes the values that were read. A concurrent write is kept. */
+  public CompletionStage<Done> delete(Entry<V> read) {
+    return write(read, to -> new Store.Delete(prefix + read.key(), read.context(), level, to));
+  }
+
+  /** Reads a key, and replaces its values with the function's result. It is not atomic. */
+  public CompletionStage<Done> update(String key, Function<List<V>, V> merge) {
+    return get(key).thenCompose(read -> put(read, merge.apply(read.values())));
+  }
+
+  private CompletionStage<Done> write(
+      Entry<V> read, Function<ActorRef<Store.PutReply>, Store.Command> request) {
+    return node.ask(request)
+        .handle(
+            (reply, timedOut) -> {
+              if (reply instanceof Store.Written) {
+                return Done.done();
+              }
+              throw failure(
+                  read.key(),
+                  reply,
+                  it -> new OutcomeUnknownException(it + ". The write may still appear"));
+            });
+  }
+
+  private RuntimeException failure(
+      String key, Store.Reply reply, Function<String, RuntimeException> incomplete) {
+    String about = "The request for '%s%s' failed: ".formatted(prefix, key);
+    return switch (reply) {
+      case Store.Refused it -> new RejectedException(about + it.reason());
+      case Store.Overloaded it ->
+          new UnavailableException(about + "reached troupe.store.max-requests = " + it.limit());
+      case Store.Unknown it -> incomplete.apply(about + it.silent() + " did not reply");
+      case Store.NotEnough it ->
+          incomplete.apply(
+              about
+                  + "%s needs %d replicas, but only %s of %s replied"
+                      .formatted(
+                          level, it.needed(), it.acknowledged(), node.replicas(prefix + key)));
+      case null, default -> incomplete.apply(about + "this node's coordinator did not reply");
+    };
+  }
+}

@@ -1,0 +1,106 @@
+package dev.troupe.replication;
+
+import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.core.ask.Asks;
+import dev.troupe.core.extension.JsonValues;
+import dev.troupe.core.extension.Troupe;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.core.retention.PersistentActor;
+import dev.troupe.core.settings.SettingsException;
+import dev.troupe.replication.hints.HintedStore;
+import dev.troupe.replication.hints.HintsSettings;
+import dev.troupe.replication.store.Level;
+import dev.troupe.replication.store.Ring;
+import dev.troupe.replication.store.Store;
+import dev.troupe.replication.store.StoreSettings;
+import dev.troupe.resilience.deadline.Deadline;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.ExtensionId;
+import org.apache.pekko.pattern.Patterns;
+import org.apiguardian.api.API;
+
+/**
+ * The Pekko extension for the Dynamo-style store. Get it on every node when the node starts,
+ * because that starts the node's replicas. They always use its embedded journal. Thread-safe.
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public final class Replication implements Extension {
+
+  private static final ExtensionId<Replication> ID =
+      new ExtensionId<>() {
+        @Override
+        public Replication createExtension(ActorSystem<?> system) {
+          return new Replication(system);
+        }
+      };
+
+  private final ActorSystem<?> system;
+  private final ActorRef<Store.Command> store;
+  private final Ring ring;
+  private final Duration timeout;
+  private final CompletionStage<?> started;
+
+  private Replication(ActorSystem<?> system) {
+    var troupe = Troupe.get(system);
+    var config = troupe.configWithVoters("troupe.store.nodes");
+    if (!config.getString("troupe.store.ring").equals("fixed")) {
+      throw SettingsException.of(config, "troupe.store.ring", "this extension needs a fixed ring");
+    }
+    if (config.getStringList("troupe.store.nodes").size() == 1) {
+      config =
+          config.withValue("troupe.store.replication-factor", ConfigValueFactory.fromAnyRef(1));
+    }
+    var settings = StoreSettings.from(config);
+    var behavior = HintedStore.create(troupe.node(), settings, HintsSettings.from(config), false);
+    this.system = system;
+    this.store = troupe.spawnEssential(behavior, PersistentActor.NODE_LOCAL + "store");
+    this.ring = settings.ring();
+    this.timeout = settings.timeout().multipliedBy(2); // the coordinator's own comes first
+    this.started = awaitReplicas(Deadline.in(system, Duration.ofSeconds(10)));
+  }
+
+  /** Returns the extension, and starts this node's part of the store on first use. */
+  public static Replication get(ActorSystem<?> system) {
+    return ID.apply(system);
+  }
+
+  /** Returns the values under the key prefix {@code name/}, at level {@link Level#QUORUM}. */
+  public <V> ReplicatedStore<V> store(String name, Class<V> values) {
+    if (name.contains("/")) {
+      throw new IllegalArgumentException("The store's name '" + name + "' must not contain '/'");
+    }
+    return new ReplicatedStore<>(this, name + "/", JsonValues.of(system, values), Level.QUORUM);
+  }
+
+  /** Returns this node's coordinator, for sessions and fenced writes. */
+  public ActorRef<Store.Command> coordinator() {
+    return store;
+  }
+
+  List<NodeId> replicas(String key) {
+    return ring.replicas(ring.partition(key)).stream().sorted().toList();
+  }
+
+  <R> CompletionStage<R> ask(Function<ActorRef<R>, Store.Command> request) {
+    return started.thenCompose(done -> Asks.get(system).ask(store, request, timeout));
+  }
+
+  /** Delays the first requests while the replicas recover, so that they do not fail needlessly. */
+  private CompletionStage<Store.Home> awaitReplicas(Deadline deadline) {
+    return Asks.get(system)
+        .<Store.Command, Store.Home>ask(store, Store.GetHome::new, timeout)
+        .thenCompose(
+            home ->
+                home.copying() == 0 || deadline.hasPassed()
+                    ? CompletableFuture.completedStage(home)
+                    : Patterns.after(Duration.ofMillis(100), system, () -> awaitReplicas(deadline)))
+        .exceptionally(timedOut -> new Store.Home(0, 0, List.of())); // requests report the cause
+  }
+}

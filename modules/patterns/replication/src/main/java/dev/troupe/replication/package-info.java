@@ -1,0 +1,2 @@
+/** The Dynamo-style store. Start with {@link dev.troupe.replication.Replication}. */
+package dev.troupe.replication;

@@ -1,0 +1,95 @@
+package dev.troupe.resilience;
+
+import dev.troupe.core.extension.OutcomeUnknownException;
+import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.Troupe;
+import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.resilience.deadline.Deadline;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.ExtensionId;
+import org.apiguardian.api.API;
+
+/** The Pekko extension that guards calls to named {@link Dependency dependencies}. Thread-safe. */
+@API(status = API.Status.EXPERIMENTAL)
+public final class Resilience implements Extension {
+
+  private static final ExtensionId<Resilience> ID =
+      new ExtensionId<>() {
+        @Override
+        public Resilience createExtension(ActorSystem<?> system) {
+          return new Resilience(system);
+        }
+      };
+
+  private final ActorSystem<?> system;
+
+  private Resilience(ActorSystem<?> system) {
+    this.system = system;
+  }
+
+  public static Resilience get(ActorSystem<?> system) {
+    return ID.apply(system);
+  }
+
+  /** Returns the guards with this name, configured by {@code troupe.resilience.NAME}. */
+  public Dependency dependency(String name) {
+    return Dependency.of(system, Troupe.get(system).node(), name);
+  }
+
+  /**
+   * Makes an idempotent call with retry, circuit breaker, time limiter and bulkhead. If the call
+   * fails with {@link RejectedException}, it is neither retried nor counted by the breaker.
+   *
+   * @param timeout of all attempts together
+   * @return fails with {@link UnavailableException} if no attempt was made, with {@link
+   *     OutcomeUnknownException} if the last one timed out or a guard rejected a retry, and
+   *     otherwise with the last attempt's exception. Cancelling it stops the retries
+   */
+  public <T> CompletionStage<T> call(String dependency, Duration timeout, Guard.Call<T> call) {
+    var wasMade = new AtomicBoolean();
+    Guard.Call<CompletionStage<T>> attempt =
+        deadline -> {
+          wasMade.set(true);
+          var result = call.tried(deadline);
+          return result
+              .handle(
+                  (value, failure) ->
+                      failure == null || Guard.cause(failure) instanceof RejectedException)
+              .thenCompose(
+                  isFinal ->
+                      isFinal
+                          ? CompletableFuture.completedStage(result)
+                          : result.thenApply(value -> result));
+        };
+    var guarded =
+        dependency(dependency).call(Deadline.in(system, timeout), attempt).toCompletableFuture();
+    var result =
+        guarded
+            .exceptionally(
+                failure ->
+                    CompletableFuture.failedStage(
+                        translate(dependency, Guard.cause(failure), wasMade.get())))
+            .thenCompose(outcome -> outcome);
+    result.whenComplete((value, failure) -> guarded.cancel(false));
+    return result;
+  }
+
+  private static Throwable translate(String dependency, Throwable failure, boolean wasMade) {
+    if (!(failure instanceof CallNotPermittedException || failure instanceof TimeoutException)) {
+      return failure;
+    }
+    String message = "The call to '%s' %s: %s";
+    return (wasMade
+            ? new OutcomeUnknownException(
+                message.formatted(dependency, "may have taken effect", failure.getMessage()))
+            : new UnavailableException(
+                message.formatted(dependency, "was not made", failure.getMessage())))
+        .initCause(failure);
+  }
+}

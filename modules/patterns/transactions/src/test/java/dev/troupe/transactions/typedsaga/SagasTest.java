@@ -1,0 +1,208 @@
+package dev.troupe.transactions.typedsaga;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.core.ask.Asks;
+import dev.troupe.core.extension.OutcomeUnknownException;
+import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.core.settings.SettingsException;
+import dev.troupe.resilience.Guard;
+import dev.troupe.simulation.Check;
+import dev.troupe.simulation.Simulation;
+import dev.troupe.simulation.junit.SimulationTest;
+import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.saga.Saga;
+import dev.troupe.transactions.saga.SagaDefinition;
+import dev.troupe.transactions.saga.SagaStatus;
+import dev.troupe.transactions.saga.Step;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Test;
+
+class SagasTest {
+
+  record Payment(String account, int cents) {}
+
+  private static final SagaDefinition PAY =
+      SagaDefinition.named("pay", 1)
+          .step(Step.of("bank", "debit").undoneBy("refund"))
+          .pivot(Step.of("shop", "deliver"))
+          .build();
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  private boolean refundsFail;
+  private boolean shopIsDown;
+
+  private SagaParticipant<Payment, Integer> bank(ActorSystem<?> system) {
+    return Transactions.get(system)
+        .participant("bank", Payment.class, Integer.class)
+        .statePer(Payment::account, 1_000)
+        .action("debit", (balance, it) -> balance - it.cents() * it.cents() / it.cents())
+        .compensation("refund", (balance, it) -> refundsFail ? null : balance + it.cents())
+        .start();
+  }
+
+  private static Sagas<Payment> payments(ActorSystem<?> system) {
+    return Transactions.get(system).sagas(Payment.class, PAY);
+  }
+
+  /** Refuses odd amounts. */
+  private CompletionStage<?> deliver(SagaService.Call call, Payment payment) {
+    if (shopIsDown) {
+      throw new IllegalStateException("the shop is down");
+    }
+    return payment.cents() % 2 == 0
+        ? CompletableFuture.completedStage(call)
+        : CompletableFuture.failedStage(new RejectedException("odd amount"));
+  }
+
+  private Simulation start(long seed, String settings) {
+    return Simulation.seeded(seed)
+        .config("troupe.saga { shards = 1, snapshot-every = 10, %s }".formatted(settings))
+        .check(Check.READ_BACK, Check.CHILDREN_WATCHED)
+        .node(
+            "n1",
+            node ->
+                Behaviors.setup(
+                    context -> {
+                      bank(context.getSystem());
+                      Transactions.get(context.getSystem())
+                          .service("shop", Payment.class, this::deliver);
+                      payments(context.getSystem());
+                      return Behaviors.empty();
+                    }))
+        .start()
+        .runFor(Duration.ofSeconds(1));
+  }
+
+  /** Returns the result of a request, or its failure. */
+  private static Object call(Simulation sim, Function<ActorSystem<?>, CompletionStage<?>> request) {
+    var outcome = new ArrayList<Object>();
+    sim.node("n1")
+        .call(
+            "request",
+            system ->
+                request
+                    .apply(system)
+                    .whenComplete(
+                        (value, failure) ->
+                            outcome.add(failure == null ? value : Guard.cause(failure))));
+    sim.eventually(Duration.ofMinutes(2), "a reply", () -> !outcome.isEmpty());
+    return outcome.getFirst();
+  }
+
+  private static Object pay(Simulation sim, String key, int cents) {
+    return call(
+        sim,
+        it ->
+            payments(it)
+                .run(key, new Payment("ada", cents), TIMEOUT)
+                .thenApply(Saga.Standing::status));
+  }
+
+  private Object balance(Simulation sim) {
+    return call(sim, it -> bank(it).state("ada"));
+  }
+
+  @SimulationTest(seeds = 3)
+  void eachStepAppliesOnceAcrossCrashes(long seed) {
+    var random = new SplittableRandom(seed);
+    try (var sim = start(seed, "")) {
+      for (int cents = 1; cents <= 10; cents++) {
+        var payment = new Payment("ada", cents);
+        sim.node("n1").call("start", it -> payments(it).start("p" + payment.cents(), payment));
+        long crashAt = sim.steps() + random.nextInt(150);
+        sim.runUntil(Duration.ofSeconds(1), () -> sim.steps() >= crashAt);
+        sim.node("n1").crash();
+        sim.node("n1").restart();
+        sim.runFor(Duration.ofMillis(100));
+        assertThat(pay(sim, "p" + cents, cents))
+            .isEqualTo(cents % 2 == 0 ? SagaStatus.COMPLETED : SagaStatus.COMPENSATED);
+      }
+      assertThat(balance(sim)).isEqualTo(1_000 - (2 + 4 + 6 + 8 + 10));
+    }
+  }
+
+  @Test
+  void failuresSayWhetherTheSagaStarted() {
+    try (var sim = start(1, "max-running = 1, max-waiting = 0")) {
+      assertThat(pay(sim, "zero", 0)).as("the action throws").isEqualTo(SagaStatus.COMPENSATED);
+      assertThat(pay(sim, "zero", 2))
+          .isInstanceOf(RejectedException.class)
+          .asString()
+          .contains("other data");
+      assertThat(pay(sim, " ", 2)).isInstanceOf(RejectedException.class);
+      assertThat(pay(sim, "\ud800", 2)).isInstanceOf(RejectedException.class);
+      assertThat(call(sim, it -> payments(it).start("big", new Payment("x".repeat(5_000), 2))))
+          .isInstanceOf(RejectedException.class);
+      assertThat(call(sim, it -> payments(it).find("big"))).isEqualTo(Optional.empty());
+
+      shopIsDown = true;
+      assertThat(pay(sim, "slow", 2)).isInstanceOf(OutcomeUnknownException.class);
+      assertThat(pay(sim, "next", 2))
+          .isInstanceOf(UnavailableException.class)
+          .asString()
+          .contains("troupe.saga.max-running = 1");
+      shopIsDown = false;
+      assertThat(pay(sim, "slow", 2)).isEqualTo(SagaStatus.COMPLETED);
+      assertThat(balance(sim)).isEqualTo(998);
+    }
+  }
+
+  @Test
+  void parkedSagaIsCompensatedLongAfterOtherOutcomesWereEvicted() {
+    try (var sim = start(1, "")) {
+      Function<ActorSystem<?>, CompletionStage<?>> fee =
+          it -> bank(it).perform("fee", "debit", new Payment("ada", 100));
+      refundsFail = true;
+      assertThat(pay(sim, "odd", 1)).isEqualTo(SagaStatus.PARKED);
+      assertThat(call(sim, fee)).isEqualTo(Done.done());
+      assertThat(call(sim, fee)).isEqualTo(Done.done());
+      assertThat(call(sim, it -> bank(it).perform("x", "refund", new Payment("ada", 1))))
+          .isInstanceOf(RejectedException.class);
+      assertThat(balance(sim)).isEqualTo(899);
+
+      sim.runFor(Duration.ofHours(2));
+      call(sim, fee);
+      assertThat(balance(sim)).as("the key of the fee was evicted").isEqualTo(799);
+      refundsFail = false;
+      call(
+          sim,
+          it ->
+              Asks.get(it)
+                  .<Saga.Command, Saga.OperatorReply>ask(
+                      payments(it).orchestrator(),
+                      replyTo -> new Saga.Resume(RequestKey.of("pay:odd"), "ops", replyTo),
+                      TIMEOUT));
+      assertThat(pay(sim, "odd", 1)).isEqualTo(SagaStatus.COMPENSATED);
+      assertThat(balance(sim)).isEqualTo(800);
+    }
+  }
+
+  @Test
+  void sagasAreRejectedOnAClusterWithoutASharedJournal() {
+    var world =
+        Simulation.seeded(1)
+            .config(
+                "pekko.actor.provider = cluster, pekko.persistence.journal.plugin = troupe.journal")
+            .node("n1", node -> Behaviors.empty());
+    try (var sim = world.start().runFor(Duration.ofSeconds(1))) {
+      assertThat(
+              call(sim, it -> CompletableFuture.completedStage(it).thenApply(SagasTest::payments)))
+          .isInstanceOf(SettingsException.class)
+          .asString()
+          .contains("a journal that all nodes share");
+    }
+  }
+}
