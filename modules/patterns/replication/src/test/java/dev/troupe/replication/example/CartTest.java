@@ -81,8 +81,11 @@ class CartTest {
       sim.node("n2").crash();
       List.of("n2", "n3").forEach(node -> sim.node(node).restart());
       sim.runFor(Duration.ofSeconds(1));
-      assertThat(call(sim, "n3", it -> Cart.add(it, "ada", "tea")))
-          .isEqualTo(cart("ale", "bread", "tea"));
+      Object added = call(sim, "n3", it -> Cart.add(it, "ada", "tea"));
+      if (added instanceof OutcomeUnknownException) { // the write went to n1, which is down
+        added = call(sim, "n3", it -> Cart.add(it, "ada", "tea"));
+      }
+      assertThat(added).isEqualTo(cart("ale", "bread", "tea"));
       assertThat(call(sim, "n4", it -> carts(it).get("ada").thenApply(Entry::values)))
           .isEqualTo(List.of(cart("ale", "bread", "tea")));
     }

@@ -133,7 +133,7 @@ class ExamplesTest {
   private static Behavior<Void> till(NodeContext node) {
     return Behaviors.setup(
         context -> {
-          Invoice.tell(context, node, Invoice.books(context.getSystem(), node));
+          Invoice.publish(context.getSystem(), Invoice.books(context.getSystem(), node));
           context.<Invoice.Pay>spawn(new Invoice("17"), "17").tell(new Invoice.Pay(4900));
           return Behaviors.empty();
         });

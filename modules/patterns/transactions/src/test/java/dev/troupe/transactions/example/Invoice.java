@@ -4,6 +4,7 @@ import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.ProtocolKey;
+import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.outbox.Outbox;
 import dev.troupe.transactions.outbox.Sink;
 import dev.troupe.transactions.outbox.Sink.Delivery;
@@ -11,7 +12,6 @@ import dev.troupe.transactions.outbox.Topic;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.util.Optional;
 import java.util.Set;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -53,14 +53,8 @@ final class Invoice extends EventSourcedBehavior<Invoice.Pay, Invoice.Paid, Long
     return Set.of("paid");
   }
 
-  static Outbox tell(ActorContext<?> context, NodeContext node, Sink sink) {
-    return Outbox.start(
-        context,
-        node,
-        "paid-invoices",
-        "paid",
-        event -> Optional.of("{\"cents\":%d}".formatted(((Paid) event.event()).cents())),
-        sink);
+  static Outbox publish(ActorSystem<?> system, Sink sink) {
+    return Transactions.get(system).outbox("paid-invoices", Paid.class).tag("paid").to(sink);
   }
 
   static Sink webhook(ActorSystem<?> system) {

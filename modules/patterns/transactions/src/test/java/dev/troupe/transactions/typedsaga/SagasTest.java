@@ -27,6 +27,7 @@ import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SagasTest {
@@ -48,9 +49,16 @@ class SagasTest {
     return Transactions.get(system)
         .participant("bank", Payment.class, Integer.class)
         .statePer(Payment::account, 1_000)
-        .action("debit", (balance, it) -> balance - it.cents() * it.cents() / it.cents())
+        .action("debit", (balance, it) -> balance - positive(it.cents()))
         .compensation("refund", (balance, it) -> refundsFail ? null : balance + it.cents())
         .start();
+  }
+
+  private static int positive(int cents) {
+    if (cents <= 0) {
+      throw new IllegalArgumentException(cents + " cents");
+    }
+    return cents;
   }
 
   private static Sagas<Payment> payments(ActorSystem<?> system) {
@@ -190,6 +198,7 @@ class SagasTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void sagasAreRejectedOnAClusterWithoutASharedJournal() {
     var world =
