@@ -49,7 +49,7 @@ public final class ReplicatedStore<V> {
   }
 
   public CompletionStage<Entry<V>> get(String key) {
-    return node.<Store.GetReply>ask(replyTo -> new Store.Get(prefix + key, level, replyTo))
+    return node.read(prefix + key, level)
         .handle(
             (reply, timedOut) -> {
               if (!(reply instanceof Store.Found found)) {

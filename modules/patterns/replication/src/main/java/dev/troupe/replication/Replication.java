@@ -45,7 +45,7 @@ public final class Replication implements Extension {
   private final ActorRef<Store.Command> store;
   private final Ring ring;
   private final Duration timeout;
-  private final CompletionStage<?> started;
+  private final Deadline startup;
 
   private Replication(ActorSystem<?> system) {
     var troupe = Troupe.get(system);
@@ -63,7 +63,7 @@ public final class Replication implements Extension {
     this.store = troupe.spawnEssential(behavior, PersistentActor.NODE_LOCAL + "store");
     this.ring = settings.ring();
     this.timeout = settings.timeout().multipliedBy(2); // the coordinator's own comes first
-    this.started = awaitReplicas(Deadline.in(system, Duration.ofSeconds(10)));
+    this.startup = Deadline.in(system, Duration.ofSeconds(10));
   }
 
   /** Returns the extension, and starts this node's part of the store on first use. */
@@ -89,18 +89,16 @@ public final class Replication implements Extension {
   }
 
   <R> CompletionStage<R> ask(Function<ActorRef<R>, Store.Command> request) {
-    return started.thenCompose(done -> Asks.get(system).ask(store, request, timeout));
+    return Asks.get(system).ask(store, request, timeout);
   }
 
-  /** Delays the first requests while the replicas recover, so that they do not fail needlessly. */
-  private CompletionStage<Store.Home> awaitReplicas(Deadline deadline) {
-    return Asks.get(system)
-        .<Store.Command, Store.Home>ask(store, Store.GetHome::new, timeout)
+  /** Retries during the first seconds, while the replicas are recovering and being discovered. */
+  CompletionStage<Store.GetReply> read(String key, Level level) {
+    return this.<Store.GetReply>ask(replyTo -> new Store.Get(key, level, replyTo))
         .thenCompose(
-            home ->
-                home.copying() == 0 || deadline.hasPassed()
-                    ? CompletableFuture.completedStage(home)
-                    : Patterns.after(Duration.ofMillis(100), system, () -> awaitReplicas(deadline)))
-        .exceptionally(timedOut -> new Store.Home(0, 0, List.of())); // requests report the cause
+            reply ->
+                reply instanceof Store.NotEnough && !startup.hasPassed()
+                    ? Patterns.after(Duration.ofMillis(100), system, () -> read(key, level))
+                    : CompletableFuture.completedStage(reply));
   }
 }

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the manual's shop on a cluster that loses a node, and on one node without settings. */
-class ShopTest {
+class ShardedShopTest {
 
   private static final int ORDERS = 12;
 
