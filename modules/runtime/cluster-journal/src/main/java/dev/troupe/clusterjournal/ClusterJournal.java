@@ -77,6 +77,9 @@ public final class ClusterJournal extends AsyncWriteJournal {
 
   @Override
   public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
+    if (groups.restore().defers(message, self(), sender())) {
+      return;
+    }
     switch (message) {
       case Claims.Drain drain -> {
         drain.forward();

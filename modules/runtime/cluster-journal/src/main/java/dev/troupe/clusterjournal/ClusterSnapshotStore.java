@@ -69,6 +69,13 @@ public final class ClusterSnapshotStore extends SnapshotStore {
   }
 
   @Override
+  public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
+    if (!groups.restore().defers(message, self(), sender())) {
+      super.aroundReceive(receive, message);
+    }
+  }
+
+  @Override
   public PartialFunction<Object, BoxedUnit> receivePluginInternal() {
     return ReceiveBuilder.create()
         .match(Claims.Drain.class, Claims.Drain::forward)

@@ -9,6 +9,7 @@ import dev.troupe.clusterjournal.replica.NodeInfo.Restore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,8 +17,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.pattern.Patterns;
+import org.apache.pekko.persistence.JournalProtocol.ReplayMessages;
+import org.apache.pekko.persistence.SnapshotProtocol.LoadSnapshot;
 import org.apache.pekko.stream.javadsl.Source;
 
 /**
@@ -28,10 +32,14 @@ final class StartupRestore {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
+  private static final Duration REPLICA_START_TIMEOUT = Duration.ofSeconds(30);
+
   private final ActorSystem<?> system;
   private final JournalGroups groups;
   private final Optional<Path> file;
   private final SingleRunner runner;
+  private final List<Runnable> recoveries = new ArrayList<>();
+  private volatile boolean defersRecoveries;
   private volatile boolean isOpen;
   private volatile boolean hasFile = true;
 
@@ -43,6 +51,7 @@ final class StartupRestore {
     this.groups = groups;
     this.file = file;
     this.isOpen = file.isEmpty();
+    this.defersRecoveries = file.isPresent();
     this.runner =
         new SingleRunner(
             groups.node(),
@@ -63,7 +72,40 @@ final class StartupRestore {
                   .takeWhile(isSettled -> !isSettled)
                   .run(system);
       system.scheduler().scheduleOnce(POLL_INTERVAL, checking, system.executionContext());
+      system
+          .scheduler()
+          .scheduleOnce(REPLICA_START_TIMEOUT, this::avoidDeadlock, system.executionContext());
     }
+  }
+
+  /**
+   * Keeps a recovery's request out of a plugin, and so out of its circuit breaker, until the
+   * journal has data. Failing it would not do: Cluster Sharding's coordinator does not restart its
+   * store of remembered entities.
+   *
+   * @return whether the request will be sent to the plugin again later
+   */
+  boolean defers(Object request, ActorRef plugin, ActorRef sender) {
+    if (!defersRecoveries
+        || !(request instanceof LoadSnapshot || request instanceof ReplayMessages)) {
+      return false;
+    }
+    synchronized (this) {
+      return defersRecoveries && recoveries.add(() -> plugin.tell(request, sender));
+    }
+  }
+
+  /** Waiting actors may hold all of Pekko's recovery permits, which the Raft logs need too. */
+  private void avoidDeadlock() {
+    if (groups.placement().agent(groups.node().id().name()).isEmpty()) {
+      releaseRecoveries();
+    }
+  }
+
+  private synchronized void releaseRecoveries() {
+    defersRecoveries = false;
+    recoveries.forEach(Runnable::run);
+    recoveries.clear();
   }
 
   /** Returns why requests are held back, if they are. */
@@ -133,6 +175,7 @@ final class StartupRestore {
   private synchronized void open() {
     if (!isOpen) {
       isOpen = true;
+      releaseRecoveries();
       system
           .log()
           .info(
