@@ -81,6 +81,7 @@
     <edn.version>0.7.1</edn.version>
     <config.version>1.4.9</config.version>
     <logback.version>1.5.38</logback.version>
+    <micrometer.version>1.15.5</micrometer.version>
     <prometheus.version>1.4.1</prometheus.version>
     <picocli.version>4.7.7</picocli.version>
     <j2html.version>1.6.0</j2html.version>
@@ -199,6 +200,16 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-core</artifactId>
+        <version>${micrometer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-registry-prometheus</artifactId>
+        <version>${micrometer.version}</version>
       </dependency>
       <dependency>
         <groupId>io.prometheus</groupId>

@@ -19,6 +19,12 @@
       <artifactId>troupe-log</artifactId>
     </dependency>
     <dependency>
+      <!-- With it, the journal reports metrics. -->
+      <groupId>dev.troupe</groupId>
+      <artifactId>troupe-core</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-typed_${scala.binary}</artifactId>
     </dependency>

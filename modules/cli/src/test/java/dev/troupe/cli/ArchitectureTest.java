@@ -50,7 +50,7 @@ class ArchitectureTest {
     ARROWS.put("text", List.of());
     ARROWS.put("checkers", List.of("text"));
     ARROWS.put("core", List.of("log", "text", "time"));
-    ARROWS.put("journal", List.of("log"));
+    ARROWS.put("journal", List.of("log", "core"));
     ARROWS.put("simulation", List.of("core", "text", "journal", "log", "time"));
     ARROWS.put("resilience", List.of("core", "text", "log", "time"));
     ARROWS.put("membership", List.of("core", "text", "time"));
@@ -253,6 +253,27 @@ class ArchitectureTest {
         .accessTargetWhere(
             calls(ObjectMapper.class.getName(), "<init>")
                 .or(calls(HttpClient.class.getName(), "newBuilder|newHttpClient")))
+        .check(TROUPE);
+  }
+
+  /** An application without these libraries must never load a class that needs them. */
+  @Test
+  void optionalDependenciesAreUsedByOneClassEach() {
+    noClasses()
+        .that()
+        .haveNameNotMatching(".*\\.TroupeMetrics")
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching("io\\.micrometer\\..*|.*\\.TroupeMetrics")
+        .check(TROUPE);
+    noClasses()
+        .that()
+        .resideInAPackage("dev.troupe.journal..")
+        .and()
+        .haveNameNotMatching(".*\\.JournalMetrics\\$Monitored")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("dev.troupe.core..")
         .check(TROUPE);
   }
 

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -231,7 +232,7 @@ public record CoordinationState(
     var recorded = idempotencyKeys.plus(once, new Bytes(CODEC.bytes(step.reply())), moment);
     var violation = quota.violation(idempotencyKeys.usage(), recorded.usage());
     if (violation.isEmpty()) {
-      return Step.of(step.state().with(recorded), step.reply()).touching(step.touched());
+      return then(step, next -> next.with(recorded));
     }
     return freesResources(command.get(), step.reply()) ? step : Step.refused(this, violation.get());
   }
@@ -263,12 +264,12 @@ public record CoordinationState(
     var over = leases.has(revoke.lease()) ? List.of(revoke.lease()) : List.<Long>of();
     var step = leases.apply(revoke, moment);
     var ended = with(step.state()).end(over, moment);
-    return Step.of(ended.state(), step.reply()).touching(ended.touched());
+    return ended.replying(step.reply());
   }
 
   private static <P> Step<CoordinationState> then(
       Step<P> step, Function<P, CoordinationState> with) {
-    return new Step<>(with.apply(step.state()), step.reply(), step.touched());
+    return new Step<>(with.apply(step.state()), step.reply(), step.touched(), step.events());
   }
 
   private CoordinationState with(Leases other) {
@@ -359,12 +360,14 @@ public record CoordinationState(
     touched.addAll(places.touched());
     touched.addAll(work.touched());
     var next = ended.state().with(places.state()).with(work.state());
-    return Step.of(next.with(idempotencyKeys.expire(moment)), null).touching(touched);
+    var events = Stream.concat(ended.events().stream(), work.events().stream()).toList();
+    return new Step<>(next.with(idempotencyKeys.expire(moment)), null, touched, events);
   }
 
   /** Releases everything that is attached to these leases. */
   private Step<CoordinationState> end(List<Long> over, long moment) {
     var touched = new ArrayList<String>();
+    var events = new ArrayList<Step.Event>();
     CoordinationState left = this;
     for (long lease : over) {
       var places = left.locks.leaseEnded(lease, moment);
@@ -374,8 +377,9 @@ public record CoordinationState(
       touched.addAll(places.touched());
       touched.addAll(values.touched());
       touched.addAll(work.touched());
+      events.addAll(work.events());
       left = left.with(places.state()).with(values.state()).with(work.state()).with(shares.state());
     }
-    return Step.of(left, null).touching(touched);
+    return new Step<>(left, null, touched, events);
   }
 }

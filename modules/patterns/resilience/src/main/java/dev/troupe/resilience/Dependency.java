@@ -9,6 +9,7 @@ import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.resilience.deadline.TimeLimiter;
 import dev.troupe.resilience.retry.Retry;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -42,6 +43,8 @@ public final class Dependency implements Guard {
     final Map<String, Dependency> byName = new ConcurrentSkipListMap<>();
   }
 
+  private final String name;
+  private final NodeContext node;
   private final ActorSystem<?> system;
   private final AtomicLong calls = new AtomicLong();
   private final Map<Long, CompletableFuture<?>> open = new ConcurrentSkipListMap<>();
@@ -52,6 +55,8 @@ public final class Dependency implements Guard {
 
   private Dependency(
       String name, ResilienceSettings settings, ActorSystem<?> system, NodeContext node) {
+    this.name = name;
+    this.node = node;
     this.system = system;
     this.circuitBreaker =
         new CircuitBreaker(name, settings.circuitBreaker(), node.monotonic(), node.trace());
@@ -107,6 +112,7 @@ public final class Dependency implements Guard {
   @Override
   public <T> CompletionStage<T> call(Deadline deadline, Call<T> call) {
     // An attempt may still be waiting in the bulkhead's queue when the caller cancels.
+    long start = node.monotonic().nanos();
     var isOver = new AtomicBoolean();
     CompletableFuture<T> answer =
         all.<T>call(deadline, left -> isOver.get() ? abandoned() : call.begin(left))
@@ -123,7 +129,20 @@ public final class Dependency implements Guard {
         end();
       }
     }
+    answer.whenComplete((value, failure) -> measure(failure, node.monotonic().nanos() - start));
     return answer;
+  }
+
+  private void measure(Throwable failure, long nanos) {
+    String outcome =
+        switch (failure == null ? null : Guard.cause(failure)) {
+          case null -> "success";
+          case CallNotPermittedException it -> it.by().name().toLowerCase(Locale.ROOT);
+          case TimeoutException it -> "timeout";
+          default -> "failure";
+        };
+    node.trace()
+        .measure("dependency-call", "dependency", name, "outcome", outcome, "seconds", nanos / 1e9);
   }
 
   private static <T> CompletionStage<T> abandoned() {

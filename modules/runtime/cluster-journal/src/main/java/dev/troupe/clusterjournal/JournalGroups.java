@@ -36,10 +36,10 @@ import dev.troupe.clusterjournal.replica.Splitter;
 import dev.troupe.clusterjournal.state.EntityKeys;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.core.live.LiveNode;
+import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
-import dev.troupe.core.trace.Trace;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -115,7 +115,7 @@ public final class JournalGroups implements Extension {
       return;
     }
     String id = settings.node().isEmpty() ? system.address().getHost().orElse("") : settings.node();
-    this.node = LiveNode.of(new NodeId(id), system, Trace.none());
+    this.node = LiveNode.of(new NodeId(id), system, Monitoring.get(system));
     this.placement = new Placement(settings);
     this.surveyor = new Surveyor(system, node, settings, placement);
     this.clients = new GroupClients(system, node, settings, placement);

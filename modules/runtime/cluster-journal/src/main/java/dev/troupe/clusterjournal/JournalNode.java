@@ -368,6 +368,7 @@ final class JournalNode {
               "This node's replica of {} is damaged: {}. It is being repaired with the files of another replica",
               group,
               cause.toString());
+      node.trace().emit("replica-damaged", "group", group);
       member.files().awaitRepair();
       var members = node.discovery().peers(ReplicatedLog.key(group));
       var ports =

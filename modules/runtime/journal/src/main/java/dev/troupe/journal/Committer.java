@@ -83,6 +83,7 @@ final class Committer extends AbstractActorWithTimers {
   private final LoggingAdapter log = Logging.getLogger(getContext().getSystem(), this);
   private final Callable<JournalStore> opener;
   private final FsyncPolicy fsync;
+  private final JournalMetrics metrics;
   private final Consumer<Throwable> onFailure;
   private final List<Runnable> completions = new ArrayList<>();
   private final List<Promise<?>> inFlight = new ArrayList<>();
@@ -94,26 +95,35 @@ final class Committer extends AbstractActorWithTimers {
   private Throwable failure;
 
   private Committer(
-      Callable<JournalStore> opener, FsyncPolicy fsync, Consumer<Throwable> onFailure) {
+      String plugin,
+      Callable<JournalStore> opener,
+      FsyncPolicy fsync,
+      Consumer<Throwable> onFailure) {
+    this.metrics = JournalMetrics.of(getContext().getSystem(), plugin);
     this.opener = opener;
     this.fsync = fsync;
     this.onFailure = onFailure;
   }
 
   /**
+   * @param plugin the id under which this journal is measured
    * @param opener opens the store; called on the committer's thread
    * @param fsync determines whether a timer must trigger fsyncs
    * @param onFailure called once, when the journal has failed permanently
    */
   static Props props(
-      Callable<JournalStore> opener, FsyncPolicy fsync, Consumer<Throwable> onFailure) {
-    return Props.create(Committer.class, () -> new Committer(opener, fsync, onFailure));
+      String plugin,
+      Callable<JournalStore> opener,
+      FsyncPolicy fsync,
+      Consumer<Throwable> onFailure) {
+    return Props.create(Committer.class, () -> new Committer(plugin, opener, fsync, onFailure));
   }
 
   @Override
   public void preStart() {
     try {
       store = opener.call();
+      metrics.status(false, false);
     } catch (Exception notOpened) {
       fail(notOpened);
     }
@@ -158,6 +168,7 @@ final class Committer extends AbstractActorWithTimers {
     try {
       boolean hasRoom = failure != null || store.admits(writes);
       if (hasRoom == isFull) {
+        metrics.status(!hasRoom, failure != null);
         log.warning(
             hasRoom
                 ? "The disk has free space again; events are accepted"
@@ -287,7 +298,12 @@ final class Committer extends AbstractActorWithTimers {
       return;
     }
     try {
+      long bytes = store.gatheredBytes();
+      long start = metrics.nanos();
       store.commit();
+      if (!completions.isEmpty()) {
+        metrics.committed(completions.size(), bytes, start);
+      }
       completions.forEach(Runnable::run);
       completions.clear();
       inFlight.clear();
@@ -309,6 +325,7 @@ final class Committer extends AbstractActorWithTimers {
           cause,
           "The journal has failed and accepts no more writes. Stop this process, fix the cause and restart. {}",
           cause.getMessage());
+      metrics.status(isFull, true);
       onFailure.accept(cause);
       refuseFromNowOn(cause);
     }

@@ -57,6 +57,7 @@ public final class LogJournal extends AsyncWriteJournal {
         context()
             .actorOf(
                 Committer.props(
+                        path,
                         () -> open(system, settings.folder(), settings.store(), path, log::warning),
                         settings.store().log().fsync(),
                         JournalFailureSetup.of(system))

@@ -45,6 +45,7 @@ public final class StateLog {
     this.committer =
         system.systemActorOf(
             Committer.props(
+                    path,
                     () -> LogJournal.open(system, settings.folder(), store, path, log::warning),
                     store.log().fsync(),
                     JournalFailureSetup.of(system))

@@ -54,7 +54,10 @@ class CommitterTest {
     committer =
         system.actorOf(
             Committer.props(
-                    this::openWhenTold, new FsyncPolicy.Always(), f -> failures.incrementAndGet())
+                    "troupe.journal",
+                    this::openWhenTold,
+                    new FsyncPolicy.Always(),
+                    f -> failures.incrementAndGet())
                 .withDispatcher("troupe.persistence.commit-dispatcher"));
   }
 
@@ -176,6 +179,7 @@ class CommitterTest {
     ActorRef lazy =
         system.actorOf(
             Committer.props(
+                "troupe.journal",
                 () -> JournalStore.open(disk, settings, System::nanoTime, p -> {}, w -> {}),
                 interval,
                 f -> failures.incrementAndGet()));

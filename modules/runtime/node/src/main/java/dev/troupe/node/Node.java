@@ -5,6 +5,8 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.cluster.Formation;
 import dev.troupe.core.cluster.Watchdog;
+import dev.troupe.core.extension.NodeSetup;
+import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.live.LiveNode;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.settings.Keys;
@@ -85,13 +87,14 @@ public final class Node {
     settings.data().check(config);
     Addresses.check(settings, config);
     var metrics = new Metrics();
-    var trace = metrics.counting(open(settings, "troupe.node.trace", settings.trace()));
+    var trace = open(settings, "troupe.node.trace", settings.trace());
     var messages = open(settings, "troupe.node.messages", settings.messages());
 
     var context = new CompletableFuture<NodeContext>();
-    var guardian = guardian(settings, trace, instrumentation, starters, listener, context);
+    var guardian = guardian(metrics, starters, listener, context);
     var system =
-        createSystem(guardian, settings, messages, config, listener, metrics, instrumentation);
+        createSystem(
+            guardian, settings, trace, messages, config, listener, metrics, instrumentation);
     Formation.start(system, new Keys(config).texts(SEEDS), context.join());
     Watchdog.start(system, context.join());
     var member = new CountDownLatch(1);
@@ -99,7 +102,7 @@ public final class Node {
     Cluster.get(system)
         .registerOnMemberUp(
             () -> {
-              trace.emit("member-up");
+              context.join().trace().emit("member-up");
               member.countDown();
             });
     try {
@@ -118,17 +121,16 @@ public final class Node {
 
   /** The node context needs the actor system, so it is created when the guardian starts. */
   private static Behavior<Void> guardian(
-      NodeSettings settings,
-      Trace trace,
-      Instrumentation instrumentation,
+      Metrics metrics,
       List<Roles.Starter> starters,
       Guardian.TerminationListener listener,
       CompletableFuture<NodeContext> made) {
     return Behaviors.setup(
         context -> {
-          var node = instrumentation.over(LiveNode.of(settings.id(), context.getSystem(), trace));
+          metrics.bindTo(context.getSystem());
+          var node = Troupe.get(context.getSystem()).node();
           made.complete(node);
-          trace.emit("node-started");
+          node.trace().emit("node-started");
           return Guardian.create(node, starters, listener);
         });
   }
@@ -136,6 +138,7 @@ public final class Node {
   private static ActorSystem<Void> createSystem(
       Behavior<Void> guardian,
       NodeSettings settings,
+      Trace trace,
       Trace messages,
       Config config,
       Guardian.TerminationListener listener,
@@ -163,6 +166,7 @@ public final class Node {
               : ActorSystemSetup.create(BootstrapSetup.create(own));
       var setup =
           base.and(new JournalFailureSetup(cause -> listener.ended("journal", cause)))
+              .and(new NodeSetup(it -> instrumentation.over(LiveNode.of(settings.id(), it, trace))))
               .and(settings.data().storage(metrics, instrumentation));
       return ActorSystem.create(guardian, "troupe", setup);
     } catch (RemoteTransportException e) {

@@ -104,9 +104,10 @@ class RegistersClusterTest {
     JsonNode follower = leading.path("followers").path(0);
     assertThat(follower.path("round_trip_ms").asDouble()).isPositive();
     String heir = follower.get("node").asText();
-    assertThat(cluster.get(leader, "/metrics").body())
+    assertThat(
+            cluster.await(
+                leader, "/metrics", 200, "troupe_group_quorum_margin{group=\"registers\"} 0"))
         .contains(
-            "troupe_group_quorum_margin{group=\"registers\"} 0",
             "troupe_group_quorum_latency_seconds{group=\"registers\"}",
             "troupe_group_follower_lag{follower=\"" + heir + "\",group=\"registers\"}");
 

@@ -46,6 +46,25 @@ public final class Texts {
   }
 
   /**
+   * Returns a string that cannot forge or disguise a log line: its first 300 chars, with line
+   * breaks, control characters and invisible formatting characters as Unicode escapes.
+   */
+  public static String oneLine(String text) {
+    var line = new StringBuilder();
+    for (char c : cut(text, 300).toCharArray()) {
+      switch (Character.getType(c)) {
+        case Character.CONTROL,
+            Character.FORMAT,
+            Character.LINE_SEPARATOR,
+            Character.PARAGRAPH_SEPARATOR ->
+            line.append("\\u%04x".formatted((int) c));
+        default -> line.append(c);
+      }
+    }
+    return line.toString();
+  }
+
+  /**
    * Truncates a string for display to at most {@code most} chars, ending in an ellipsis if it was
    * longer. An unpaired surrogate becomes a question mark.
    */

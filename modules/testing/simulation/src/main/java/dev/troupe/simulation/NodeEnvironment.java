@@ -26,6 +26,11 @@ record NodeEnvironment(Simulation simulation, SimulatedNode node)
   }
 
   @Override
+  public void log(String level, String line) {
+    simulation.log(node.id(), level, line);
+  }
+
+  @Override
   public long monotonicNanos() {
     return node.clocks().monotonicNanos();
   }

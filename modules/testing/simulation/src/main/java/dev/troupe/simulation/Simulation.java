@@ -25,6 +25,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -69,6 +70,7 @@ public final class Simulation implements AutoCloseable {
   private final Set<String> activeEnvironmentFaults = new HashSet<>(); // never iterated
   private final Set<NodeId> damaged = new LinkedHashSet<>();
   private final List<TraceEvent> events = new ArrayList<>();
+  private final List<String> log = new ArrayList<>();
   private final Map<String, Long> reached = new TreeMap<>();
 
   Simulation(SimulationBuilder settings) {
@@ -179,6 +181,20 @@ public final class Simulation implements AutoCloseable {
   /** Returns the events that the nodes reported to {@code NodeContext.trace()}, in order. */
   public List<TraceEvent> events() {
     return List.copyOf(events);
+  }
+
+  /**
+   * Returns the lines that {@code Monitoring} would log through SLF4J on real nodes, in order. Each
+   * starts with the simulated time in seconds, the node and the level.
+   */
+  @API(status = API.Status.EXPERIMENTAL)
+  public List<String> log() {
+    return List.copyOf(log);
+  }
+
+  void log(NodeId node, String level, String line) {
+    log.add(
+        String.format(Locale.ROOT, "%7.3f %s %-5s %s", time().toMillis() / 1e3, node, level, line));
   }
 
   public long seed() {

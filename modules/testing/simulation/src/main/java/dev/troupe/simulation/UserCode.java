@@ -1,5 +1,6 @@
 package dev.troupe.simulation;
 
+import dev.troupe.core.node.Delegated;
 import dev.troupe.core.node.NodeContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +55,9 @@ public final class UserCode {
   public static UserCode of(NodeContext node) {
     if (node instanceof SimulatedNode simulated) {
       return simulated.userCode();
+    }
+    if (node instanceof Delegated wrapped) {
+      return of(wrapped.node());
     }
     throw new IllegalArgumentException(
         "node " + node.id() + " is not simulated: pass the context that its guardian was given");

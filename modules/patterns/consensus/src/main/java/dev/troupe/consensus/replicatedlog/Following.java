@@ -78,6 +78,7 @@ final class Following implements Role {
 
   private void lose() {
     if (leader.isPresent()) {
+      server.report("leader-lost", "leader", leader.get().name());
       leader = Optional.empty();
       server.tell(new ReplicatedLog.Following(server.term(), leader));
     }

@@ -177,8 +177,7 @@ final class ReplicatedLogState {
 
   private void stepDownFor(long newer, long now) {
     if (role instanceof Leading) {
-      server.report(
-          "stepped-down", "generation", server.term(), "reason", "saw generation " + newer);
+      server.report("stepped-down", "generation", server.term(), "reason", "saw term " + newer);
     }
     if (role.leader().isPresent()) {
       server.tell(new ReplicatedLog.Following(newer, Optional.empty()));

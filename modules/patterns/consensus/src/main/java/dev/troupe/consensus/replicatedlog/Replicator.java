@@ -54,6 +54,7 @@ public final class Replicator {
   private final Observer observer;
   private final FrameLimit frame;
   private final ReplicatedLogState protocol;
+  private final GroupMonitor monitor;
   private final List<ActorRef<Leadership>> subscribers = new ArrayList<>();
   private Leadership leadership;
 
@@ -158,7 +159,7 @@ public final class Replicator {
                               node.discovery().announce(key, context.getSelf());
                               yield begin(node, context, key, store, protocol, observer, early);
                             }
-                            case StoreEnded ended -> end(node);
+                            case StoreEnded ended -> end(node, group);
                             default -> {
                               if (!early.isFull()) {
                                 early.stash(message);
@@ -210,8 +211,8 @@ public final class Replicator {
         });
   }
 
-  private static Behavior<Command> end(NodeContext node) {
-    node.trace().emit("log-store-ended");
+  private static Behavior<Command> end(NodeContext node, String group) {
+    node.trace().emit("log-store-ended", "group", group);
     return Behaviors.stopped();
   }
 
@@ -231,6 +232,7 @@ public final class Replicator {
     this.observer = observer;
     this.frame = FrameLimit.of(context.getSystem().settings().config());
     this.protocol = protocol;
+    this.monitor = new GroupMonitor(protocol, node.trace(), GroupErrors.get(context.getSystem()));
     this.leadership = new Following(protocol.server().term(), Optional.empty());
   }
 
@@ -238,6 +240,7 @@ public final class Replicator {
     long now = node.monotonic().nanos();
     switch (command) {
       case Letter letter -> {
+        monitor.heard(letter.from(), now);
         observer.received(letter);
         protocol.receive(letter, now);
       }
@@ -274,16 +277,18 @@ public final class Replicator {
       case StoreEnded ended -> {
         protocol.end(now);
         protocol.takeEffects().forEach(this::answer);
-        return end(node);
+        return end(node, protocol.server().group);
       }
       case Recovered recovered -> throw new IllegalStateException("the log was already recovered");
     }
+    monitor.observe(now);
     enact();
     return Behaviors.same();
   }
 
   /** Whatever stopped this member, a subscriber must not go on believing that it leads. */
   private Behavior<Command> stopped() {
+    monitor.stopped();
     var last = new Following(protocol.server().term(), Optional.empty());
     if (!last.equals(leadership)) {
       subscribers.forEach(subscriber -> subscriber.tell(last));

@@ -1,12 +1,12 @@
 package dev.troupe.consensus.state;
 
 import dev.troupe.consensus.replicatedlog.FrameLimit;
+import dev.troupe.consensus.replicatedlog.GroupErrors;
 import dev.troupe.consensus.replicatedlog.ReadPolicy;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Applied;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.NotLeader;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.OpenSession;
-import dev.troupe.consensus.replicatedlog.ReplicatedLog.Overloaded;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Read;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Request;
@@ -93,7 +93,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
     /** Whether an earlier attempt may have been applied. */
     boolean mayBeApplied;
 
-    String lastFailure = "no member of the group was found";
+    String lastFailure = "no leader of the group has answered";
 
     Pending(Asked<?> asked, Bytes bytes, long now) {
       this.asked = asked;
@@ -103,6 +103,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
   }
 
   private final NodeContext node;
+  private final String name;
   private final StateForm<?> form;
   private final FrameLimit frame;
   private final TimerScheduler<Message> timers;
@@ -139,6 +140,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
    */
   static Behavior<Message> create(
       NodeContext node,
+      String name,
       StateForm<?> form,
       ActorRef<Request> group,
       Supplier<Optional<ActorRef<StateKeeper.Message>>> waiters,
@@ -146,19 +148,22 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
-                timers -> new StateClient(context, timers, node, form, group, waiters, settings)));
+                timers ->
+                    new StateClient(context, timers, node, name, form, group, waiters, settings)));
   }
 
   private StateClient(
       ActorContext<Message> context,
       TimerScheduler<Message> timers,
       NodeContext node,
+      String name,
       StateForm<?> form,
       ActorRef<Request> group,
       Supplier<Optional<ActorRef<StateKeeper.Message>>> waiters,
       ReplicatedLogSettings settings) {
     super(context);
     this.node = node;
+    this.name = name;
     this.form = form;
     this.frame = FrameLimit.of(context.getSystem().settings().config());
     this.timers = timers;
@@ -193,7 +198,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       case WaiterReplied(StateKeeper.Refused(long id, String why)) -> end(id, new Refused<>(why));
       case Retry(long id) -> again(id);
       case TimedOut(long id) when backlog.contains(id) ->
-          tell(backlog.remove(id).asked, new NotDone<>(NOT_SENT));
+          finish(backlog.remove(id), new NotDone<>(NOT_SENT));
       case TimedOut(long id) -> late(id);
       case WaiterStopped gone -> List.copyOf(questions.keySet()).forEach(this::again);
       case ContactLost lost -> List.copyOf(questions.keySet()).forEach(this::again);
@@ -228,7 +233,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       timers.startSingleTimer(new TimedOut(lastOther), new TimedOut(lastOther), asked.patience());
     } else {
       String reason = Backlog.CAPACITY + " changes are already pending on this node: retry later";
-      tell(asked, new NotDone<>(reason));
+      finish(pending, new NotDone<>(reason));
     }
   }
 
@@ -254,7 +259,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       if (left > 0) {
         admit(next, Duration.ofNanos(left));
       } else {
-        tell(next.asked, new NotDone<>(NOT_SENT));
+        finish(next, new NotDone<>(NOT_SENT));
       }
     }
     if (session == 0 && !unsent.isEmpty() && opening == 0) {
@@ -331,13 +336,13 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       case ReplicatedLog.Refused refused when refused.lasting() ->
           end(id, new Refused<>(refused.why()));
       case NotLeader none when pending != null && !pending.mayBeApplied && isLastTry(pending) ->
-          end(id, new NotDone<>(why(reply)));
+          end(id, new NotDone<>(GroupErrors.reason(reply)));
       default -> {
         if (pending != null) {
           pending.mayBeApplied |= reply instanceof ReplicatedLog.Unknown;
-          pending.lastFailure = why(reply);
+          pending.lastFailure = GroupErrors.reason(reply);
         } else if (id == opening) {
-          unsent.forEach(waiting -> changes.get(waiting).lastFailure = why(reply));
+          unsent.forEach(waiting -> changes.get(waiting).lastFailure = GroupErrors.reason(reply));
         }
         later(id, PAUSE);
       }
@@ -347,17 +352,6 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
   /** Whether another attempt could outlast the deadline, which would leave the outcome unknown. */
   private boolean isLastTry(Pending pending) {
     return pending.until - node.monotonic().nanos() < attemptTimeout.toNanos();
-  }
-
-  private static String why(ReplicatedLog.Reply reply) {
-    return switch (reply) {
-      case ReplicatedLog.Unknown(long id, String why) -> why;
-      case ReplicatedLog.Refused refused -> refused.why();
-      case NotLeader none -> "nobody leads the group now";
-      case Overloaded(long id, long entries, long bytes) ->
-          entries + " entries wait for a majority";
-      default -> reply.toString();
-    };
   }
 
   private void answered(long id, Bytes result) {
@@ -379,9 +373,27 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       unsent.remove(id);
       timers.cancel(new TimedOut(id));
       timers.cancel(new Retry(id));
-      tell(ended.asked, outcome);
+      finish(ended, outcome);
       send();
     }
+  }
+
+  /** Measures the request, and replies. If the group has no quorum, the reason names the voters. */
+  private void finish(Pending request, Outcome<?> outcome) {
+    long start = request.until - request.asked.patience().toNanos();
+    double took = (node.monotonic().nanos() - start) / 1e9;
+    String type = request.asked.ask().getClass().getSimpleName();
+    String end = outcome.getClass().getSimpleName();
+    node.trace()
+        .measure("group-request", "group", name, "request", type, "outcome", end, "seconds", took);
+    var errors = GroupErrors.get(getContext().getSystem());
+    tell(
+        request.asked,
+        switch (outcome) {
+          case NotDone<?>(String reason) -> new NotDone<>(errors.explain(name, reason));
+          case Unknown<?>(String reason) -> new Unknown<>(errors.explain(name, reason));
+          default -> outcome;
+        });
   }
 
   @SuppressWarnings("unchecked") // the state replies with the request's reply type

@@ -65,6 +65,7 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
           var client =
               StateClient.create(
                   node,
+                  name,
                   form,
                   hasMember
                       ? forwarder(context, node, settings, member(context, node, settings, plugins))
@@ -98,7 +99,7 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
           var keepers = standby.contacts(node.discovery().peers(StateKeeper.key(name)));
           node.discovery().announce(key(name), context.getSelf());
           return StateClient.create(
-              node, form, forwarder(context, node, settings, router), keepers, settings);
+              node, name, form, forwarder(context, node, settings, router), keepers, settings);
         });
   }
 

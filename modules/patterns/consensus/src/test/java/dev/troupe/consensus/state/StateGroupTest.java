@@ -133,7 +133,8 @@ class StateGroupTest {
       var reserved = ask(sim, "n1", new Reserve("1b", "r2", 60_000));
       var asStranger = ask(sim, "n4", new Reserve("1c", "r3", 60_000));
       sim.runFor(TIMEOUT);
-      assertThat(reserved).containsExactly(new NotDone<>("nobody leads the group now"));
+      assertThat(reserved)
+          .containsExactly(new NotDone<>("no leader is known (group seats is waiting for n2, n3)"));
       assertThat(asStranger).hasOnlyElementsOfType(NotDone.class).hasSize(1);
     }
   }

@@ -12,6 +12,7 @@ import dev.troupe.coordination.config.Key.Event;
 import dev.troupe.coordination.config.Key.Events;
 import dev.troupe.coordination.config.Key.Page;
 import dev.troupe.coordination.config.Key.Watch;
+import dev.troupe.text.Texts;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.SortedMap;
@@ -103,7 +104,7 @@ public final class Watcher extends AbstractBehavior<Watcher.Heard> {
       case Refused<?>(String reason) -> {
         getContext()
             .getLog()
-            .warn("A watch was rejected, and will read its keys again: {}", reason);
+            .warn("A watch was rejected, and will read its keys again: {}", Texts.oneLine(reason));
         getContext()
             .scheduleOnce(
                 AFTER_REJECTION,

@@ -1,9 +1,9 @@
 package dev.troupe.coordination.fencing;
 
+import dev.troupe.consensus.replicatedlog.GroupErrors;
 import dev.troupe.consensus.replicatedlog.ReadPolicy;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Applied;
-import dev.troupe.consensus.replicatedlog.ReplicatedLog.NotLeader;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Request;
@@ -101,18 +101,10 @@ public final class LedgerKeeper extends AbstractBehavior<Message> {
           Optional.of((Answer) FORM.message(result.array()));
       case ReplicatedLog.Unknown(long id, String why) when order instanceof Submit ->
           Optional.of(new Unknown(why));
-      default -> order instanceof Fenced<?> ? Optional.empty() : Optional.of(unavailable(reply));
+      default ->
+          order instanceof Fenced<?>
+              ? Optional.empty()
+              : Optional.of(new Unavailable(GroupErrors.reason(reply)));
     };
-  }
-
-  private static Unavailable unavailable(Reply reply) {
-    return new Unavailable(
-        switch (reply) {
-          case NotLeader none -> "the group has no leader";
-          case ReplicatedLog.Refused refused -> refused.why();
-          case ReplicatedLog.Overloaded(long id, long entries, long bytes) ->
-              entries + " entries wait for a majority";
-          default -> reply.toString();
-        });
   }
 }

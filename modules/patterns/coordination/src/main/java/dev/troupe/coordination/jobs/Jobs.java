@@ -162,6 +162,11 @@ public record Jobs(
     attached = item.lease() == 0 ? attached : attached.plus(item.lease(), name, job);
     times = item.until() == 0 ? times : times.plus(item.until(), name);
     var step = Step.of(new Jobs(items.plus(job, item), queues, attached, times, last, used), reply);
+    if (item.state() == State.DEAD) {
+      step =
+          step.telling(
+              "job-dead-lettered", "job", job, "queue", item.queue(), "reason", item.why());
+    }
     return item.state() == State.READY ? step.touching(Job.topic(item.queue())) : step;
   }
 
@@ -214,14 +219,16 @@ public record Jobs(
 
   private Step<Jobs> changeAll(List<String> jobs, UnaryOperator<Item> change) {
     var touched = new ArrayList<String>();
+    var events = new ArrayList<Step.Event>();
     Jobs left = this;
     for (String job : jobs) {
       long number = Long.parseLong(job);
       var step = left.replaced(number, change.apply(left.items.get(number)), null);
       left = step.state();
       touched.addAll(step.touched());
+      events.addAll(step.events());
     }
-    return Step.of(left, null).touching(touched);
+    return new Step<>(left, null, touched, events);
   }
 
   @Override

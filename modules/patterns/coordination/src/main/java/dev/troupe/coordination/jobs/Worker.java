@@ -173,7 +173,10 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
     if (outcome instanceof Refused<?>(String reason) && of.isValid() && !rejected) {
       getContext()
           .getLog()
-          .warn("Cannot take a job from {}, will retry: {}", Texts.cut(queue, 100), reason);
+          .warn(
+              "Cannot take a job from {}, will retry: {}",
+              Texts.oneLine(queue),
+              Texts.oneLine(reason));
     }
     rejected = outcome instanceof Refused;
     switch (outcome) {
@@ -210,7 +213,7 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
         .warn(
             "Job {} of queue {} failed: {}. Its work may still be running. If jobs take longer, raise troupe.coordination.job-timeout or pass a timeout to Worker.create.",
             job.job(),
-            Texts.cut(queue, 100),
+            Texts.oneLine(queue),
             reason);
     finish(job, Optional.of(reason));
   }
@@ -218,6 +221,8 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
   private void finish(Taken job, Optional<String> failure) {
     running = Optional.empty();
     timers.cancel(TimedOut.class);
+    String result = failure.isEmpty() ? "completed" : "failed";
+    coordination.node().trace().measure("job-finished", "outcome", result);
     Ask<Job.Reply> report =
         failure
             .map(reason -> Texts.cut(reason, MAX_REASON_LENGTH))

@@ -12,6 +12,7 @@ import dev.troupe.coordination.lease.Lease.Renew;
 import dev.troupe.coordination.lease.Lease.Renewed;
 import dev.troupe.coordination.lease.Lease.Revoke;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.text.Texts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -236,7 +237,9 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
     boolean wanted = awaitingLease.remove(subscriber);
     boolean inTime = now < sentAt + validityNanos;
     if (outcome instanceof Refused<Granted>(String reason) && !rejected) {
-      getContext().getLog().warn("This node was denied a lease, and keeps retrying: {}", reason);
+      getContext()
+          .getLog()
+          .warn("This node was denied a lease, and keeps retrying: {}", Texts.oneLine(reason));
     }
     rejected = outcome instanceof Refused;
     if (outcome instanceof Answered<Granted>(Granted(long lease))) {

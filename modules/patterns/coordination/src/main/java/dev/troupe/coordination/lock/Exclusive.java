@@ -171,7 +171,8 @@ public final class Exclusive extends AbstractBehavior<Exclusive.Message> {
     if (outcome instanceof Refused<Lock.Reply>(String reason) && of.isValid() && !rejected) {
       getContext()
           .getLog()
-          .warn("Cannot acquire lock {}, will retry: {}", Texts.cut(lock, 100), reason);
+          .warn(
+              "Cannot acquire lock {}, will retry: {}", Texts.oneLine(lock), Texts.oneLine(reason));
     }
     rejected = outcome instanceof Refused;
     switch (outcome) {

@@ -227,9 +227,16 @@ final class LeaseActor extends AbstractBehavior<LeaseActor.Message> {
         answer(wanted -> wanted.complete(true));
       }
       case Answered<Lock.Reply>(Busy busy) -> answer(wanted -> wanted.complete(false));
-      default ->
-          answer(wanted -> wanted.completeExceptionally(new LeaseException(outcome.toString())));
+      case Answered<Lock.Reply> late -> fail("this node's lease ended first");
+      case Outcome.Refused<Lock.Reply>(String reason) -> fail(reason);
+      case Outcome.NotDone<Lock.Reply>(String reason) -> fail(reason);
+      case Outcome.Unknown<Lock.Reply>(String reason) -> fail(reason);
     }
+  }
+
+  private void fail(String reason) {
+    var failure = new LeaseException("the lease was not acquired: " + reason);
+    answer(wanted -> wanted.completeExceptionally(failure));
   }
 
   private void answer(Consumer<CompletableFuture<Boolean>> by) {

@@ -52,7 +52,7 @@ public final class RateLimiter {
 
   /** Takes a permit if one is available now, and returns whether it did. */
   public boolean tryAcquire() {
-    return buckets.tryAcquire(name, perSecond, true);
+    return measured(buckets.tryAcquire(name, perSecond, true));
   }
 
   /**
@@ -60,7 +60,16 @@ public final class RateLimiter {
    * seconds for this node's share instead of rejecting the call.
    */
   public CompletionStage<Boolean> acquire() {
-    return tryAcquire() ? CompletableFuture.completedFuture(true) : retryWhileWarmingUp();
+    return buckets.tryAcquire(name, perSecond, true)
+        ? CompletableFuture.completedFuture(measured(true))
+        : retryWhileWarmingUp().thenApply(this::measured);
+  }
+
+  /** The limiter's name is no tag, because an application may have one limiter per client. */
+  private boolean measured(boolean permitted) {
+    String outcome = permitted ? "permitted" : "rejected";
+    coordination.node().trace().measure("rate-limit-call", "outcome", outcome);
+    return permitted;
   }
 
   /**

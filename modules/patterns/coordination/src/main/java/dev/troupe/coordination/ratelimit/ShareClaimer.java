@@ -148,7 +148,10 @@ final class ShareClaimer extends AbstractBehavior<ShareClaimer.Message> {
         if (claimed.lease().isValid() && !reason.equals(lastRejection)) {
           getContext()
               .getLog()
-              .warn("Rate limit {} has no share: {}", Texts.cut(claimed.name(), 100), reason);
+              .warn(
+                  "Rate limit {} has no share: {}",
+                  Texts.oneLine(claimed.name()),
+                  Texts.oneLine(reason));
         }
         lastRejection = reason;
       }

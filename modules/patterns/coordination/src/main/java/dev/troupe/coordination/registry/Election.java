@@ -11,6 +11,7 @@ import dev.troupe.coordination.lock.Exclusive.Held;
 import dev.troupe.coordination.lock.Lock;
 import dev.troupe.coordination.lock.Lock.Holder;
 import dev.troupe.coordination.lock.Lock.View;
+import dev.troupe.text.Texts;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -96,7 +97,9 @@ public final class Election {
           poll();
         }
         case Refused<View>(String reason) -> {
-          getContext().getLog().warn("Cannot observe an election, will retry: {}", reason);
+          getContext()
+              .getLog()
+              .warn("Cannot observe an election, will retry: {}", Texts.oneLine(reason));
           latest = Optional.empty();
           getContext()
               .scheduleOnce(

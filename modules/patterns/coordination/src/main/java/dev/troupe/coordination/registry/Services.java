@@ -66,7 +66,10 @@ public final class Services {
                       when lease.isValid() -> {
                     context
                         .getLog()
-                        .warn("Cannot register {}, will retry: {}", Texts.cut(key, 100), reason);
+                        .warn(
+                            "Cannot register {}, will retry: {}",
+                            Texts.oneLine(key),
+                            Texts.oneLine(reason));
                     context.scheduleOnce(AFTER_REJECTION, context.getSelf(), new Again(lease));
                   }
                   case Written(HeldLease lease, var outcome) when !(outcome instanceof Answered) ->

@@ -4,6 +4,7 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.Peers;
 import dev.troupe.membership.health.Health;
 import dev.troupe.membership.health.HealthState;
+import dev.troupe.membership.health.Level;
 import dev.troupe.membership.heartbeat.Heartbeat.Beat;
 import dev.troupe.membership.heartbeat.Heartbeat.Command;
 import dev.troupe.membership.heartbeat.Heartbeat.Describe;
@@ -130,6 +131,10 @@ public final class HeartbeatKeeper {
 
   private void enact(List<Decision> decisions) {
     for (Decision decision : decisions) {
+      if (decision instanceof Decision.Tell(Heartbeat.LevelChanged it)) {
+        int healthy = it.to() == Level.HEALTHY ? 1 : 0;
+        node.trace().measure("peer-status", "peer", it.peer().name(), "healthy", healthy);
+      }
       switch (decision) {
         case Decision.Send(var to, var beat) -> peers.tell(to, beat);
         case Decision.Tell(var news) -> subscribers.forEach(each -> each.tell(news));

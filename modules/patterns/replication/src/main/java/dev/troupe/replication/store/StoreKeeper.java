@@ -289,7 +289,12 @@ public final class StoreKeeper {
 
   private long begin(Consumer<Store.Reply> client) {
     long id = state.nextRequest();
-    clients.put(id, client);
+    clients.put(
+        id,
+        client.andThen(
+            reply ->
+                node.trace()
+                    .measure("store-request", "outcome", reply.getClass().getSimpleName())));
     return id;
   }
 

@@ -85,6 +85,7 @@ public final class Retry implements Guard {
     if (!budget.withdraw()) {
       return givenUp("budget", failure);
     }
+    node.trace().measure("retry", "dependency", name);
     var due = new CompletableFuture<Void>();
     system.scheduler().scheduleOnce(delay, () -> due.complete(null), system.executionContext());
     return due;

@@ -4,6 +4,7 @@ import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.journal.query.ConsumerOffsets;
 import dev.troupe.resilience.Guard;
+import dev.troupe.text.Texts;
 import dev.troupe.transactions.cqrs.Generation.State;
 import dev.troupe.transactions.offsets.Cursor;
 import java.sql.SQLException;
@@ -256,7 +257,7 @@ final class Projector extends AbstractBehavior<Projector.Message> {
         .warn(
             "a view is paused after a failure, and retries in {}: {}{}",
             settings.pause(),
-            Guard.cause(failure).toString(),
+            Texts.oneLine(Guard.cause(failure).toString()),
             Guard.cause(failure) instanceof IllegalArgumentException
                 ? ". If the journal rejects the view's offset, call ReadModel.reset"
                 : "");

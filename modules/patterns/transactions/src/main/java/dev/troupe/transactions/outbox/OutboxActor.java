@@ -245,7 +245,10 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
     if (knownProblem.isEmpty()) {
       context
           .getLog()
-          .warn("outbox {} cannot read the journal, and keeps trying: {}", name, reason);
+          .warn(
+              "outbox {} cannot read the journal, and keeps trying: {}",
+              name,
+              Texts.oneLine(reason));
     }
     node.trace().emit("outbox-reads-nothing", "outbox", name, "why", reason);
     timers.startSingleTimer(Tick.RESTART_READER, RESTART_DELAY);
@@ -265,7 +268,10 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
           sender.attempt(next.get(), state),
           (outcome, never) -> new Attempted(next.get(), outcome));
     }
-    if (backlog.size() + state.blockedMessages() < settings.maxWaiting()) {
+    int blocked = state.blockedMessages();
+    node.trace()
+        .measure("outbox-status", "outbox", name, "backlog", backlog.size(), "blocked", blocked);
+    if (backlog.size() + blocked < settings.maxWaiting()) {
       reader.requestMore();
     }
   }

@@ -237,7 +237,8 @@ final class Coordinator extends AbstractBehavior<Coordinator.Message> {
       case Outcome.Refused<Reply>(String reason) -> reason;
       case Outcome.NotDone<Reply>(String reason) -> reason;
       case Outcome.Unknown<Reply>(String reason) -> reason;
-      case Outcome.Answered<Reply>(Reply other) -> other.toString();
+      case Outcome.Answered<Reply>(Reply other) ->
+          "the decision group sent an unexpected " + other.getClass().getSimpleName();
     };
   }
 

@@ -4,6 +4,7 @@ import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.protocol.GroupRequests;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.replica.Placement;
+import dev.troupe.consensus.replicatedlog.GroupErrors;
 import dev.troupe.consensus.replicatedlog.ReadPolicy;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Applied;
@@ -91,6 +92,7 @@ public final class GroupClient {
   private final Peers<Command> peers;
   private final ActorRef<Reply> replies;
   private final TimerScheduler<Message> timers;
+  private final GroupErrors errors;
   private final Map<Long, Pending> pending = new TreeMap<>();
   private long lastId;
 
@@ -109,7 +111,15 @@ public final class GroupClient {
             Behaviors.withTimers(
                 timers -> {
                   ActorRef<Reply> replies = context.messageAdapter(Reply.class, Answered::new);
-                  var client = new GroupClient(node, settings, placement, group, replies, timers);
+                  var client =
+                      new GroupClient(
+                          node,
+                          settings,
+                          placement,
+                          group,
+                          replies,
+                          timers,
+                          GroupErrors.get(context.getSystem()));
                   return Behaviors.receiveMessage(client::receive);
                 }));
   }
@@ -120,7 +130,8 @@ public final class GroupClient {
       Placement placement,
       int group,
       ActorRef<Reply> replies,
-      TimerScheduler<Message> timers) {
+      TimerScheduler<Message> timers,
+      GroupErrors errors) {
     this.node = node;
     this.settings = settings;
     this.placement = placement;
@@ -133,12 +144,13 @@ public final class GroupClient {
     this.peers = node.discovery().peers(ReplicatedLog.key(ClusterJournalSettings.group(group)));
     this.replies = replies;
     this.timers = timers;
+    this.errors = errors;
     candidates.forEach(peers::find); // starts discovery, so that the first request is not lost
   }
 
   private Behavior<Message> receive(Message message) {
     switch (message) {
-      case Ask ask -> begin(ask, node.monotonic().nanos() + settings.timeout().toNanos());
+      case Ask ask -> begin(measured(ask), node.monotonic().nanos() + settings.timeout().toNanos());
       case Answered(Status status) -> observed(status);
       case Answered(Reply reply) when pending.containsKey(reply.id()) -> answered(reply);
       case Answered late -> {
@@ -153,6 +165,22 @@ public final class GroupClient {
       }
     }
     return Behaviors.same();
+  }
+
+  private Ask measured(Ask ask) {
+    long start = node.monotonic().nanos();
+    ask.answer().whenComplete((answer, failure) -> measure(ask, failure, start));
+    return ask;
+  }
+
+  private void measure(Ask ask, Throwable failure, long start) {
+    String name = ClusterJournalSettings.group(group);
+    String type = ask.isRead() ? "Read" : "Write";
+    boolean refused = failure instanceof IllegalArgumentException;
+    String end = failure == null ? "Answered" : refused ? "Refused" : "Unknown";
+    double took = (node.monotonic().nanos() - start) / 1e9;
+    node.trace()
+        .measure("group-request", "group", name, "request", type, "outcome", end, "seconds", took);
   }
 
   private void begin(Ask ask, long until) {
@@ -184,7 +212,7 @@ public final class GroupClient {
                   "no majority of the group replied within %s, so a write may or may not have been applied. Last status: %s. %s"
                       .formatted(
                           settings.timeout(),
-                          lastStatus,
+                          errors.explain(ClusterJournalSettings.group(group), lastStatus),
                           placement.bootstrapObstacle(group).orElse(""))));
       return;
     }
@@ -236,7 +264,7 @@ public final class GroupClient {
         send(id, leader);
       }
       default -> {
-        lastStatus = reply.toString();
+        lastStatus = GroupErrors.reason(reply);
         timers.startSingleTimer(reply.id(), new Retry(reply.id()), PAUSE);
       }
     }

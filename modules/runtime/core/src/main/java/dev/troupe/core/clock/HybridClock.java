@@ -131,6 +131,7 @@ public final class HybridClock {
    */
   void check() {
     long apart = skew().toMillis();
+    node.trace().measure("clock-checked", "seconds", apart / 1e3);
     boolean wasWrong = isWrong;
     isWrong = skew.isOutlier();
     if (wasWrong && isWrong) { // in one check, it may just be first to repeat a leap second

@@ -6,7 +6,9 @@ import org.apache.pekko.actor.setup.Setup;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
 
-/** Supplies the node that {@link Troupe} uses. The simulation passes its own in this way. */
+/**
+ * Supplies the node that {@link Troupe} uses. The simulation and the node process pass their own.
+ */
 @API(status = API.Status.INTERNAL)
 public final class NodeSetup extends Setup {
 

@@ -3,6 +3,8 @@ package dev.troupe.core.extension;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.core.live.LiveNode;
+import dev.troupe.core.monitoring.Monitoring;
+import dev.troupe.core.node.Delegated;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.settings.Keys;
@@ -43,6 +45,8 @@ public final class Troupe implements Extension {
     ESSENTIAL_ACTOR_STOPPED
   }
 
+  private record Monitored(NodeContext node, Trace trace) implements Delegated {}
+
   private final ActorSystem<?> system;
   private final NodeContext node;
   private final List<String> voters;
@@ -50,13 +54,14 @@ public final class Troupe implements Extension {
   private Troupe(ActorSystem<?> system) {
     this.system = system;
     var keys = new Keys(system.settings().config());
-    this.node =
+    var plain =
         system
             .settings()
             .setup()
             .get(NodeSetup.class)
             .map(setup -> setup.nodeOf(system))
             .orElseGet(() -> LiveNode.of(name(keys), system, Trace.none()));
+    this.node = new Monitored(plain, plain.trace().andThen(Monitoring.get(system)));
     var listed = keys.texts(VOTERS);
     listed.forEach(voter -> nodeId(keys, VOTERS, voter));
     boolean isAlone = listed.isEmpty() && system.address().hasLocalScope();
@@ -80,7 +85,10 @@ public final class Troupe implements Extension {
     return ID.apply(system);
   }
 
-  /** Returns this node's name, clocks and trace, which the actor protocols take as an argument. */
+  /**
+   * Returns this node's name, clocks and trace, which the actor protocols take as an argument. The
+   * trace feeds {@link Monitoring}.
+   */
   public NodeContext node() {
     return node;
   }

@@ -23,7 +23,6 @@ import dev.troupe.node.endpoints.ActorClient.RequestFailed;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -136,7 +135,6 @@ public final class GroupEndpoints {
   private final NodeContext node;
   private final ActorClient actors;
   private final ActorClient statusClient;
-  private final List<String> names;
 
   /**
    * @param system this node's actor system
@@ -144,7 +142,6 @@ public final class GroupEndpoints {
    */
   public GroupEndpoints(ActorSystem<?> system, NodeContext node, List<String> names) {
     this.node = node;
-    this.names = List.copyOf(names);
     this.actors = new ActorClient(system, node, TIMEOUT);
     this.statusClient = new ActorClient(system, node, STATUS_TIMEOUT);
     names.forEach(name -> actors.discover(ReplicatedLog.key(name), node.id()));
@@ -164,29 +161,6 @@ public final class GroupEndpoints {
         ? ActorClient.respond(
             status(group, node.id()), status -> new Response(200, GroupView.of(group, status)))
         : notHosted(group);
-  }
-
-  /**
-   * Returns the status of each named group that this node hosts. Members that time out are omitted.
-   */
-  public CompletionStage<TreeMap<String, Status>> hosted() {
-    CompletionStage<TreeMap<String, Status>> all =
-        CompletableFuture.completedFuture(new TreeMap<>());
-    for (String name : names) {
-      if (isHosted(name)) {
-        var status = status(name, node.id()).exceptionally(timedOut -> null);
-        all =
-            all.thenCombine(
-                status,
-                (found, one) -> {
-                  if (one != null) {
-                    found.put(name, one);
-                  }
-                  return found;
-                });
-      }
-    }
-    return all;
   }
 
   /** Transfers the leadership. Responds with 200 once the target was seen to lead. */

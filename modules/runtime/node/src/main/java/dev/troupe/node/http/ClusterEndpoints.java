@@ -6,10 +6,8 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.node.api.Endpoint;
 import dev.troupe.node.api.Response;
 import dev.troupe.node.endpoints.EndpointSettings;
-import dev.troupe.node.endpoints.GroupEndpoints;
 import dev.troupe.node.metrics.Metrics;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** The endpoints for monitoring: liveness, readiness, cluster members and metrics. */
@@ -26,18 +24,16 @@ final class ClusterEndpoints {
           Endpoint.get(
               "/members",
               (endpoints, params) -> completedFuture(new Response(200, endpoints.view.members()))),
-          Endpoint.get("/metrics", (endpoints, params) -> endpoints.metrics()));
+          Endpoint.get("/metrics", (endpoints, params) -> completedFuture(endpoints.metrics())));
 
   private final NodeContext node;
   private final ClusterView view;
-  private final GroupEndpoints groups;
   private final Metrics metrics;
 
   ClusterEndpoints(
       ActorSystem<?> system, NodeContext node, EndpointSettings settings, Metrics metrics) {
     this.node = node;
     this.view = new ClusterView(system, node, settings);
-    this.groups = new GroupEndpoints(system, node, List.copyOf(settings.groups().keySet()));
     this.metrics = metrics;
   }
 
@@ -56,13 +52,7 @@ final class ClusterEndpoints {
         missing);
   }
 
-  private CompletionStage<Response> metrics() {
-    return groups
-        .hosted()
-        .thenApply(
-            hosted -> {
-              metrics.groups(hosted);
-              return new Response(200, new Response.Page(Metrics.CONTENT_TYPE, metrics.scrape()));
-            });
+  private Response metrics() {
+    return new Response(200, new Response.Page(Metrics.CONTENT_TYPE, metrics.scrape()));
   }
 }

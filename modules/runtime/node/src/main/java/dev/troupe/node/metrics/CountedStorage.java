@@ -5,24 +5,19 @@ import dev.troupe.log.storage.ForwardingStorage;
 import dev.troupe.log.storage.Storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.function.LongConsumer;
 
 /** A storage that counts fsyncs and bytes written. */
 final class CountedStorage extends ForwardingStorage {
 
-  /** Receives a byte count. */
-  @FunctionalInterface
-  interface Bytes {
-    void add(long count);
-  }
-
   private final Runnable forces;
-  private final Bytes bytes;
+  private final LongConsumer bytes;
 
   /**
    * @param forces called before each fsync
    * @param bytes called with the size of each write
    */
-  CountedStorage(Storage storage, Runnable forces, Bytes bytes) {
+  CountedStorage(Storage storage, Runnable forces, LongConsumer bytes) {
     super(storage);
     this.forces = forces;
     this.bytes = bytes;
@@ -39,11 +34,12 @@ final class CountedStorage extends ForwardingStorage {
     storage.forceFolder();
   }
 
-  private record CountedFile(AppendFile file, Runnable forces, Bytes bytes) implements AppendFile {
+  private record CountedFile(AppendFile file, Runnable forces, LongConsumer bytes)
+      implements AppendFile {
 
     @Override
     public void append(ByteBuffer content) throws IOException {
-      bytes.add(content.remaining());
+      bytes.accept(content.remaining());
       file.append(content);
     }
 

@@ -1,20 +1,30 @@
 package dev.troupe.node.metrics;
 
-import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
+import dev.troupe.core.monitoring.Meters;
+import dev.troupe.core.monitoring.Meters.Metric;
+import dev.troupe.core.monitoring.Meters.Series;
+import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.core.trace.Trace;
-import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.log.storage.Storage;
-import io.prometheus.metrics.core.metrics.Counter;
-import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricMetadata;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.SortedMap;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.ActorSystem;
 
-/** The Prometheus metrics of one node. */
+/** The Prometheus metrics of one node: those of {@link Monitoring}, and the JVM's. */
 public final class Metrics {
 
   /** The content type of {@link #scrape}. */
@@ -23,46 +33,14 @@ public final class Metrics {
   private final PrometheusRegistry registry = new PrometheusRegistry();
   private final PrometheusTextFormatWriter writer =
       PrometheusTextFormatWriter.builder().setIncludeCreatedTimestamps(false).build();
-  private final Counter events =
-      Counter.builder()
-          .name("troupe_events")
-          .help("Trace events of this node, by name.")
-          .labelNames("what")
-          .register(registry);
-  private final Gauge generation =
-      Gauge.builder()
-          .name("troupe_generation")
-          .help(
-              "The latest Raft term in which this node was leader, follower or candidate, by group.")
-          .labelNames("group")
-          .register(registry);
-  private final Gauge leading =
-      Gauge.builder()
-          .name("troupe_leading")
-          .help("1 while this node is the elected leader and has not stepped down, by group.")
-          .labelNames("group")
-          .register(registry);
-  private final Counter forces =
-      Counter.builder()
-          .name("troupe_disk_forces")
-          .help("Number of fsyncs on this node, by folder.")
-          .labelNames("folder")
-          .register(registry);
-  private final Counter written =
-      Counter.builder()
-          .name("troupe_disk_written_bytes")
-          .help("Bytes that this node has written, by folder.")
-          .labelNames("folder")
-          .register(registry);
-  private final GroupMetrics groups = new GroupMetrics(registry);
+  private volatile Trace trace = Trace.none();
   private boolean scraped;
 
-  /** Returns a trace that counts each event and forwards it. */
-  public Trace counting(Trace next) {
-    return (what, details) -> {
-      count(what, details);
-      next.emit(what, details);
-    };
+  /** Starts to serve this system's metrics. Its storage is set up before the system exists. */
+  public void bindTo(ActorSystem<?> system) {
+    var monitoring = Monitoring.get(system);
+    trace = monitoring;
+    registry.register(() -> snapshots(monitoring.meters()));
   }
 
   /**
@@ -71,33 +49,38 @@ public final class Metrics {
    * @param name the value of the {@code folder} label
    */
   public Storage counting(String name, Storage folder) {
-    var waits = forces.labelValues(name);
-    var bytes = written.labelValues(name);
-    return new CountedStorage(folder, waits::inc, bytes::inc);
+    return new CountedStorage(
+        folder,
+        () -> trace.measure("disk-fsync", "folder", name),
+        bytes -> trace.measure("disk-write", "folder", name, "bytes", bytes));
   }
 
-  private void count(String what, Object[] details) {
-    events.labelValues(what).inc();
-    switch (what) {
-      case "leader-elected" -> {
-        var event = TraceEvent.of(0, "", what, details);
-        leading.labelValues(event.text("group")).set(1);
-        generation(event);
-      }
-      case "stepped-down" ->
-          leading.labelValues(TraceEvent.of(0, "", what, details).text("group")).set(0);
-      case "candidate", "following" -> generation(TraceEvent.of(0, "", what, details));
-      default -> {}
-    }
+  private static MetricSnapshots snapshots(Meters meters) {
+    var snapshots = MetricSnapshots.builder();
+    meters.all().stream()
+        .collect(Collectors.groupingBy(series -> series.metric))
+        .forEach((metric, series) -> snapshots.metricSnapshot(snapshot(metric, series)));
+    return snapshots.build();
   }
 
-  private void generation(TraceEvent event) {
-    generation.labelValues(event.text("group")).set(event.number("generation"));
+  private static MetricSnapshot snapshot(Metric metric, List<Series> series) {
+    var metadata = new MetricMetadata(metric.name().replace('.', '_'), metric.help());
+    return metric.isCounter()
+        ? new CounterSnapshot(
+            metadata,
+            series.stream()
+                .map(it -> new CounterDataPointSnapshot(it.value(), labels(it), null, 0))
+                .toList())
+        : new GaugeSnapshot(
+            metadata,
+            series.stream()
+                .map(it -> new GaugeDataPointSnapshot(it.value(), labels(it), null))
+                .filter(point -> !Double.isNaN(point.getValue()))
+                .toList());
   }
 
-  /** Sets the current status of this node's group members, by group name. */
-  public synchronized void groups(SortedMap<String, Status> hosted) {
-    groups.set(hosted);
+  private static Labels labels(Series series) {
+    return Labels.of(series.metric.tags(), series.tagValues);
   }
 
   /** Returns all metrics in the Prometheus text format. */

@@ -1,2 +1,2 @@
-/** Prometheus metrics, derived from the trace. The protocols do not depend on them. */
+/** Serves the metrics of {@link dev.troupe.core.monitoring} in the Prometheus text format. */
 package dev.troupe.node.metrics;

@@ -120,7 +120,6 @@ class GroupEndpointsTest {
     assertThat(hear(endpoints.status("no name")).status()).isEqualTo(404);
     assertThat(hear(endpoints.transfer("jobs", N2)).status()).isEqualTo(404);
     assertThat(hear(endpoints.remove("jobs", N2)).status()).isEqualTo(404);
-    assertThat(endpoints.hosted().toCompletableFuture().get(5, TimeUnit.SECONDS)).isEmpty();
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.troupe.core.extension.NodeSetup;
 import dev.troupe.core.live.ClockSetup;
 import dev.troupe.core.live.ClusterDiscovery;
 import dev.troupe.core.live.LiveNode;
+import dev.troupe.core.monitoring.LogSetup;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.journal.JournalFailureSetup;
@@ -66,6 +67,9 @@ public final class Incarnation extends Label implements Host {
     long toLoopNanos(long nanos);
 
     Storage folder(String name);
+
+    /** Records a line of this node's operator log. */
+    void log(String level, String line);
 
     /** Returns the state that all nodes of the run share. */
     SharedState sharedState();
@@ -130,6 +134,7 @@ public final class Incarnation extends Label implements Host {
             new JournalStorageSetup(plugin -> folder(folderOf(plugin)), node::monotonicNanos),
             new ClockSetup(node::monotonicNanos),
             new NodeSetup(made -> isInCluster ? withClusterDiscovery(made) : node.context()),
+            new LogSetup((level, event, line) -> node.log(level.name(), line)),
             new DiskSetup(this::folder),
             node.sharedState().database(),
             new JournalFailureSetup(cause -> node.ended(this, "its journal failed: " + cause)));

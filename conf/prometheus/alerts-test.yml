@@ -1,0 +1,79 @@
+# promtool test rules conf/prometheus/alerts-test.yml
+# Each test lists all alerts that fire, so the series that it does not list must stay quiet. Samples are a minute apart.
+rule_files: [alerts.yml]
+tests:
+  - name: a lost quorum fires, a short election and an unused group do not
+    interval: 1m
+    input_series:
+      - {series: 'troupe_group_missing_voters{group="lost"}', values: 0 2x5}
+      - {series: 'troupe_leading{group="lost"}', values: 1 0x5}
+      - {series: 'troupe_group_last_index{group="lost"}', values: 9x6}
+      - {series: 'troupe_group_missing_voters{group="fine"}', values: 0x6}
+      - {series: 'troupe_leading{group="fine",instance="a"}', values: 1 1 0x4}
+      - {series: 'troupe_leading{group="fine",instance="b"}', values: 0 0 0 0 1 1}
+      - {series: 'troupe_group_last_index{group="fine"}', values: 9x6}
+      - {series: 'troupe_leading{group="unused"}', values: 0x6}
+      - {series: 'troupe_group_last_index{group="unused"}', values: 0x6}
+    promql_expr_test:
+      - expr: count by (alertname, group) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples:
+          - {labels: '{alertname="TroupeGroupHasNoQuorum",group="lost"}', value: 1}
+          - {labels: '{alertname="TroupeGroupHasNoLeader",group="lost"}', value: 1}
+
+  - name: a degraded group fires, a single node and a healthy group do not
+    interval: 1m
+    input_series:
+      - {series: 'troupe_group_quorum_margin{group="degraded"}', values: 0x20}
+      - {series: 'troupe_group_follower_lag{group="degraded",follower="b"}', values: 5000x20}
+      - {series: 'troupe_generation{group="degraded"}', values: 1+1x20}
+      - {series: 'troupe_group_quorum_margin{group="single"}', values: 0x20}
+      - {series: 'troupe_group_quorum_margin{group="fine"}', values: 1x20}
+      - {series: 'troupe_group_follower_lag{group="fine",follower="b"}', values: 0x12 5000x3 0x4}
+      - {series: 'troupe_generation{group="fine"}', values: 70x10 71x10}
+    promql_expr_test:
+      - expr: count by (alertname, group) (ALERTS{alertstate="firing"})
+        eval_time: 16m
+        exp_samples:
+          - {labels: '{alertname="TroupeGroupToleratesNoFailure",group="degraded"}', value: 1}
+          - {labels: '{alertname="TroupeFollowerLags",group="degraded"}', value: 1}
+          - {labels: '{alertname="TroupeFrequentElections",group="degraded"}', value: 1}
+
+  - name: disks, outboxes and circuit breakers fire only on the troubled node
+    interval: 1m
+    input_series:
+      - {series: 'troupe_journal_disk_full{instance="bad"}', values: 1x20}
+      - {series: 'troupe_journal_failed{instance="bad"}', values: 1x20}
+      - {series: 'troupe_journal_commits_total{instance="bad"}', values: 0+60x20}
+      - {series: 'troupe_journal_commit_seconds_total{instance="bad"}', values: 0+30x20}
+      - {series: 'troupe_outbox_blocked{instance="bad"}', values: 1x20}
+      - {series: 'troupe_circuit_open{instance="bad"}', values: 1x20}
+      - {series: 'troupe_journal_disk_full{instance="fine"}', values: 0x20}
+      - {series: 'troupe_journal_failed{instance="fine"}', values: 0x20}
+      - {series: 'troupe_journal_commits_total{instance="fine"}', values: 0+6000x20}
+      - {series: 'troupe_journal_commit_seconds_total{instance="fine"}', values: 0+30x20}
+      - {series: 'troupe_outbox_blocked{instance="fine"}', values: 0x20}
+      - {series: 'troupe_circuit_open{instance="fine"}', values: 0x13 1x6}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 16m
+        exp_samples:
+          - {labels: '{alertname="TroupeJournalDiskFull",instance="bad"}', value: 1}
+          - {labels: '{alertname="TroupeJournalFailed",instance="bad"}', value: 1}
+          - {labels: '{alertname="TroupeJournalSlow",instance="bad"}', value: 1}
+          - {labels: '{alertname="TroupeOutboxBlocked",instance="bad"}', value: 1}
+          - {labels: '{alertname="TroupeCircuitOpen",instance="bad"}', value: 1}
+
+  - name: the first and a later parked saga fire, an old one and other events do not
+    interval: 1m
+    input_series:
+      - {series: 'troupe_events_total{what="saga-parked",instance="first"}', values: _x80 1x20}
+      - {series: 'troupe_events_total{what="saga-parked",instance="later"}', values: 1x80 2x20}
+      - {series: 'troupe_events_total{what="saga-parked",instance="old"}', values: 1x100}
+      - {series: 'troupe_events_total{what="saga-started",instance="old"}', values: 1+1x100}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 90m
+        exp_samples:
+          - {labels: '{alertname="TroupeEventNeedsAttention",instance="first"}', value: 1}
+          - {labels: '{alertname="TroupeEventNeedsAttention",instance="later"}', value: 1}

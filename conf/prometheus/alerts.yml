@@ -1,0 +1,72 @@
+# Alert rules for Troupe. modules/MONITORING.md describes them, and alerts-test.yml tests them.
+groups:
+  - name: troupe
+    rules:
+      - alert: TroupeGroupHasNoQuorum
+        expr: max by (job, group) (troupe_group_missing_voters) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Group {{ $labels.group }} has no quorum. The log of a running voter names the missing nodes."
+      - alert: TroupeGroupHasNoLeader
+        # A group with an empty log has not been created yet.
+        expr: max by (job, group) (troupe_leading) == 0 and max by (job, group) (troupe_group_last_index) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "No node leads group {{ $labels.group }}, so it accepts no writes."
+      - alert: TroupeGroupToleratesNoFailure
+        # A group without followers is a single node by design.
+        expr: troupe_group_quorum_margin == 0 and on (job, instance, group) troupe_group_follower_lag >= 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "One more failure stops group {{ $labels.group }}. The log of {{ $labels.instance }} names the unreachable voters."
+      - alert: TroupeFollowerLags
+        expr: troupe_group_follower_lag > 1000
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.follower }} is behind in group {{ $labels.group }}. Check its disk and network."
+      - alert: TroupeFrequentElections
+        expr: max by (job, group) (troupe_generation) - max by (job, group) (troupe_generation offset 15m) > 5
+        labels: {severity: warning}
+        annotations:
+          summary: "Group {{ $labels.group }} keeps changing its leader. Check GC pauses, disks and the network."
+      - alert: TroupeJournalDiskFull
+        expr: troupe_journal_disk_full == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "The disk of {{ $labels.plugin }} on {{ $labels.instance }} is full. Free some space."
+      - alert: TroupeJournalFailed
+        expr: troupe_journal_failed == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.plugin }} on {{ $labels.instance }} has failed. Fix the logged cause and restart the node."
+      - alert: TroupeJournalSlow
+        expr: rate(troupe_journal_commit_seconds_total[5m]) / rate(troupe_journal_commits_total[5m]) > 0.1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.plugin }} on {{ $labels.instance }} writes slowly. Check its disk."
+      - alert: TroupeOutboxBlocked
+        expr: troupe_outbox_blocked > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Outbox {{ $labels.outbox }} has dead letters. Redrive or drop them."
+      - alert: TroupeCircuitOpen
+        expr: troupe_circuit_open == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} rejects calls to {{ $labels.dependency }}. Check that service."
+      - alert: TroupeEventNeedsAttention
+        # A counter appears with its first event, which increase() cannot see.
+        expr: >-
+          increase(troupe_events_total{what=~"saga-parked|replica-damaged|outbox-cut-off|clock-refused|two-leaders-in-one-term|two-values-chosen"}[1h]) > 0
+          or (troupe_events_total{what=~"saga-parked|replica-damaged|outbox-cut-off|clock-refused|two-leaders-in-one-term|two-values-chosen"}
+          unless troupe_events_total offset 1h)
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} reported {{ $labels.what }}. Its log has the details and the remedy."

@@ -1,0 +1,58 @@
+package dev.troupe.core.monitoring;
+
+import dev.troupe.core.live.ClockSetup;
+import dev.troupe.core.trace.Trace;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.ExtensionId;
+import org.apiguardian.api.API;
+
+/**
+ * The trace that turns a node's events into log lines and metrics. Troupe's extensions and journals
+ * use it by default. With the actor protocols, pass it to {@code LiveNode.of}. Thread-safe.
+ *
+ * <p>It logs through SLF4J, to the logger {@code dev.troupe.event.NAME}, and limits the rate of
+ * each event. {@link TroupeMetrics} publishes the metrics.
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public final class Monitoring implements Extension, Trace {
+
+  private static final ExtensionId<Monitoring> ID =
+      new ExtensionId<>() {
+        @Override
+        public Monitoring createExtension(ActorSystem<?> system) {
+          return new Monitoring(system);
+        }
+      };
+
+  private final EventLog log;
+  private final Meters meters;
+
+  private Monitoring(ActorSystem<?> system) {
+    this.log = new EventLog(ClockSetup.clock(system), LogSetup.sink(system));
+    this.meters = new Meters(log::write);
+  }
+
+  /** Returns the actor system's instance. */
+  public static Monitoring get(ActorSystem<?> system) {
+    return ID.apply(system);
+  }
+
+  @Override
+  public void emit(String what, Object... details) {
+    measure("event", "what", what);
+    measure(what, details);
+    log.write(what, new Details(details));
+  }
+
+  @Override
+  public void measure(String what, Object... details) {
+    meters.update(what, new Details(details));
+  }
+
+  /** Returns the current values, for an exporter. */
+  @API(status = API.Status.INTERNAL)
+  public Meters meters() {
+    return meters;
+  }
+}
