@@ -6,7 +6,7 @@ import com.typesafe.config.Config;
 import dev.troupe.journal.query.ConsumerOffsets;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.transactions.example.Sales;
-import dev.troupe.transactions.example.Sales.Sold;
+import dev.troupe.transactions.example.Sold;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.transactions.cqrs.Generation.State;
 import dev.troupe.transactions.example.Sales;
-import dev.troupe.transactions.example.Sales.Sold;
+import dev.troupe.transactions.example.Sold;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -8,7 +8,7 @@ import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.transactions.cqrs.Generation.State;
 import dev.troupe.transactions.example.Sales;
-import dev.troupe.transactions.example.Sales.Sold;
+import dev.troupe.transactions.example.Sold;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
 package dev.troupe.transactions.example;
 
 import dev.troupe.core.Wire;
-import dev.troupe.transactions.example.Sales.Sold;
 import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;

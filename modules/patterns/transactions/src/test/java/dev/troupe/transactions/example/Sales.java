@@ -1,6 +1,5 @@
 package dev.troupe.transactions.example;
 
-import dev.troupe.core.Wire;
 import dev.troupe.transactions.cqrs.Events;
 import dev.troupe.transactions.cqrs.Projection;
 import dev.troupe.transactions.cqrs.ReadModel;
@@ -11,9 +10,6 @@ import org.apache.pekko.persistence.query.EventEnvelope;
 
 /** The manual's example of a view: the total purchases of each customer. */
 public record Sales(int version) implements Projection {
-
-  /** What actors persist, with the tag {@code sales}. */
-  public record Sold(String customer, long cents) implements Wire {}
 
   @Override
   public String name() {

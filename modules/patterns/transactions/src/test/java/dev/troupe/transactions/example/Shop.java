@@ -3,7 +3,6 @@ package dev.troupe.transactions.example;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.cqrs.ReadModel;
-import dev.troupe.transactions.example.Sales.Sold;
 import dev.troupe.transactions.outbox.Outbox;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaDefinition;
