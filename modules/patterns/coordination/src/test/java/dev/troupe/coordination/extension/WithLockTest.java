@@ -1,0 +1,196 @@
+package dev.troupe.coordination.extension;
+
+import static dev.troupe.coordination.extension.Nodes.assertFails;
+import static dev.troupe.coordination.extension.Nodes.await;
+import static dev.troupe.coordination.extension.Nodes.call;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.core.extension.OutcomeUnknownException;
+import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.simulation.Fault;
+import dev.troupe.simulation.Nemesis;
+import dev.troupe.simulation.Simulation;
+import dev.troupe.simulation.junit.SimulationTest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.pattern.Patterns;
+import org.junit.jupiter.api.Test;
+
+class WithLockTest {
+
+  private final List<HeldLock> working = new ArrayList<>();
+  private final List<Long> tokens = new ArrayList<>();
+  private final CompletableFuture<String> work = new CompletableFuture<>();
+
+  /** Acquires the lock, works for 300 ms and starts again, whatever the outcome. */
+  private void contend(ActorSystem<?> system) {
+    CoordinationService.get(system)
+        .withLock(
+            "file",
+            ofSeconds(5),
+            lock -> {
+              working.add(lock);
+              tokens.add(lock.token());
+              return Patterns.after(
+                  ofMillis(300), system, () -> completedFuture(working.remove(lock)));
+            })
+        .whenComplete((value, failure) -> contend(system));
+  }
+
+  @SimulationTest(seeds = 2, mustReach = "crash")
+  void atMostOneOfTwoCallersOnEachNodeWorks(long seed) {
+    working.clear();
+    tokens.clear();
+    var world =
+        Simulation.seeded(seed)
+            .config(Nodes.SETTINGS)
+            .nodes(
+                4,
+                node ->
+                    Behaviors.setup(
+                        context -> {
+                          contend(context.getSystem());
+                          contend(context.getSystem());
+                          return Behaviors.empty();
+                        }));
+    try (var sim = world.start()) {
+      sim.always("one works", () -> working.stream().filter(HeldLock::isValid).count() <= 1);
+      sim.nemesis(
+          Nemesis.chaos()
+              .with(Fault.CRASH, Fault.PAUSE, Fault.PARTITION, Fault.CLOCK_JUMP)
+              .every(ofSeconds(3))
+              .lasting(ofSeconds(4))
+              .until(ofSeconds(25)));
+      sim.runUntilFaultsEnd();
+      int before = tokens.size();
+      sim.eventually(ofSeconds(20), "the lock keeps moving", () -> tokens.size() > before + 8);
+    }
+    assertThat(tokens).isSorted().doesNotHaveDuplicates();
+  }
+
+  private CompletionStage<String> hold(CoordinationService service) {
+    return service.withLock(
+        "file",
+        ofSeconds(10),
+        lock -> {
+          working.add(lock);
+          return work;
+        });
+  }
+
+  private static CompletionStage<Long> token(CoordinationService service, int seconds) {
+    return service.withLock("file", ofSeconds(seconds), lock -> completedFuture(lock.token()));
+  }
+
+  private static boolean isLost(HeldLock lock) {
+    return lock.lost().toCompletableFuture().isDone();
+  }
+
+  @Test
+  void secondCallerOnTheNodeTimesOutAndFailedWorkReleasesTheLock() {
+    try (var sim = Nodes.of(1, 3).start()) {
+      var first = call(sim, "n1", this::hold);
+      sim.eventually(ofSeconds(5), "it holds the lock", () -> !working.isEmpty());
+      assertFails(
+          await(sim, "n1", it -> token(it, 1)),
+          UnavailableException.class,
+          "lock 'file': not acquired within 1000 ms; held by n1");
+      sim.node("n1")
+          .call("fail", system -> work.completeExceptionally(new ArithmeticException("mine")));
+      assertFails(
+          await(
+              sim,
+              "n2",
+              it ->
+                  it.withLock(
+                      "file",
+                      ofSeconds(1),
+                      lock -> {
+                        throw new AssertionError("thrown");
+                      })),
+          AssertionError.class,
+          "thrown");
+      assertFails(first.getNow(null), ArithmeticException.class, "mine");
+      assertThat(await(sim, "n3", it -> token(it, 1))).isInstanceOf(Long.class);
+      assertThat(working).noneMatch(HeldLock::isValid).noneMatch(WithLockTest::isLost);
+    }
+  }
+
+  @Test
+  void partitionedHolderLearnsOfTheLossBeforeTheNextHolderStarts() {
+    try (var sim = Nodes.of(1, 3).start()) {
+      var first = call(sim, "n1", this::hold);
+      sim.eventually(ofSeconds(5), "it holds the lock", () -> !working.isEmpty());
+      sim.network()
+          .partition(List.of(new NodeId("n1")), Stream.of("n2", "n3").map(NodeId::new).toList());
+      assertThat(
+              await(
+                  sim,
+                  "n2",
+                  it ->
+                      it.withLock(
+                          "file",
+                          ofSeconds(10),
+                          lock -> completedFuture(isLost(working.getFirst())))))
+          .isEqualTo(true);
+      sim.node("n1").call("finish", system -> work.complete("done"));
+      assertFails(
+          await(sim, "n1", it -> token(it, 1)),
+          UnavailableException.class,
+          "no quorum: waiting for n2, n3");
+      assertFails(first.getNow(null), OutcomeUnknownException.class, "expired during the work");
+    }
+  }
+
+  @Test
+  void shutdownWaitsForTheWorkAndThenReleasesTheLock() {
+    try (var sim = Nodes.of(1, 4).start()) {
+      var first = call(sim, "n4", this::hold);
+      sim.eventually(ofSeconds(5), "it holds the lock", () -> !working.isEmpty());
+      var waiting = call(sim, "n4", it -> token(it, 10));
+      sim.runFor(ofMillis(100));
+      var next = call(sim, "n2", it -> token(it, 10));
+      sim.node("n4").stop();
+      sim.runFor(ofSeconds(2));
+      assertThat(isLost(working.getFirst())).isTrue();
+      assertThat(next).isNotDone();
+      assertFails(waiting.getNow(null), UnavailableException.class, "shutting down");
+      sim.node("n4").call("finish", system -> work.complete("done"));
+      sim.eventually(ofMillis(500), "the lock moves long before its TTL", next::isDone);
+      assertThat(next.join()).isInstanceOf(Long.class);
+      assertThat(first).isCompletedWithValue("done");
+    }
+  }
+
+  @SimulationTest(seeds = 2)
+  void shutdownStopsTheActorAndMovesItBeforeTheTtl(long seed) {
+    var holders = new ArrayList<String>();
+    try (var sim = Nodes.of(seed, 3).start()) {
+      for (var node : sim.nodes()) {
+        node.call(
+            "campaign",
+            system ->
+                CoordinationService.get(system)
+                    .runWhileLocked(
+                        "job",
+                        held -> {
+                          holders.add(node.id().name());
+                          return Behaviors.empty();
+                        }));
+      }
+      sim.runFor(ofSeconds(3));
+      assertThat(holders).hasSize(1);
+      sim.node(holders.getFirst()).stop();
+      sim.eventually(ofMillis(500), "another node runs it", () -> holders.size() == 2);
+    }
+  }
+}
