@@ -88,10 +88,11 @@ class CoordinationServiceTest {
         sim.node("n" + voter).crash();
         sim.runFor(ofSeconds(2));
         String writer = "n" + (1 + voter % 3);
-        assertThat(await(sim, writer, it -> it.keys(Price.class).put("price/tea", price))).isEqualTo(Done.done());
+        assertThat(await(sim, writer, it -> it.keys(Price.class).put("price/tea", price)))
+            .isEqualTo(Done.done());
         sim.node("n" + voter).restart();
         sim.runFor(ofSeconds(2));
-sim.eventually(ofSeconds(5), "it is seen", () -> seen.contains(Map.of("tea", price)));
+        sim.eventually(ofSeconds(5), "it is seen", () -> seen.contains(Map.of("tea", price)));
       }
       sim.node("n4").stop();
       sim.eventually(ofSeconds(5), "the stream completes", watch::isDone);
