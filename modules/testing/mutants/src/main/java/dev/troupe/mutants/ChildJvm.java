@@ -31,6 +31,7 @@ final class ChildJvm implements AutoCloseable {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(module.flags());
     command.add("-XX:+EnableDynamicAgentLoading"); // a simulation attaches its agent
+    command.add("-Dtroupe.explain=off"); // a killer is meant to fail
     command.add("-cp");
     command.add(
         classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));

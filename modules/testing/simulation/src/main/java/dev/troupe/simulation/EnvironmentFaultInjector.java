@@ -75,7 +75,7 @@ final class EnvironmentFaultInjector {
       if (!kinds.contains(kind)) {
         continue;
       }
-      RandomGenerator random = simulation.seeds().stream("faults/" + kind);
+      RandomGenerator random = simulation.faultStream(kind.name());
       if (kind.compareTo(EnvironmentFault.IDLE_PERIOD) < 0) {
         faults.repeat(random, () -> inject(kind, random));
       } else {
@@ -91,6 +91,14 @@ final class EnvironmentFaultInjector {
     Duration time = FaultInjector.around(nemesis.lasting(), random);
     double fraction = random.nextDouble();
     int choice = random.nextInt(1 << 30);
+    faults.offer(
+        kind,
+        () -> inject(kind, victim, time, fraction, choice),
+        () -> FaultDescriptions.of(kind, victim, time));
+  }
+
+  private void inject(
+      EnvironmentFault kind, SimulatedNode victim, Duration time, double fraction, int choice) {
     Runnable record = () -> simulation.fault(kind.name(), victim.toString());
     UserCode code = victim.userCode();
     switch (kind) {

@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** Schedules, injects and undoes the faults of one {@link Nemesis}. */
@@ -47,7 +48,7 @@ final class FaultInjector {
     }
     for (Fault kind : Fault.values()) {
       if (nemesis.kinds().contains(kind) && (simulation.isCluster() || !kind.needsCluster())) {
-        RandomGenerator random = simulation.seeds().stream("faults/" + kind);
+        RandomGenerator random = simulation.faultStream(kind.name());
         repeat(random, () -> inject(kind, random));
       }
     }
@@ -71,11 +72,15 @@ final class FaultInjector {
 
   /** Runs an action at random intervals until the nemesis ends. */
   void repeat(RandomGenerator random, Runnable action) {
+    repeat(simulation.faultLog().shift(), random, action);
+  }
+
+  private void repeat(Duration shift, RandomGenerator random, Runnable action) {
     later(
-        around(nemesis.interval(), random),
+        around(nemesis.interval(), random).plus(shift),
         () -> {
           action.run();
-          repeat(random, action);
+          repeat(Duration.ZERO, random, action);
         });
   }
 
@@ -118,6 +123,34 @@ final class FaultInjector {
     SimulatedNode victim = nodes.get(random.nextInt(nodes.size()));
     NodeId other = nodes.get(random.nextInt(nodes.size())).id();
     long detail = random.nextLong();
+    offer(
+        kind,
+        () -> inject(kind, victim, other, time, detail),
+        () -> FaultDescriptions.of(kind, victim, other, time));
+  }
+
+  /**
+   * Injects a fault, unless this run leaves it out. One that the limits prevent has no effect, and
+   * is not logged.
+   */
+  void offer(Enum<?> kind, Runnable fault, Supplier<String> description) {
+    FaultLog log = simulation.faultLog();
+    log.due(kind.name())
+        .ifPresent(
+            id -> {
+              long effectsBefore = simulation.loop().effects();
+              fault.run();
+              if (simulation.loop().effects() > effectsBefore) {
+                log.injected(id, description);
+                if (!FaultDescriptions.isEvident(kind)) {
+                  log.showInTimeline(description);
+                }
+              }
+            });
+  }
+
+  private void inject(Fault kind, SimulatedNode victim, NodeId other, Duration time, long detail) {
+    List<SimulatedNode> nodes = simulation.nodes();
     String at = kind + " " + victim;
     String link = at + ">" + other;
     Network network = simulation.network();

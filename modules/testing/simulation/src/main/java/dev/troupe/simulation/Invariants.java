@@ -29,13 +29,19 @@ final class Invariants {
     for (Invariant invariant : invariants) {
       try {
         if (!invariant.holds.getAsBoolean()) {
-          throw SimulationFailure.of(run, invariant.broken(), null);
+          throw failure(invariant, "", null);
         }
       } catch (SimulationFailure known) {
         throw known;
       } catch (AssertionError thrown) {
-        throw SimulationFailure.of(run, invariant.broken() + ": " + thrown.getMessage(), thrown);
+        throw failure(invariant, ": " + thrown.getMessage(), thrown);
       }
     }
+  }
+
+  private SimulationFailure failure(Invariant invariant, String details, Throwable cause) {
+    var reason =
+        new SimulationFailure.Reason(invariant.broken() + details, invariant.broken(), true);
+    return SimulationFailure.of(run, reason, cause);
   }
 }

@@ -137,7 +137,7 @@ public final class SimulatedNode implements NodeContext {
   void ended(Incarnation ending, String why) {
     if (ending == incarnation && isUp()) {
       String reason = why.lines().findFirst().orElse("");
-      simulation.fault("ended", reason);
+      simulation.exited(this, reason);
       end();
       disk.unmount();
       simulation.settings().onExit.accept(this, reason);

@@ -3,8 +3,11 @@ package dev.troupe.simulation;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.trace.TraceEvent;
+import dev.troupe.simulation.SimulationFailure.Reason;
 import dev.troupe.simulation.database.DatabaseSetup;
 import dev.troupe.simulation.database.SimulatedDatabase;
+import dev.troupe.simulation.explain.FaultShrinker.Plan;
+import dev.troupe.simulation.explain.Recorder;
 import dev.troupe.simulation.guard.Guard;
 import dev.troupe.simulation.guard.Watchdog;
 import dev.troupe.simulation.kernel.Loop;
@@ -14,6 +17,7 @@ import dev.troupe.simulation.kernel.Seeds;
 import dev.troupe.simulation.kernel.Task;
 import dev.troupe.simulation.kernel.World;
 import dev.troupe.simulation.network.Network;
+import dev.troupe.simulation.pekko.ActorRecorder;
 import dev.troupe.simulation.pekko.Checks;
 import dev.troupe.simulation.pekko.Incarnation;
 import dev.troupe.simulation.pekko.SharedState;
@@ -33,6 +37,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apiguardian.api.API;
 
@@ -53,7 +58,13 @@ import org.apiguardian.api.API;
  */
 public final class Simulation implements AutoCloseable {
 
+  private static final double RARE_PATH_PROBABILITY = 0.1;
+  private static final Duration WHILE_DEBUGGING = Duration.ofDays(1);
+
   private final SimulationBuilder settings;
+  private final Attempt attempt;
+  private final Recorder recorder; // null unless the run is recorded
+  private final FaultLog faultLog;
   private final Seeds seeds;
   private final RunTrace trace = new RunTrace();
   private final Loop loop;
@@ -76,8 +87,15 @@ public final class Simulation implements AutoCloseable {
   Simulation(SimulationBuilder settings) {
     Guard.install();
     this.settings = settings;
-    seeds = new Seeds(settings.seed);
+    attempt = Attempt.current(settings.seed);
+    attempt.focusOn(this);
+    seeds = new Seeds(settings.seed).varied(attempt.plan().map(Plan::schedule).orElse(0));
     loop = new Loop(seeds.stream("schedule"), trace);
+    recorder = attempt.isRecorded() ? new Recorder(loop) : null;
+    faultLog = new FaultLog(this, attempt, recorder);
+    loop.observe(recorder);
+    loop.breakAt(attempt.breakAt());
+    loop.decideRarePathsBy(faultLog::takesRarePath);
     loop.virtualise(settings.virtualised);
     loop.spendOnlyInSteps(settings.hasInstantTestDiskAccess);
     world = new World(loop, seeds.stream("world"));
@@ -89,11 +107,14 @@ public final class Simulation implements AutoCloseable {
             settings.checks.contains(Check.FRAME_SIZE),
             settings.checks.contains(Check.TIMER_LIMIT));
     sharedState = new SharedState(settings.messages, settings.allowedFailures, checks, database);
+    if (recorder != null) {
+      sharedState.recordWith(new ActorRecorder(loop, recorder));
+    }
     network =
         new Network(
             loop, world, seeds, settings.links, settings.guardians.keySet(), this::incarnationOf);
     directory = new Directory(this);
-    watchdog = new Watchdog(loop, settings.blockedAfter);
+    watchdog = new Watchdog(loop, attempt.breakAt() == 0 ? settings.blockedAfter : WHILE_DEBUGGING);
     nodes = new NodeRegistry(this, settings);
     database.useFor(nodes.common());
     cluster = nodes.isCluster() ? new SimulatedCluster(this, sharedState.locations()) : null;
@@ -233,8 +254,36 @@ public final class Simulation implements AutoCloseable {
    */
   public Simulation reached(String name) {
     reached.merge(name, 1L, Long::sum);
-    Sweep.reached(name);
+    attempt.reached().add(name);
     return this;
+  }
+
+  /** Like {@link #sometimes(String, double)}, with a probability of 0.1. */
+  @API(status = API.Status.EXPERIMENTAL)
+  public static boolean sometimes(String name) {
+    return sometimes(name, RARE_PATH_PROBABILITY);
+  }
+
+  /**
+   * Returns whether the calling code should take a rare path now, such as a timeout in the stand-in
+   * for a payment service. The idea is FoundationDB's {@code BUGGIFY}.
+   *
+   * <p>Each name is enabled in half of all seeds. Each {@code true} counts as {@linkplain #reached
+   * reached} under the name, and as a fault, so shrinking shows whether a failure needs it. Outside
+   * the steps of a simulation the result is always false.
+   *
+   * @param probability the fraction of the calls that return true where the name is enabled
+   * @throws IllegalArgumentException if the probability is not from 0 to 1
+   */
+  @API(status = API.Status.EXPERIMENTAL)
+  public static boolean sometimes(String name, double probability) {
+    if (!(probability >= 0 && probability <= 1)) {
+      throw new IllegalArgumentException(
+          "the probability of '%s' is %s: give a fraction from 0 to 1"
+              .formatted(name, probability));
+    }
+    Loop running = Loop.running();
+    return running != null && running.takesRarePath(name, probability);
   }
 
   /** Returns how often this run has reached the situation. */
@@ -370,6 +419,7 @@ public final class Simulation implements AutoCloseable {
   }
 
   private boolean step(long limit) {
+    attempt.step();
     boolean more = guarded(() -> loop.step(limit));
     invariants.check();
     return more;
@@ -385,7 +435,7 @@ public final class Simulation implements AutoCloseable {
       throw known;
     } catch (Throwable thrown) { // Scala throws undeclared checked exceptions
       throwProblem();
-      throw failure("a step threw " + thrown, thrown);
+      throw SimulationFailure.of(this, Reason.of("a step threw " + thrown, true), thrown);
     }
   }
 
@@ -393,7 +443,7 @@ public final class Simulation implements AutoCloseable {
     Problem problem = loop.problem();
     if (problem != null) {
       Thread.interrupted(); // clears the watchdog's interrupt, if any
-      throw failure(problem.getMessage(), problem.getCause());
+      throw SimulationFailure.of(this, Reason.of(problem.getMessage(), true), problem.getCause());
     }
   }
 
@@ -440,6 +490,23 @@ public final class Simulation implements AutoCloseable {
     return seeds;
   }
 
+  /** Returns a random stream for choosing faults, which is the same in every schedule. */
+  RandomGenerator faultStream(String name) {
+    return new Seeds(settings.seed).stream("faults/" + name);
+  }
+
+  FaultLog faultLog() {
+    return faultLog;
+  }
+
+  Attempt attempt() {
+    return attempt;
+  }
+
+  Recorder recorder() {
+    return recorder;
+  }
+
   Loop loop() {
     return loop;
   }
@@ -466,6 +533,13 @@ public final class Simulation implements AutoCloseable {
   void fault(String kind, String what) {
     loop.note("fault", kind, what);
     reached(kind);
+  }
+
+  void exited(SimulatedNode node, String reason) {
+    fault("ended", reason);
+    if (recorder != null) {
+      recorder.exited(node.id().name(), reason);
+    }
   }
 
   void afterDeath(Incarnation dead) {

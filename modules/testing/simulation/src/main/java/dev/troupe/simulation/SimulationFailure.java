@@ -1,29 +1,89 @@
 package dev.troupe.simulation;
 
-/** The failure of a run. Its message gives the seed, the time, the reason and how to replay it. */
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The failure of a run. Its message gives the seed, the time, the reason and how to replay it. In
+ * an {@linkplain Sweep#explainedIn explained sweep} it also shows what led to the failure.
+ */
 public final class SimulationFailure extends AssertionError {
 
   private static final long serialVersionUID = 1;
+  private static final List<String> ASSERTION_LIBRARIES =
+      List.of("java.", "jdk.", "scala.", "org.assertj.", "org.junit.", "org.scalatest.");
+
+  /**
+   * Why a run failed.
+   *
+   * @param what the reason, without seed and time
+   * @param kind equal for failures that count as the same while shrinking
+   * @param isOfLastStep whether the latest step caused it, rather than the test noticing it later
+   */
+  record Reason(String what, String kind, boolean isOfLastStep) {
+
+    /** Returns a reason whose kind is its text without numbers and lists. */
+    static Reason of(String what, boolean isOfLastStep) {
+      String kind = what.replaceAll("\\d+(\\.\\d+)?|\\[[^]]*]|\\{[^}]*}", "#");
+      return new Reason(what, kind, isOfLastStep);
+    }
+  }
 
   private final long seed;
-  private final String what;
+  private final String headline;
+  private final transient Reason reason;
 
-  SimulationFailure(long seed, String what, String message, Throwable cause) {
+  private SimulationFailure(
+      long seed, Reason reason, String headline, String message, Throwable cause) {
     super(message, cause);
     this.seed = seed;
-    this.what = what;
+    this.reason = reason;
+    this.headline = headline;
+  }
+
+  /** Creates a failure that the test has noticed, and that describes the run's current state. */
+  static SimulationFailure of(Simulation run, String what, Throwable cause) {
+    return of(run, Reason.of(what, false), cause);
   }
 
   /** Creates a failure that describes the run's current state. */
-  static SimulationFailure of(Simulation run, String what, Throwable cause) {
-    StringBuilder text = new StringBuilder();
-    text.append(
-            "seed %d, %.6f s, step %d: %s%n"
-                .formatted(run.seed(), run.time().toNanos() / 1e9, run.steps(), what))
-        .append(Sweep.replay(run.seed()))
-        .append("%nThe last steps:".formatted());
+  static SimulationFailure of(Simulation run, Reason reason, Throwable cause) {
+    run.attempt().focusOn(run);
+    String headline =
+        "seed %d, %.6f s, step %d: %s"
+            .formatted(run.seed(), run.time().toNanos() / 1e9, run.steps(), reason.what());
+    var text =
+        new StringBuilder(
+            "%s%n%s%nThe last steps:".formatted(headline, run.attempt().replay(run.seed())));
     run.trace().last().forEach(entry -> text.append("%n  ".formatted()).append(entry));
-    return new SimulationFailure(run.seed(), what, text.toString(), cause);
+    return new SimulationFailure(run.seed(), reason, headline, text.toString(), cause);
+  }
+
+  /** Wraps a failed assertion of the test. Its kind is the line that made the assertion. */
+  static SimulationFailure ofAssertion(long seed, AssertionError failed, String replay) {
+    String line =
+        Arrays.stream(failed.getStackTrace())
+            .filter(at -> ASSERTION_LIBRARIES.stream().noneMatch(at.getClassName()::startsWith))
+            .map(at -> at.getClassName() + ":" + at.getLineNumber())
+            .findFirst()
+            .orElse("");
+    String headline = "seed %d: %s".formatted(seed, failed);
+    return new SimulationFailure(
+        seed,
+        new Reason(failed.toString(), line, false),
+        headline,
+        headline + System.lineSeparator() + replay,
+        failed);
+  }
+
+  SimulationFailure withMessage(String message) {
+    var copy = new SimulationFailure(seed, reason, headline, message, getCause());
+    copy.setStackTrace(getStackTrace());
+    return copy;
+  }
+
+  SimulationFailure withNote(String note) {
+    return withMessage(getMessage().replace(headline, headline + System.lineSeparator() + note));
   }
 
   /** Returns the seed that reproduces the failure. */
@@ -31,8 +91,25 @@ public final class SimulationFailure extends AssertionError {
     return seed;
   }
 
-  /** Returns the reason, without seed and time. */
+  /** Returns the reason with seed, time and step. */
+  String headline() {
+    return headline;
+  }
+
   String what() {
-    return what;
+    return reason.what();
+  }
+
+  String kind() {
+    return reason.kind();
+  }
+
+  boolean isOfLastStep() {
+    return reason.isOfLastStep();
+  }
+
+  /** Repeating such a failure would take the watchdog's limit of real time, each time. */
+  boolean isBlockedStep() {
+    return what().startsWith("a step blocks");
   }
 }

@@ -1,6 +1,8 @@
 package dev.troupe.simulation;
 
 import dev.troupe.simulation.kernel.Seeds;
+import dev.troupe.simulation.network.Latency;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -13,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * Chooses the faults, workload features and limits of one seed. Runs that each leave out a random
@@ -51,7 +54,7 @@ public final class Swarm {
   /** Returns the choices of this seed. */
   public static Swarm of(long seed) {
     var swarm = new Swarm(seed);
-    Sweep.uses(swarm);
+    Attempt.current(seed).swarms().add(swarm);
     return swarm;
   }
 
@@ -85,6 +88,41 @@ public final class Swarm {
   /** Chooses a number from {@code min} to {@code max}, both included. */
   public int between(String name, int min, int max) {
     return chosen(name, (int) random(name).nextLong(min, max + 1L));
+  }
+
+  /**
+   * Chooses a duration from {@code min} to {@code max} in whole milliseconds, for a timeout or an
+   * interval. Each order of magnitude is equally likely.
+   *
+   * @throws IllegalArgumentException if {@code min} is below 1 ms or above {@code max}
+   */
+  @API(status = API.Status.EXPERIMENTAL)
+  public Duration between(String name, Duration min, Duration max) {
+    if (min.toMillis() < 1 || min.compareTo(max) > 0) {
+      throw new IllegalArgumentException(
+          "'%s' cannot be between %s and %s: give at least 1 ms, and the smaller first"
+              .formatted(name, min, max));
+    }
+    double ratio = (double) max.toMillis() / min.toMillis();
+    double millis = min.toMillis() * StrictMath.pow(ratio, random(name).nextDouble());
+    return chosen(name, Duration.ofMillis(Math.round(millis)));
+  }
+
+  /**
+   * Gives a simulation this seed's mean latencies: from 1 to 50 ms for the network, and from 1 to
+   * 100 ms for an fsync. A race that is too narrow on fast hardware becomes likely in some seeds.
+   * Call it after the builder's {@code links} and {@code disks}, whose other settings it keeps.
+   */
+  @API(status = API.Status.EXPERIMENTAL)
+  public SimulationBuilder varyTiming(SimulationBuilder world) {
+    return world
+        .links(world.links.withLatency(latency("network latency", Duration.ofMillis(50))))
+        .disks(world.disks.withForce(latency("fsync latency", Duration.ofMillis(100))));
+  }
+
+  private Latency latency(String name, Duration maxMean) {
+    Duration mean = between(name, Duration.ofMillis(1), maxMean);
+    return Latency.exponential(mean.dividedBy(2), mean);
   }
 
   /** Returns a new stream of random numbers, the same one for the same seed and name. */

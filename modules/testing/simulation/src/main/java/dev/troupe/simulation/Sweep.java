@@ -1,5 +1,7 @@
 package dev.troupe.simulation;
 
+import dev.troupe.simulation.explain.FaultShrinker.Plan;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -10,34 +12,34 @@ import java.util.TreeSet;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
+import org.apiguardian.api.API;
 
 /**
  * Runs a test with many seeds. To replay a failure, {@code -Dtroupe.seed=17} runs only seed 17. A
- * long sweep reports its progress every ten seconds.
+ * long sweep reports its progress every ten seconds. {@code -Dtroupe.threads=all} runs seeds on all
+ * cores, with the same result; the seeds must then share no mutable state.
  *
  * <p>{@link #mustReach} guards against a test that passes because nothing happened.
  */
 public final class Sweep {
 
-  private static final String PROPERTY = "troupe.seed";
   private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
-  private static final ThreadLocal<Run> RUNNING = new ThreadLocal<>();
-
-  /** The context of one seed, for the simulations that the test creates. */
-  private record Run(Set<String> reached, LongFunction<String> replay, List<Swarm> swarms) {}
 
   private final Set<Long> seeds;
   private final List<String> mustReach;
   private final LongFunction<String> replay;
   private final boolean toTheEnd;
   private final Optional<Duration> timeBudget;
+  private final Optional<Path> timelines; // present if failures are explained
 
   private Sweep(
       Set<Long> seeds,
       List<String> mustReach,
       LongFunction<String> replay,
       boolean toTheEnd,
-      Optional<Duration> timeBudget) {
+      Optional<Duration> timeBudget,
+      Optional<Path> timelines) {
+    this.timelines = timelines;
     this.timeBudget = timeBudget;
     this.seeds = seeds;
     this.mustReach = mustReach;
@@ -57,7 +59,8 @@ public final class Sweep {
     }
     Set<Long> seeds = new LinkedHashSet<>();
     LongStream.rangeClosed(first, last).forEach(seeds::add);
-    return new Sweep(seeds, List.of(), Sweep::replayInCode, false, Optional.empty());
+    return new Sweep(
+        seeds, List.of(), Sweep::replayInCode, false, Optional.empty(), Optional.empty());
   }
 
   /** Adds regression seeds, which run first. */
@@ -65,7 +68,7 @@ public final class Sweep {
     Set<Long> all = new LinkedHashSet<>();
     LongStream.of(kept).forEach(all::add);
     all.addAll(seeds);
-    return new Sweep(all, mustReach, replay, toTheEnd, timeBudget);
+    return new Sweep(all, mustReach, replay, toTheEnd, timeBudget, timelines);
   }
 
   /**
@@ -73,7 +76,7 @@ public final class Sweep {
    * seed.
    */
   public Sweep mustReach(String... names) {
-    return new Sweep(seeds, List.of(names), replay, toTheEnd, timeBudget);
+    return new Sweep(seeds, List.of(names), replay, toTheEnd, timeBudget, timelines);
   }
 
   /**
@@ -81,7 +84,7 @@ public final class Sweep {
    * line.
    */
   public Sweep replayedBy(LongFunction<String> words) {
-    return new Sweep(seeds, mustReach, words, toTheEnd, timeBudget);
+    return new Sweep(seeds, mustReach, words, toTheEnd, timeBudget, timelines);
   }
 
   /**
@@ -89,7 +92,7 @@ public final class Sweep {
    * failed for each reason, with one seed per reason.
    */
   public Sweep toTheEnd() {
-    return new Sweep(seeds, mustReach, replay, true, timeBudget);
+    return new Sweep(seeds, mustReach, replay, true, timeBudget, timelines);
   }
 
   /**
@@ -98,7 +101,23 @@ public final class Sweep {
    * number of seeds then depends on the machine, {@link #mustReach} is not enforced.
    */
   public Sweep forAtMost(Duration time) {
-    return new Sweep(seeds, mustReach, replay, true, Optional.of(time));
+    return new Sweep(seeds, mustReach, replay, true, Optional.of(time), timelines);
+  }
+
+  /**
+   * Makes {@link #run} explain the first failure of each kind, for up to three kinds. It repeats
+   * the test with fewer faults, and then reports the faults that the failure needs, the cluster
+   * events, and the messages and persisted events that led to it. The test must therefore keep no
+   * state between calls.
+   *
+   * <p>{@code -Dtroupe.shrink-runs} limits the repetitions (default 100; a long run counts once per
+   * 100,000 steps), and {@code -Dtroupe.explain=off} turns explanations off.
+   *
+   * @param folder where to write an HTML timeline of each such failure; created if it is missing
+   */
+  @API(status = API.Status.EXPERIMENTAL)
+  public Sweep explainedIn(Path folder) {
+    return new Sweep(seeds, mustReach, replay, toTheEnd, timeBudget, Optional.of(folder));
   }
 
   /**
@@ -114,23 +133,23 @@ public final class Sweep {
     SweepResults results = new SweepResults();
     Set<String> features = new TreeSet<>();
     Progress progress = progress();
-    for (long seed : chosen()) {
-      try {
-        runOne(seed, test, coverage, features);
-        results.passed();
-      } catch (SimulationFailure | IllegalStateException failed) {
-        if (!toTheEnd) {
-          throw failed;
+    Optional<Explainer> explainer =
+        timelines.filter(it -> SweepProperties.explains()).map(it -> new Explainer(test, it));
+    try (var attempts = attempts(test)) {
+      while (attempts.hasNext()) {
+        Attempt attempt = attempts.next();
+        coverage.add(attempt.reached());
+        attempt.swarms().forEach(swarm -> features.addAll(swarm.features()));
+        if (attempt.failure().isPresent()) {
+          failed(attempt, explainer, results);
+        } else {
+          requirePlannedFaults(attempt);
+          results.passed();
         }
-        results.failed(seed, failed);
-        if (timeBudget.isPresent()) {
-          System.out.printf(
-              "Failed: seed %d: %s%n%s%n", seed, SweepResults.whatOf(failed), replay.apply(seed));
+        progress.another();
+        if (timeBudget.filter(progress::isPast).isPresent()) {
+          break;
         }
-      }
-      progress.another();
-      if (timeBudget.filter(progress::isPast).isPresent()) {
-        break;
       }
     }
     if (toTheEnd) {
@@ -158,43 +177,68 @@ public final class Sweep {
   public List<SimulationFailure> failures(LongConsumer test) {
     List<SimulationFailure> failures = new ArrayList<>();
     Progress progress = progress();
-    for (long seed : chosen()) {
-      try {
-        runOne(seed, test, new Coverage(), new TreeSet<>());
-      } catch (SimulationFailure failure) {
-        failures.add(failure);
+    try (var attempts = attempts(test)) {
+      while (attempts.hasNext()) {
+        Throwable failure = attempts.next().failure().orElse(null);
+        if (failure instanceof IllegalStateException broken) {
+          throw broken;
+        }
+        if (failure instanceof SimulationFailure found) {
+          failures.add(found);
+        }
+        progress.another();
       }
-      progress.another();
     }
     return failures;
   }
 
-  private void runOne(long seed, LongConsumer test, Coverage coverage, Set<String> features) {
-    Run outer = RUNNING.get();
-    Run run = new Run(new TreeSet<>(), replay, new ArrayList<>());
-    RUNNING.set(run);
-    try {
-      test.accept(seed);
-    } catch (SimulationFailure failure) {
-      throw failure;
-    } catch (AssertionError failed) {
-      throw new SimulationFailure(seed, failed.toString(), describe(seed, failed), failed);
-    } catch (Throwable broken) { // Scala and test frameworks throw undeclared checked exceptions
-      throw new IllegalStateException(describe(seed, broken), broken);
-    } finally {
-      coverage.add(run.reached());
-      run.swarms().forEach(swarm -> features.addAll(swarm.features()));
-      RUNNING.set(outer);
+  private ParallelSeeds attempts(LongConsumer test) {
+    Optional<Plan> plan = SweepProperties.plan();
+    long breakAt = SweepProperties.breakAt();
+    return new ParallelSeeds(
+        chosen(),
+        SweepProperties.threads(),
+        seed -> {
+          Attempt attempt = new Attempt(seed, replay, plan).breakingAt(breakAt);
+          boolean isExactReplay = plan.isPresent() || breakAt > 0;
+          return (isExactReplay ? attempt.recording() : attempt).run(test);
+        });
+  }
+
+  private void failed(Attempt attempt, Optional<Explainer> explainer, SweepResults results) {
+    long seed = attempt.seed();
+    Throwable failure = attempt.failure().orElseThrow();
+    if (timeBudget.isPresent()) {
+      System.out.printf(
+          "Failed: seed %d: %s%n%s%n", seed, SweepResults.whatOf(failure), replay.apply(seed));
+    }
+    Throwable explained =
+        failure instanceof SimulationFailure found && explainer.isPresent()
+            ? explainer.get().explain(attempt, found)
+            : failure;
+    if (toTheEnd) {
+      results.failed(seed, failure, explained);
+    } else if (explained instanceof SimulationFailure found) {
+      throw found;
+    } else {
+      throw (IllegalStateException) explained;
     }
   }
 
-  private static String describe(long seed, Throwable thrown) {
-    return "seed %d: %s%n%s".formatted(seed, thrown, replay(seed));
+  /** A replay that passes without its faults would wrongly suggest that the defect is fixed. */
+  private static void requirePlannedFaults(Attempt attempt) {
+    var missing = new TreeSet<>(attempt.plan().map(Plan::faults).orElse(List.of()));
+    missing.removeAll(attempt.dueFaults());
+    if (!missing.isEmpty()) {
+      throw new IllegalArgumentException(
+          "-D%s names %s, which seed %d does not have. If the test has changed, replay the seed without this property"
+              .formatted(SweepProperties.FAULTS, missing, attempt.seed()));
+    }
   }
 
   private void check(Coverage coverage) {
     List<String> missed = mustReach.stream().filter(name -> coverage.reachedIn(name) == 0).toList();
-    if (!missed.isEmpty() && replayed() == null && timeBudget.isEmpty()) {
+    if (!missed.isEmpty() && SweepProperties.seed().isEmpty() && timeBudget.isEmpty()) {
       throw new AssertionError(
           "%s: reached in none of %d seeds, so the test proves nothing about it. Use more seeds, more faults or more time. Reached instead:%n%s"
               .formatted(String.join(", ", missed), coverage.seeds(), coverage));
@@ -202,46 +246,15 @@ public final class Sweep {
   }
 
   private Set<Long> chosen() {
-    Long only = replayed();
-    return only == null ? seeds : Set.of(only);
+    return SweepProperties.seed().map(Set::of).orElse(seeds);
   }
 
   private Progress progress() {
     return new Progress(chosen().size(), REPORT_INTERVAL, System.out::println);
   }
 
-  private static Long replayed() {
-    return Long.getLong(PROPERTY);
-  }
-
-  private static String replayInCode(long seed) {
-    return "Replay: Simulation.seeded(%d), or -D%s=%d for a Sweep".formatted(seed, PROPERTY, seed);
-  }
-
-  /** Returns the replay instructions for the run on this thread. */
-  static String replay(long seed) {
-    Run run = RUNNING.get();
-    if (run == null) {
-      return replayInCode(seed);
-    }
-    var text = new StringBuilder(run.replay().apply(seed));
-    run.swarms().forEach(swarm -> text.append(System.lineSeparator()).append(swarm));
-    return text.toString();
-  }
-
-  /** Registers a swarm of the run on this thread, so that a failure lists its choices. */
-  static void uses(Swarm swarm) {
-    Run run = RUNNING.get();
-    if (run != null) {
-      run.swarms().add(swarm);
-    }
-  }
-
-  /** Records that the run on this thread reached a situation. */
-  static void reached(String name) {
-    Run run = RUNNING.get();
-    if (run != null) {
-      run.reached().add(name);
-    }
+  static String replayInCode(long seed) {
+    return "Replay: Simulation.seeded(%d), or -D%s=%d for a Sweep"
+        .formatted(seed, SweepProperties.SEED, seed);
   }
 }

@@ -1,6 +1,8 @@
 package dev.troupe.simulation;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The failures of a {@link Sweep}, grouped by their messages with numbers ignored. */
@@ -11,6 +13,7 @@ final class SweepResults {
   private record Kind(String what, long firstSeed, Throwable first, int seeds) {}
 
   private final Map<String, Kind> kinds = new LinkedHashMap<>();
+  private final List<Throwable> laterExplanations = new ArrayList<>();
   private int seeds;
   private int failed;
 
@@ -18,13 +21,19 @@ final class SweepResults {
     seeds++;
   }
 
-  void failed(long seed, Throwable failure) {
+  /**
+   * @param explained the failure with its explanation, or the same object if it has none
+   */
+  void failed(long seed, Throwable failure, Throwable explained) {
+    if (explained != failure && failed > 0) {
+      laterExplanations.add(explained);
+    }
     seeds++;
     failed++;
     String what = whatOf(failure);
     kinds.merge(
         what.replaceAll("\\d+(\\.\\d+)?", "#"),
-        new Kind(what, seed, failure, 1),
+        new Kind(what, seed, explained, 1),
         (known, other) -> new Kind(known.what, known.firstSeed, known.first, known.seeds + 1));
   }
 
@@ -38,7 +47,9 @@ final class SweepResults {
   /** Throws a summary if any seed failed, with the first failure as its cause. */
   void check() {
     if (failed > 0) {
-      throw new AssertionError(toString(), kinds.values().iterator().next().first);
+      var summary = new AssertionError(toString(), kinds.values().iterator().next().first);
+      laterExplanations.forEach(summary::addSuppressed);
+      throw summary;
     }
   }
 

@@ -46,7 +46,8 @@
  * restarts them after any exception.
  *
  * <p><b>Errors.</b> {@link dev.troupe.simulation.SimulationFailure} gives the seed, the time, the
- * cause and how to replay.
+ * cause and how to replay. A sweep can {@linkplain dev.troupe.simulation.Sweep#explainedIn shrink
+ * and explain} it.
  *
  * <p><b>Sources.</b> Zhou et al., "FoundationDB: A Distributed Unbundled Transactional Key Value
  * Store", SIGMOD 2021, section 4; Scott et al., "Minimizing Faulty Executions of Distributed

@@ -3,9 +3,11 @@ package dev.troupe.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.simulation.network.LinkSettings;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -29,6 +31,33 @@ class SwarmChoicesTest {
       seen.add(busy.between("size", 1, 4));
     }
     assertThat(seen).containsExactly(1, 2, 3, 4);
+  }
+
+  @Test
+  void durationsCoverEachOrderOfMagnitude() {
+    Duration min = Duration.ofMillis(10);
+    Duration max = Duration.ofSeconds(10);
+    var chosen =
+        LongStream.range(0, 300).mapToObj(s -> Swarm.of(s).between("t", min, max)).toList();
+    assertThat(chosen).allSatisfy(time -> assertThat(time).isBetween(min, max));
+    assertThat(chosen).filteredOn(time -> time.toMillis() < 100).hasSizeBetween(70, 130);
+    assertThatThrownBy(() -> Swarm.of(1).between("t", Duration.ZERO, max))
+        .hasMessageContaining("give at least 1 ms");
+  }
+
+  @Test
+  void latenciesVaryBySeedAndLossIsKept() {
+    var links = new TreeSet<Long>();
+    var disks = new TreeSet<Long>();
+    for (long seed = 1; seed <= 20; seed++) {
+      var lossy = Simulation.seeded(seed).links(LinkSettings.LOCAL_NETWORK.withLoss(0.1));
+      var world = Swarm.of(seed).varyTiming(lossy);
+      assertThat(world.links.loss()).isEqualTo(0.1);
+      links.add(world.links.latency().nanos(new SplittableRandom(1)));
+      disks.add(world.disks.force().nanos(new SplittableRandom(1)));
+    }
+    assertThat(links.last()).isGreaterThan(10 * links.first());
+    assertThat(disks.last()).isGreaterThan(10 * disks.first());
   }
 
   @Test

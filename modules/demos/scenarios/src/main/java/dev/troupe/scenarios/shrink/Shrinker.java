@@ -6,6 +6,7 @@ import dev.troupe.harness.script.Target;
 import dev.troupe.scenarios.JobRegistry;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.scenarios.stage.RequestSchedule;
+import dev.troupe.simulation.explain.DeltaDebugging;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

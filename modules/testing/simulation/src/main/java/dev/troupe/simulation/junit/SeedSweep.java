@@ -7,6 +7,7 @@ import dev.troupe.simulation.Sweep;
 import dev.troupe.simulation.guard.Guard;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
@@ -56,6 +57,7 @@ final class SeedSweep implements ParameterResolver, InvocationInterceptor {
     Coverage coverage =
         sweep(asked, context)
             .replayedBy(seed -> replay(tests, method, seed))
+            .explainedIn(Path.of("target", "simulation", name(tests) + "." + method.getName()))
             .run(
                 seed ->
                     ReflectionSupport.invokeMethod(
@@ -132,12 +134,15 @@ final class SeedSweep implements ParameterResolver, InvocationInterceptor {
     }
   }
 
+  private static String name(Class<?> tests) {
+    return tests.getName().substring(tests.getName().lastIndexOf('.') + 1);
+  }
+
   private static String replay(Class<?> tests, Method method, long seed) {
-    String name = tests.getName().substring(tests.getPackageName().length() + 1);
     return """
         Replay: mvn test -Dtest='%s#%s' -Dtroupe.seed=%d -Dsurefire.failIfNoSpecifiedTests=false
         or in code: Simulation.seeded(%d)
         Keep it as a regression test: @SimulationTest(also = %d)"""
-        .formatted(name, method.getName(), seed, seed, seed);
+        .formatted(name(tests), method.getName(), seed, seed, seed);
   }
 }

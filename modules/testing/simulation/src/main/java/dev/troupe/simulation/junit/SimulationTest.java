@@ -18,10 +18,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * }
  * }</pre>
  *
- * <p>A failure prints the command that replays its seed. JUnit sees a single test, which keeps
- * reports short. Each seed gets a new instance of the test class, so that no state passes between
- * seeds. The class therefore needs a constructor without parameters, and must not have
- * {@code @BeforeEach} or {@code @AfterEach} methods.
+ * <p>A failure is {@linkplain dev.troupe.simulation.Sweep#explainedIn shrunk and explained}, with a
+ * timeline in {@code target/simulation} and the command that replays it. JUnit sees a single test,
+ * which keeps reports short. Each seed gets a new instance of the test class, so that no state
+ * passes between seeds. The class therefore needs a constructor without parameters, and must not
+ * have {@code @BeforeEach} or {@code @AfterEach} methods.
  *
  * @see dev.troupe.simulation.Sweep
  */
@@ -40,6 +41,7 @@ public @interface SimulationTest {
    *       them.
    *   <li>{@code -Dtroupe.time-budget=10m} does the same for that long; see {@link
    *       dev.troupe.simulation.Sweep#forAtMost}.
+   *   <li>{@code -Dtroupe.threads=all} runs seeds on all cores.
    *   <li>{@code -Dtroupe.first-seed=5000} starts at another seed.
    *   <li>{@code -Dtroupe.max-seeds=3} runs no more than that, for a quick check. Where this leaves
    *       seeds out, {@link #mustReach} is not enforced.

@@ -30,7 +30,7 @@ public final class Lane {
       if (waiting == null) {
         waiting = new ArrayDeque<>();
       }
-      waiting.add(new Waiting(task, loop.nanos()));
+      waiting.add(new Waiting(loop.withCause(task), loop.nanos()));
     } else {
       occupied = true;
       loop.submit(turn(task));

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
@@ -32,12 +33,16 @@ public final class Loop {
   private final List<String> virtualised = new ArrayList<>();
   private final Map<Object, Integer> counters = new IdentityHashMap<>(); // never iterated
   private final Map<Object, Integer> numbers = new IdentityHashMap<>(); // never iterated
+  private StepObserver observer; // null unless the run is recorded
+  private BiPredicate<String, Double> rarePaths = (name, probability) -> false;
+  private long breakAt; // no step has the number 0
   private Host host;
   private boolean entered; // caches RUNNING.get() == this, which costs as much as a small step
   private long now;
   private long spent;
   private boolean spendsOnlyInSteps;
   private long stepsNow;
+  private long scheduled;
   // There is one writer, and the watchdog's thread needs only opaque reads.
   private final AtomicLong steps = new AtomicLong();
   private final AtomicBoolean inStep = new AtomicBoolean();
@@ -148,18 +153,49 @@ public final class Loop {
         .anyMatch(name -> className.startsWith(name + ".") || className.equals(name));
   }
 
+  /** Sets the observer of all further steps. */
+  public void observe(StepObserver by) {
+    observer = by;
+  }
+
+  /** Returns a number that grows with each trace entry and each scheduled task. */
+  public long effects() {
+    return trace.size() + scheduled;
+  }
+
+  /** Every task passes through here when it is scheduled. */
+  Task withCause(Task task) {
+    scheduled++;
+    return observer == null ? task : observer.withCause(task);
+  }
+
+  /** Calls the {@link Breakpoint} before the step with this number. */
+  public void breakAt(long step) {
+    breakAt = step;
+  }
+
+  /** Sets what decides {@link #takesRarePath}. */
+  public void decideRarePathsBy(BiPredicate<String, Double> decision) {
+    rarePaths = decision;
+  }
+
+  /** Returns whether the current step takes a rare path of the application. */
+  public boolean takesRarePath(String name, double probability) {
+    return rarePaths.test(name, probability);
+  }
+
   /** Makes a task ready to run. */
   public void submit(Task task) {
     if (spent > 0) {
       at(nanos(), task);
     } else {
-      ready.add(task);
+      ready.add(withCause(task));
     }
   }
 
   /** Makes a task ready at the given loop time. */
   public Alarm at(long nanos, Task task) {
-    return alarms.add(Math.max(now, nanos), task);
+    return alarms.add(Math.max(now, nanos), withCause(task));
   }
 
   /** Returns the current host's executor for futures that specify none. */
@@ -277,6 +313,9 @@ public final class Loop {
   /** Adds an effect of the current step to the trace. */
   public void note(String kind, String what, CharSequence subject) {
     trace.add(nanos(), host == null ? "" : host.label(), kind, what, subject);
+    if (observer != null) {
+      observer.noted(kind, what, subject);
+    }
   }
 
   /** Creates a label for a text that occurs often in the trace. */
@@ -299,6 +338,9 @@ public final class Loop {
     Loop outer = entered ? this : enter();
     boolean nested = inStep.getPlain();
     long spentBefore = spent;
+    if (steps.getPlain() + 1 == breakAt) {
+      Breakpoint.reached(breakAt, acting.name());
+    }
     host = acting;
     inStep.setOpaque(true);
     steps.setOpaque(steps.getPlain() + 1);

@@ -13,6 +13,11 @@ public record Seeds(long seed) {
 
   private static final long GOLDEN = 0x9E3779B97F4A7C15L;
 
+  /** Returns other streams for each variant. Variant 0 is the original. */
+  public Seeds varied(int variant) {
+    return new Seeds(seed + mix(variant));
+  }
+
   /** Returns the stream with this name, from its start. */
   public RandomGenerator stream(String name) {
     return new SplittableRandom(mix(seed * GOLDEN + hash(name)));

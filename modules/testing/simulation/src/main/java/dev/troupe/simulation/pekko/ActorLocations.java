@@ -63,7 +63,7 @@ public final class ActorLocations {
     }
   }
 
-  private static boolean isSingleton(ActorPath actor) {
+  static boolean isSingleton(ActorPath actor) {
     ActorPath manager = actor.parent();
     return manager.name().startsWith(MANAGER)
             && manager.name().length() == MANAGER.length() + actor.name().length()
@@ -75,18 +75,18 @@ public final class ActorLocations {
     return manager.name().endsWith(COORDINATOR) && manager.parent().name().equals(SHARDING);
   }
 
-  private static String singleton(ActorPath actor) {
+  static String singleton(ActorPath actor) {
     return isCoordinator(actor.parent()) ? actor.parent().name() : actor.name();
   }
 
-  private static boolean isEntity(ActorPath actor) {
+  static boolean isEntity(ActorPath actor) {
     ActorPath region = actor.parent().parent();
     return region.parent().name().equals(SHARDING)
         && !isCoordinator(region)
         && !actor.name().equals(REMEMBERS);
   }
 
-  private static String entity(ActorPath actor) {
+  static String entity(ActorPath actor) {
     return actor.parent().parent().name()
         + "/"
         + URLDecoder.decode(actor.name(), StandardCharsets.UTF_8);

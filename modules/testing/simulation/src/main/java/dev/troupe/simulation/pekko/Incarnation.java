@@ -304,6 +304,10 @@ public final class Incarnation extends Label implements Host {
             there.receive(this, target, from, what, inTransit);
           }
         };
+    ActorRecorder recorder = ActorRecorder.of(this);
+    if (recorder != null) {
+      delivery = recorder.sentAcross(this, message, target.path(), delivery);
+    }
     route.accept(new Packet(what, message instanceof SystemMessage, delivery));
   }
 

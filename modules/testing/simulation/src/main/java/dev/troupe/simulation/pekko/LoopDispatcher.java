@@ -47,6 +47,7 @@ final class LoopDispatcher extends Dispatcher {
   private final Incarnation incarnation;
   private final Failures failures;
   private final Checks checks;
+  private final ActorRecorder recorder; // null unless the run is recorded
   private final Lane lane;
   private final Map<ActorCell, ActorState> states = new IdentityHashMap<>(4); // never iterated
   private ActorCell cachedCell;
@@ -64,6 +65,7 @@ final class LoopDispatcher extends Dispatcher {
     this.incarnation = (Incarnation) loop.host();
     this.failures = incarnation.failures();
     this.checks = incarnation.node().sharedState().checks();
+    this.recorder = ActorRecorder.of(incarnation);
     this.lane = serial ? new Lane(loop) : null;
   }
 
@@ -74,6 +76,9 @@ final class LoopDispatcher extends Dispatcher {
       loop.note("message", what, stateOf(receiver).path);
       if (checks.readBack()) {
         ReadBackCheck.inspect(incarnation, message.message());
+      }
+      if (recorder != null) {
+        recorder.dispatched(incarnation, receiver, message);
       }
       super.dispatch(receiver, message);
     }
@@ -128,6 +133,9 @@ final class LoopDispatcher extends Dispatcher {
     }
     ActorState state = stateOf(mailbox.actor());
     Task step = step(mailbox, state);
+    if (recorder != null) {
+      step = recorder.observed(step, mailbox);
+    }
     if (state.busyUntil > loop.nanos()) {
       loop.at(state.busyUntil, step);
     } else {
@@ -179,6 +187,9 @@ final class LoopDispatcher extends Dispatcher {
     states.put(actor, state);
     cachedCell = null;
     incarnation.node().sharedState().locations().began(incarnation, actor.self().path());
+    if (recorder != null) {
+      recorder.started(incarnation, actor);
+    }
     super.register(actor);
   }
 
@@ -200,6 +211,9 @@ final class LoopDispatcher extends Dispatcher {
     states.remove(actor);
     cachedCell = null;
     incarnation.node().sharedState().locations().ended(incarnation, actor.self().path());
+    if (recorder != null) {
+      recorder.stopped(incarnation, actor);
+    }
     super.unregister(actor);
   }
 

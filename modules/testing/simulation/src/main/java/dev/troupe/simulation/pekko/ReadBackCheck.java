@@ -60,11 +60,13 @@ public final class ReadBackCheck {
 
   private static void checkState(String id, Object state) {
     Loop loop = Loop.running();
-    if (loop != null
-        && state != null
-        && loop.host() instanceof Incarnation node
-        && node.node().sharedState().checks().readBack()) {
-      check(node, "a durable state", id, state);
+    if (loop != null && state != null && loop.host() instanceof Incarnation node) {
+      if (node.node().sharedState().checks().readBack()) {
+        check(node, "a durable state", id, state);
+      }
+      if (ActorRecorder.of(node) != null) {
+        ActorRecorder.of(node).storesState(state);
+      }
     }
   }
 

@@ -22,6 +22,7 @@ public final class SharedState {
   private final DatabaseSetup database;
   private final Codec codec;
   private final Checks checks;
+  private ActorRecorder recorder; // null unless the run is recorded
   private SharedMappers mappers; // created when the first node starts
   private final List<Class<? extends Throwable>> allowedFailures;
 
@@ -46,6 +47,15 @@ public final class SharedState {
 
   public ActorLocations locations() {
     return locations;
+  }
+
+  /** Records the actors of all nodes. Call it before the first node starts. */
+  public void recordWith(ActorRecorder actors) {
+    recorder = actors;
+  }
+
+  ActorRecorder recorder() {
+    return recorder;
   }
 
   SharedMappers mappers(Config config) {

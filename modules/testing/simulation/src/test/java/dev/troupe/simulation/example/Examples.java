@@ -41,7 +41,7 @@ final class Examples {
   }
 
   static void isToldByTheManual(Throwable found) throws IOException {
-    String told = found.getMessage().split("The last steps:")[0];
+    String told = found.getMessage().replaceFirst("file:.*/target/", "file:///.../target/");
     assertThat(withoutNumbers(Files.readString(Path.of("README.md"))))
         .contains(withoutNumbers(told));
   }

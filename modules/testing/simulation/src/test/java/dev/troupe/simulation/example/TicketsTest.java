@@ -3,6 +3,8 @@ package dev.troupe.simulation.example;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class TicketsTest {
@@ -12,13 +14,17 @@ class TicketsTest {
     Throwable found = Examples.run(Tickets.class, "noTicketIsGivenTwice").orElseThrow();
     assertThat(found).hasMessageContaining("invariant 'no ticket is given twice' is broken");
     Examples.isToldByTheManual(found);
-    String seed = found.getMessage().replaceAll("(?s).*-Dtroupe.seed=(\\d+) .*", "$1");
-    System.setProperty("troupe.seed", seed);
+    String flags = found.getMessage().replaceAll("(?s).*(-Dtroupe.seed=.*) -Dsurefire.*", "$1");
+    Map<String, String> properties = new TreeMap<>();
+    for (String flag : flags.split(" ")) {
+      properties.put(flag.substring(2, flag.indexOf('=')), flag.substring(flag.indexOf('=') + 1));
+    }
+    properties.forEach(System::setProperty);
     try {
       assertThat(Examples.run(Tickets.class, "noTicketIsGivenTwice").orElseThrow())
-          .hasMessage(found.getMessage());
+          .hasMessage(found.getMessage().replaceFirst("Faults \\(.*\\)", "Faults of this replay"));
     } finally {
-      System.clearProperty("troupe.seed");
+      properties.keySet().forEach(System::clearProperty);
     }
   }
 }

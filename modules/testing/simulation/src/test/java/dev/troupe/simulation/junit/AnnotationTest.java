@@ -127,7 +127,7 @@ class AnnotationTest {
             "mvn test -Dtest='AnnotationTest$Cases#failsFromTheFifthOn' -Dtroupe.seed=5 ")
         .hasMessageContaining("Simulation.seeded(5)")
         .hasMessageContaining("@SimulationTest(also = 5)");
-    assertThat(RUN).containsExactly(1L, 2L, 3L, 4L, 5L);
+    assertThat(RUN).as("the last is recorded").containsExactly(1L, 2L, 3L, 4L, 5L, 5L);
   }
 
   @Test
@@ -136,7 +136,7 @@ class AnnotationTest {
     try {
       assertThat(failure(Cases.class, "failsFromTheFifthOn", "long"))
           .hasMessageContaining("seed 17, ");
-      assertThat(RUN).containsExactly(17L);
+      assertThat(RUN).containsExactly(17L, 17L);
       assertThat(report(Cases.class, "reachesNothing", "long").getThrowable()).isEmpty();
     } finally {
       System.clearProperty("troupe.seed");
@@ -167,7 +167,7 @@ class AnnotationTest {
                   .formatted())
           .cause()
           .hasMessageContaining("-Dtroupe.seed=5 ");
-      assertThat(RUN).hasSize(12);
+      assertThat(RUN).as("only the first failure is repeated").hasSize(13);
     } finally {
       System.clearProperty("troupe.seeds");
     }
@@ -194,7 +194,7 @@ class AnnotationTest {
     try {
       assertThat(failure(Cases.class, "failsFromTheFifthOn", "long"))
           .hasMessageContaining("0 of 1 seeds held");
-      assertThat(RUN).containsExactly(7000L);
+      assertThat(RUN).containsExactly(7000L, 7000L);
       System.setProperty("troupe.time-budget", "soon");
       assertThat(failure(Cases.class, "passes", "long"))
           .hasMessageContaining("-Dtroupe.time-budget=soon is not a duration");

@@ -1,4 +1,4 @@
-package dev.troupe.scenarios.shrink;
+package dev.troupe.simulation.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

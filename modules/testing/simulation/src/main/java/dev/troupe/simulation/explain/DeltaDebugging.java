@@ -1,12 +1,14 @@
-package dev.troupe.scenarios.shrink;
+package dev.troupe.simulation.explain;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.apiguardian.api.API;
 
 /** The algorithm {@code ddmin} of Zeller and Hildebrandt (2002), section 3. */
-final class DeltaDebugging {
+@API(status = API.Status.INTERNAL)
+public final class DeltaDebugging {
 
   private DeltaDebugging() {}
 
@@ -16,7 +18,7 @@ final class DeltaDebugging {
    * @param whole a list that is known to fail
    * @param fails tests a sublist
    */
-  static <T> List<T> minimize(List<T> whole, Predicate<List<T>> fails) {
+  public static <T> List<T> minimize(List<T> whole, Predicate<List<T>> fails) {
     if (whole.isEmpty() || fails.test(List.of())) {
       return List.of();
     }

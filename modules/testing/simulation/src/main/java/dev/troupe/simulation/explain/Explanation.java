@@ -1,0 +1,85 @@
+package dev.troupe.simulation.explain;
+
+import dev.troupe.simulation.explain.Entry.Kind;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** What led to the failure of a recorded run, as text and as a page. */
+@API(status = API.Status.INTERNAL)
+public final class Explanation {
+
+  private static final int MAX_CLUSTER_LINES = 14;
+
+  private final Recorder recorder;
+  private final List<Entry> actions;
+  private final List<Entry> clusterEvents;
+  private final Selection selection;
+
+  /**
+   * Explains the end of a recorded run.
+   *
+   * @param failure the reason of the failure
+   * @param isOfLastStep whether the last step caused it. Otherwise the test noticed it later, and
+   *     there is no causal chain
+   */
+  public Explanation(Recorder recorder, String failure, boolean isOfLastStep) {
+    this.recorder = recorder;
+    this.actions = recorder.entries();
+    this.clusterEvents = recorder.cluster().entries();
+    List<Entry> last = isOfLastStep ? recorder.ofLastStep() : List.of();
+    this.selection = new Selection(actions, last, failure, recorder.end());
+  }
+
+  /** Returns the faults, cluster events and selected actions in order, on about 35 lines. */
+  public String text() {
+    List<Entry> sinceFault = clusterEvents.stream().dropWhile(it -> it.kind != Kind.FAULT).toList();
+    List<Entry> cluster = Selection.latest(sinceFault, MAX_CLUSTER_LINES);
+    List<Entry> lines = inOrder(cluster, selection.shown());
+    if (lines.isEmpty()) {
+      return "No fault occurred, and no actor of the application sent a message or persisted.";
+    }
+    int omitted = sinceFault.size() - cluster.size();
+    return "What happened (%s! fault, ~ cluster event%s):%n%10s %8s%n%s"
+        .formatted(
+            selection.chain().isEmpty() ? "" : "* causal chain of the failure, ",
+            omitted == 0 ? "" : "; the timeline has " + omitted + " earlier ones",
+            "seconds",
+            "step",
+            lines.stream().map(this::line).collect(Collectors.joining(System.lineSeparator())));
+  }
+
+  private String line(Entry entry) {
+    String mark =
+        switch (entry.kind) {
+          case FAULT -> "!";
+          case CLUSTER -> "~";
+          default -> selection.chain().contains(entry) ? "*" : " ";
+        };
+    return "%10s %8s %s %s"
+        .formatted(entry.time(), entry.at.step(), mark, entry.text(recorder.end()));
+  }
+
+  /**
+   * Returns a self-contained HTML page.
+   *
+   * @param summary plain text to show below the title
+   * @param nodes the lanes of the timeline
+   */
+  public String html(String title, String summary, List<String> nodes) {
+    return new TimelinePage(recorder, selection, nodes)
+        .render(title, summary, actions, clusterEvents);
+  }
+
+  static List<Entry> inOrder(Collection<Entry> some, Collection<Entry> more) {
+    return Stream.concat(some.stream(), more.stream())
+        .distinct()
+        .sorted(
+            Comparator.comparingLong((Entry entry) -> entry.at.nanos())
+                .thenComparingLong(entry -> entry.at.index()))
+        .toList();
+  }
+}

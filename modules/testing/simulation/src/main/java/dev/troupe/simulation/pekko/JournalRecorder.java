@@ -1,0 +1,151 @@
+package dev.troupe.simulation.pekko;
+
+import dev.troupe.simulation.explain.Actor;
+import dev.troupe.simulation.explain.Description;
+import dev.troupe.simulation.explain.Entry;
+import dev.troupe.simulation.explain.Entry.Kind;
+import dev.troupe.simulation.explain.Recorder;
+import dev.troupe.simulation.kernel.Loop;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.pekko.persistence.AtomicWrite;
+import org.apache.pekko.persistence.JournalProtocol;
+import org.apache.pekko.persistence.PersistentRepr;
+import org.apache.pekko.persistence.RecoveryPermitter;
+import org.apache.pekko.persistence.SnapshotProtocol;
+import org.apache.pekko.persistence.journal.Tagged;
+import scala.jdk.javaapi.CollectionConverters;
+
+/** Records the writes and recoveries of one actor, from its messages to and from the journal. */
+final class JournalRecorder {
+
+  private final Loop loop;
+  private final Recorder recorder;
+  private final Actor actor;
+  private final Map<Long, Entry> unconfirmed = new TreeMap<>(); // by sequence number
+  private final List<Entry> stashed = new ArrayList<>();
+  private Entry recoveryCause;
+  private boolean isRecovering;
+  private Description recovered;
+
+  JournalRecorder(Loop loop, Recorder recorder, Actor actor) {
+    this.loop = loop;
+    this.recorder = recorder;
+    this.actor = actor;
+  }
+
+  /** Inspects a message that the actor sends, and returns its cause. */
+  Entry sent(Object message) {
+    Entry last = recorder.cause();
+    if (message instanceof RecoveryPermitter.RequestRecoveryPermit$) {
+      beginRecovery();
+    } else if (message instanceof JournalProtocol.WriteMessages request) {
+      List<PersistentRepr> events = eventsOf(request);
+      Entry command = events.isEmpty() ? last : commandOf(describe(events.getFirst()));
+      for (PersistentRepr event : events) {
+        last = recorder.add(Kind.WRITE, actor, command, describe(event));
+        unconfirmed.put(event.sequenceNr(), last);
+      }
+    }
+    return last;
+  }
+
+  private void beginRecovery() {
+    isRecovering = true;
+    recoveryCause = recorder.cause();
+    recovered = Description.plain("no events");
+    unconfirmed.clear();
+    if (recoveryCause != null
+        && recoveryCause.isMessageTo(actor)
+        && !stashed.contains(recoveryCause)) {
+      stashed.add(recoveryCause); // the message that started the actor
+    }
+  }
+
+  private static List<PersistentRepr> eventsOf(JournalProtocol.WriteMessages request) {
+    List<PersistentRepr> events = new ArrayList<>();
+    for (var envelope : CollectionConverters.asJava(request.messages())) {
+      if (envelope instanceof AtomicWrite write) {
+        events.addAll(CollectionConverters.asJava(write.payload()));
+      }
+    }
+    return events;
+  }
+
+  /**
+   * Pekko unstashes commands inside one step, where they cannot be told apart. The oldest of those
+   * with the most values in common with the event is taken for its cause.
+   */
+  private Entry commandOf(Description event) {
+    if (stashed.isEmpty()) {
+      return recorder.cause();
+    }
+    Entry best = stashed.getFirst();
+    for (Entry command : stashed) {
+      best = command.valuesSharedWith(event) > best.valuesSharedWith(event) ? command : best;
+    }
+    stashed.subList(0, stashed.indexOf(best) + 1).clear();
+    return best;
+  }
+
+  void receivedCommand(Entry command) {
+    if (isBusy()) {
+      stashed.add(command);
+    }
+  }
+
+  /** Inspects a library's message that the actor is about to handle. */
+  void received(Object message) {
+    switch (message) {
+      case JournalProtocol.WriteMessageSuccess written -> confirm(written.persistent(), null);
+      case JournalProtocol.WriteMessageFailure failed -> confirm(failed.message(), failed.cause());
+      case JournalProtocol.WriteMessageRejected no -> confirm(no.message(), no.cause());
+      // The request is not seen if the permitter had not started yet.
+      case RecoveryPermitter.RecoveryPermitGranted$ permit when !isRecovering -> beginRecovery();
+      case SnapshotProtocol.LoadSnapshotResult loaded when loaded.snapshot().isDefined() ->
+          recovered = Description.of(loaded.snapshot().get().snapshot()).between("snapshot ", "");
+      case JournalProtocol.ReplayedMessage replayed when isRecovering ->
+          recovered = describe(replayed.persistent()).between("up to ", "");
+      case JournalProtocol.RecoverySuccess done when isRecovering -> {
+        isRecovering = false;
+        recorder.causedBy(
+            recorder.add(Kind.START, actor, recoveryCause, recovered.between("recovers ", "")));
+      }
+      default -> {
+        // Nothing else concerns the journal.
+      }
+    }
+  }
+
+  /** A journal that batches writes would otherwise pass on the cause of another write. */
+  private void confirm(PersistentRepr event, Throwable failure) {
+    Entry write = unconfirmed.remove(event.sequenceNr());
+    if (write != null) {
+      recorder.causedBy(write);
+      if (failure == null) {
+        write.completed(loop.nanos());
+      } else {
+        write.failed(failure);
+      }
+    }
+  }
+
+  void stepEnded() {
+    if (!isBusy()) {
+      stashed.clear();
+    }
+  }
+
+  private boolean isBusy() {
+    return isRecovering || !unconfirmed.isEmpty();
+  }
+
+  private static Description describe(PersistentRepr event) {
+    Object value = event.payload() instanceof Tagged tagged ? tagged.payload() : event.payload();
+    return Description.of(value)
+        .between("event " + event.sequenceNr() + ": ", "")
+        .withValue("event=" + event.sequenceNr());
+  }
+}
