@@ -27,6 +27,12 @@
       <artifactId>pekko-persistence-typed_${scala.binary}</artifactId>
     </dependency>
     <dependency>
+      <!-- For the downing provider. A journal on several nodes has it anyway. -->
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-cluster-typed_${scala.binary}</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>dev.troupe</groupId>
       <artifactId>troupe-simulation</artifactId>
       <scope>test</scope>

@@ -9,6 +9,7 @@ import dev.troupe.clusterjournal.client.GroupClients;
 import dev.troupe.clusterjournal.client.GroupCount;
 import dev.troupe.clusterjournal.client.Routes;
 import dev.troupe.clusterjournal.client.Routes.Answered;
+import dev.troupe.clusterjournal.failover.Failover;
 import dev.troupe.clusterjournal.protocol.Admin.Catalog;
 import dev.troupe.clusterjournal.protocol.Admin.Gap;
 import dev.troupe.clusterjournal.protocol.Admin.ReadCatalog;
@@ -142,6 +143,7 @@ public final class JournalGroups implements Extension {
             .filter(group -> isListed || JournalNode.hasReplica(system, settings, group))
             .boxed()
             .toList();
+    Failover.start(system, node, clients, hosted);
     if (!isListed) {
       system
           .log()

@@ -15,16 +15,19 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.internal.JournalFailureException;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 
 /** Ordinary sharded carts on five nodes that use the cluster journal. */
 final class Carts {
@@ -38,11 +41,24 @@ final class Carts {
   record Content(String cart, int pieces) implements Wire {}
 
   private final class Cart extends EventSourcedBehavior<Add, Added, Integer> {
+    private final ActorContext<Add> context;
     private final String id;
 
-    Cart(String id) {
+    Cart(ActorContext<Add> context, String id) {
       super(PersistenceId.of("cart", id));
+      this.context = context;
       this.id = id;
+    }
+
+    private long token() {
+      return FencingToken.of(context, persistenceId());
+    }
+
+    @Override
+    public SignalHandler<Integer> signalHandler() {
+      return newSignalHandlerBuilder()
+          .onSignal(RecoveryCompleted.instance(), state -> tokens.merge(id, token(), Math::max))
+          .build();
     }
 
     @Override
@@ -52,10 +68,14 @@ final class Carts {
 
     @Override
     public CommandHandler<Add, Added, Integer> commandHandler() {
-      return (state, add) ->
-          Effect()
-              .persist(new Added(add.pieces()))
-              .thenReply(add.replyTo(), pieces -> new Content(id, pieces));
+      return (state, add) -> {
+        boolean isReplaced = token() < tokens.get(id);
+        replacedWriters += isReplaced ? 1 : 0;
+        return Effect()
+            .persist(new Added(add.pieces()))
+            .thenRun(() -> replacedWritesAccepted += isReplaced ? 1 : 0)
+            .thenReply(add.replyTo(), pieces -> new Content(id, pieces));
+      };
     }
 
     @Override
@@ -79,6 +99,13 @@ final class Carts {
   /** A cart that acknowledges the same count twice has lost an item in between. */
   private final List<Content> told = new ArrayList<>();
 
+  /** The highest fencing token with which each cart has recovered. */
+  private final Map<String, Long> tokens = new TreeMap<>();
+
+  /** How often a cart has tried to write after its successor had recovered. */
+  int replacedWriters;
+
+  private int replacedWritesAccepted;
   private boolean keepsEvents;
 
   Carts keepingEvents() {
@@ -90,7 +117,8 @@ final class Carts {
     return Behaviors.setup(
         context -> {
           var sharding = ClusterSharding.get(context.getSystem());
-          sharding.init(Entity.of(CART, entity -> new Cart(entity.getEntityId())));
+          sharding.init(
+              Entity.of(CART, entity -> Behaviors.setup(it -> new Cart(it, entity.getEntityId()))));
           return Behaviors.receive(Object.class)
               .onMessage(
                   String.class,
@@ -110,6 +138,23 @@ final class Carts {
         });
   }
 
+  /** Returns nodes that include {@code troupe-failover.conf}. The first ones store the journal. */
+  SimulationBuilder withFailover(long seed, int nodes, int voters) {
+    return Simulation.seeded(seed)
+        .nodes(nodes, node -> guardian())
+        .config(
+            """
+            include required(classpath("troupe-failover.conf"))
+            pekko.actor.provider = cluster
+            pekko.persistence.journal.plugin = troupe.cluster-journal
+            pekko.persistence.snapshot-store.plugin = troupe.cluster-snapshot-store
+            troupe.cluster-journal { nodes = [%s], groups = 2, snapshot-every = 4KiB }
+            """
+                .formatted(each(voters, "node-n%d")))
+        .allowFailure(JournalFailureException.class);
+  }
+
+  /** Returns nodes with Pekko's split brain resolver and its default timeouts. */
   SimulationBuilder world(long seed, int nodes) {
     int quorum = nodes / 2 + 1;
     return Simulation.seeded(seed)
@@ -152,12 +197,32 @@ final class Carts {
     }
   }
 
+  void addToAll(SimulatedNode via) {
+    IntStream.range(0, 10).forEach(i -> via.tell(i + "-cart"));
+  }
+
+  /** Retries every 100 ms, and returns the time until each cart has acknowledged another item. */
+  Duration timeUntilAllAccept(Simulation sim, SimulatedNode via) {
+    var before = new TreeMap<>(heard);
+    Duration start = sim.time();
+    while (!before.isEmpty()) {
+      assertThat(sim.time().minus(start))
+          .as("wait for %s", before)
+          .isLessThan(Duration.ofMinutes(1));
+      before.keySet().forEach(via::tell);
+      sim.runFor(Duration.ofMillis(100));
+      before.entrySet().removeIf(it -> heard.get(it.getKey()) > it.getValue());
+    }
+    return sim.time().minus(start);
+  }
+
   /** Asserts that each cart accepts more items, and has never lost an acknowledged one. */
   void assertNothingLost(Simulation sim) {
     var before = new TreeMap<>(heard);
     fill(sim, Duration.ofSeconds(10));
     sim.runFor(Duration.ofSeconds(30));
     assertThat(told).doesNotHaveDuplicates();
+    assertThat(replacedWritesAccepted).as("accepted writes of replaced carts").isZero();
     assertThat(before).hasSize(10);
     before.forEach((cart, pieces) -> assertThat(heard.get(cart)).isGreaterThan(pieces));
   }

@@ -16,7 +16,7 @@ class ShardedCartsTest {
 
   @Test
   void cartsAreWrittenAndRecoveredOnAnyNode() {
-    try (var sim = carts.world(1, 5).start()) {
+    try (var sim = carts.withFailover(1, 5, 5).start()) {
       sim.runFor(Duration.ofSeconds(30));
       carts.fill(sim, Duration.ofSeconds(60));
       sim.runFor(Duration.ofSeconds(70));
@@ -28,7 +28,8 @@ class ShardedCartsTest {
   @Tag("slow")
   @SimulationTest(seeds = 3)
   void noAcknowledgedItemIsLost(long seed) {
-    var world = carts.world(seed, seed % 2 == 0 ? 3 : 5).onExit((node, why) -> node.restart());
+    int nodes = seed % 2 == 0 ? 3 : 5;
+    var world = carts.withFailover(seed, nodes, nodes).onExit((node, why) -> node.restart());
     try (var sim = world.start()) {
       sim.runFor(Duration.ofSeconds(30));
       sim.nemesis(

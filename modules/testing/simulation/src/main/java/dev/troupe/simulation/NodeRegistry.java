@@ -77,6 +77,12 @@ final class NodeRegistry {
 
   /** Returns the settings with which a node starts, given its own. */
   Config settingsOf(NodeId id, Config own) {
+    boolean hasAnyMoved = byHost.size() > byId.size();
+    // Formation can no longer derive the addresses from the names.
+    if (hasAnyMoved && own.getBoolean("troupe.cluster.formation") && seedHosts.isEmpty()) {
+      var hosts = present.stream().map(SimulatedNode::systemName).toList();
+      return names.apply(SystemConfig.withSeeds(own, hosts), id);
+    }
     boolean followsSeeds =
         isCluster()
             && !seedHosts.equals(SystemConfig.seedHosts(common))

@@ -6,6 +6,7 @@ import dev.troupe.clusterjournal.protocol.Journal.DeleteEvents;
 import dev.troupe.clusterjournal.protocol.Journal.DeleteSnapshots;
 import dev.troupe.clusterjournal.protocol.Journal.Found;
 import dev.troupe.clusterjournal.protocol.Journal.Range;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -38,6 +39,8 @@ public final class ActorClaim {
   public record Grant(long writer, int group, Claimed claimed) {}
 
   private static final CompletableFuture<Void> NOTHING = CompletableFuture.completedFuture(null);
+
+  private static final int INDEX_BITS = 52;
 
   private final String id;
   private final Groups groups;
@@ -159,6 +162,18 @@ public final class ActorClaim {
 
   void actorStopped() {
     hasActorStopped = true;
+  }
+
+  /**
+   * Returns a number that is higher than that of every earlier claim of the id, once this one is
+   * granted. An id moves only to groups with higher numbers, whose logs start again.
+   */
+  public Optional<Long> fencingToken() {
+    return Optional.of(grant)
+        .filter(it -> it.isDone() && !it.isCompletedExceptionally())
+        .map(CompletableFuture::join)
+        .filter(it -> it.claimed().index() > 0)
+        .map(it -> (long) it.group() << INDEX_BITS | it.claimed().index());
   }
 
   /** Returns the log index at which this group granted the claim, or 0 if that is not known. */

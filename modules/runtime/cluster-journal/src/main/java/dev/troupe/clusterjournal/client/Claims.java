@@ -150,7 +150,8 @@ public final class Claims {
     return claim;
   }
 
-  private Optional<ActorClaim> own(String id, ActorRef actor) {
+  /** Returns the claim that this actor has made when it recovered. */
+  public synchronized Optional<ActorClaim> own(String id, ActorRef actor) {
     return byActor.getOrDefault(actor, List.of()).stream()
         .filter(claim -> claim.id().equals(id))
         .findFirst();

@@ -22,6 +22,7 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -70,10 +71,14 @@ public final class GroupClient {
 
   private record Retry(long id) implements Message {}
 
+  /** Looks for a new leader while a request is unanswered. */
+  private record CheckLeader() implements Message {}
+
   /**
-   * @param whom the target of the last attempt
+   * @param target the target of the last attempt
+   * @param sentAt the time of that attempt
    */
-  private record Pending(Ask ask, long until, Optional<NodeId> target) {}
+  private record Pending(Ask ask, long until, Optional<NodeId> target, long sentAt) {}
 
   private static final Duration PAUSE = Duration.ofMillis(50);
   private static final Duration SEARCH_EVERY = Duration.ofMillis(200);
@@ -98,6 +103,9 @@ public final class GroupClient {
 
   /** The last known leader. */
   private Optional<NodeId> leader;
+
+  /** The highest term in which a search has found a leader. */
+  private long term;
 
   /** The earliest time of the next search for the leader. */
   private long searchAt;
@@ -156,6 +164,12 @@ public final class GroupClient {
       case Answered late -> {
         // The request was retried, and another attempt was answered first.
       }
+      case CheckLeader check -> {
+        if (!overdue().isEmpty()) {
+          search();
+        }
+        checkLeaderLater();
+      }
       case Retry(long id) -> {
         if (leader.equals(
             pending.get(id).target())) { // keep a leader that was learned since this attempt
@@ -184,7 +198,7 @@ public final class GroupClient {
   }
 
   private void begin(Ask ask, long until) {
-    pending.put(++lastId, new Pending(ask, until, Optional.empty()));
+    pending.put(++lastId, new Pending(ask, until, Optional.empty(), 0));
     boolean needsNoLeader =
         ask.after() == GroupRequests.LINEARIZABLE || ask.after() == GroupRequests.STALE;
     // Only the first attempt goes to the local member, which may be far behind.
@@ -225,11 +239,24 @@ public final class GroupClient {
                 bytes,
                 replies)
             : new Propose(Propose.NO_SESSION, id, bytes, replies);
-    pending.put(id, new Pending(asked.ask(), asked.until(), target));
+    pending.put(id, new Pending(asked.ask(), asked.until(), target, node.monotonic().nanos()));
     var member = target.flatMap(peers::find);
     member.ifPresentOrElse(it -> it.tell(request), this::search);
     timers.startSingleTimer(
         id, new Retry(id), member.isPresent() ? settings.retryInterval() : PAUSE);
+    checkLeaderLater();
+  }
+
+  private void checkLeaderLater() {
+    if (!pending.isEmpty() && !timers.isTimerActive(new CheckLeader())) {
+      timers.startSingleTimer(new CheckLeader(), SEARCH_EVERY);
+    }
+  }
+
+  /** Returns the requests whose last attempt has been unanswered for longer than is usual. */
+  private List<Long> overdue() {
+    long before = node.monotonic().nanos() - SEARCH_EVERY.toNanos();
+    return pending.keySet().stream().filter(id -> pending.get(id).sentAt() <= before).toList();
   }
 
   /** Asks all nodes for the leader at once. In turn, each dead node would cost a timeout. */
@@ -247,6 +274,12 @@ public final class GroupClient {
     if (status.role() == Role.LEADER) {
       leader = Optional.of(status.node());
       isMember = status.members().contains(node.id());
+      if (status.term() > term) { // the previous leader may never reply
+        term = status.term();
+        overdue().stream()
+            .filter(id -> !pending.get(id).target().equals(leader))
+            .forEach(id -> send(id, leader));
+      }
     }
   }
 

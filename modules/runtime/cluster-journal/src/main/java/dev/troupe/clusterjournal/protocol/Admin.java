@@ -174,6 +174,24 @@ public final class Admin {
     public static final Catalog NONE = new Catalog(Layout.NONE, List.of(), List.of());
   }
 
+  /**
+   * Downs members of the Pekko cluster, and replies with {@link Downed}.
+   *
+   * @param basedOn it has no effect unless this is the current revision
+   * @param members their uids
+   */
+  public record Down(long basedOn, List<Long> members) implements Operation {}
+
+  public record ReadDowned() implements Inquiry {}
+
+  /**
+   * @param revision the number of decisions so far
+   * @param members the uids of the most recently downed members
+   */
+  public record Downed(long revision, List<Long> members) {
+    public static final Downed NONE = new Downed(0, List.of());
+  }
+
   /** Asks for the next {@link ErasureStep}, which starts after this sequence number. */
   public record PlanErasure(String id, long after) implements Inquiry, OfId {}
 

@@ -86,6 +86,7 @@ public final class JournalMachine implements StateMachine {
   private final Restoring restoring;
   private final StoredLayout layout;
   private final Erasure erasure;
+  private final DownedMembers downed;
   private final GroupFiles.Helper helper;
   private final GroupFiles files;
   private final Duration spareLag;
@@ -104,6 +105,7 @@ public final class JournalMachine implements StateMachine {
     this.consumers = new Consumers(tree);
     this.layout = new StoredLayout(tree);
     this.erasure = new Erasure(tree, order, events, snapshots, states);
+    this.downed = new DownedMembers(tree);
     this.helper = helper;
     this.shares = new Shares(tree, order, () -> applied);
     this.restoring = new Restoring(tree, order, copies, shares);
@@ -255,6 +257,7 @@ public final class JournalMachine implements StateMachine {
 
   private Object administer(Admin.Operation operation) throws IOException {
     return switch (operation) {
+      case Admin.Down it -> downed.apply(it);
       case Register it -> layout.apply(it);
       case Admin.Amend it -> {
         if (layout.apply(it)) {
@@ -336,6 +339,7 @@ public final class JournalMachine implements StateMachine {
             || question instanceof Admin.ReadUse
             || question instanceof ReadFiles
             || question instanceof ReadCatalog
+            || question instanceof Admin.ReadDowned
             || question instanceof Split.Look)) {
       throw new IllegalStateException(Restoring.IN_PROGRESS);
     }
@@ -348,6 +352,7 @@ public final class JournalMachine implements StateMachine {
       case ReadFiles any -> new Files(files.offer());
       case ReadGroups any -> new GroupsBegun(layout.initialGroups());
       case ReadCatalog any -> new Catalog(layout(), order.gaps(), consumers.all());
+      case Admin.ReadDowned any -> downed.read();
       case PlanErasure it -> erasure.plan(it);
       case ReadEntities it -> copies.read(it, consumers.releasedTo());
       case Admin.ReadUse any -> restoring.use();

@@ -120,6 +120,7 @@ final class Restoring {
             || change instanceof RestoreGaps
             || change instanceof Register
             || change instanceof Admin.Amend
+            || change instanceof Admin.Down
             || change instanceof SetConsumer
             || change instanceof SavePart part && part.writer() == Journal.NO_WRITER
             || change instanceof SaveChunk chunk && chunk.writer() == Journal.NO_WRITER

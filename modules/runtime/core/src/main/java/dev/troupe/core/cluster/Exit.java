@@ -1,23 +1,35 @@
 package dev.troupe.core.cluster;
 
+import java.time.Duration;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.Cluster;
 import org.apiguardian.api.API;
 
 /** Shuts down a node that can serve again only as a new member. */
 @API(status = API.Status.INTERNAL)
 public final class Exit {
 
+  /** Until this member sees itself as down, a shutdown would wait for a graceful handover. */
+  private static final Duration UNTIL_DOWN = Duration.ofMillis(300);
+
   private Exit() {}
 
-  /** Shuts down like a downed member: without leaving the cluster, and with exit code 255. */
+  /** Downs this member and shuts down, with exit code 255. */
   public static <T> Behavior<T> because(ActorSystem<?> system, String reason) {
     var shutdown = CoordinatedShutdown.get(system);
     if (shutdown.getShutdownReason().isEmpty()) {
       system.log().warn("{}: this node exits, and rejoins when it is restarted", reason);
-      shutdown.runAll(CoordinatedShutdown.clusterDowningReason());
+      var cluster = Cluster.get(system);
+      cluster.down(cluster.selfAddress());
+      system
+          .scheduler()
+          .scheduleOnce(
+              UNTIL_DOWN,
+              () -> shutdown.runAll(CoordinatedShutdown.clusterDowningReason()),
+              system.executionContext());
     }
     return Behaviors.stopped();
   }

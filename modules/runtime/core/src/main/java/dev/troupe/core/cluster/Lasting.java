@@ -1,13 +1,15 @@
 package dev.troupe.core.cluster;
 
 import java.time.Duration;
+import org.apiguardian.api.API;
 
 /** Tracks how long a condition has held without interruption. */
-final class Lasting {
+@API(status = API.Status.INTERNAL)
+public final class Lasting {
   private Duration since;
 
   /** Records whether the condition holds now, and returns whether it has held for this time. */
-  boolean lasts(boolean holds, Duration time, Duration now) {
+  public boolean lasts(boolean holds, Duration time, Duration now) {
     since = !holds ? null : since == null ? now : since;
     return holds && now.minus(since).compareTo(time) >= 0;
   }

@@ -154,8 +154,18 @@ public final class ClusterDiscovery implements Discovery {
       return Behaviors.receiveMessage(
           listing -> {
             update(listing.getAllServiceInstances(key));
+            preferReachable(listing.getServiceInstances(key));
             return Behaviors.same();
           });
+    }
+
+    /**
+     * A node that joins finds the actors of two incarnations at once, if the address has changed.
+     */
+    private void preferReachable(Set<ActorRef<M>> reachable) {
+      if (newest.isPresent() && !reachable.isEmpty() && !reachable.contains(newest.get())) {
+        newest = reachable.stream().findFirst();
+      }
     }
 
     /**
