@@ -155,6 +155,10 @@ public final class Node {
                     SEEDS, // formation joins instead, because each of Pekko's attempts is expensive
                     // for the members
                     List.of(),
+                    "troupe.cluster.formation", // the node always starts these two itself
+                    false,
+                    "troupe.cluster.watchdog",
+                    false,
                     ShutdownHandoff.PHASE,
                     ShutdownHandoff.phase(config)))
             .withFallback(settings.data().plugins())

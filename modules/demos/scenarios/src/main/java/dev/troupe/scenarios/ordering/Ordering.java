@@ -82,9 +82,9 @@ public final class Ordering {
         .fewest(3)
         .hosting("shop")
         .nodeSetting("pekko.cluster.roles", List.of("shop")) // for simulated nodes
-        .nodeSetting("pekko.cluster.split-brain-resolver.stable-after", "5s")
-        // The journal fences old writers, so a new cluster need not wait for the old one to stop.
-        .nodeSetting("pekko.cluster.seed-node-timeout", "3s")
+        .including("troupe-failover.conf")
+        // Five JVMs that share a machine pause for longer than the include allows.
+        .nodeSetting("pekko.cluster.failure-detector.acceptable-heartbeat-pause", "3s")
         .nodeSetting("pekko.persistence.journal.plugin", "troupe.cluster-journal")
         .nodeSetting("pekko.persistence.snapshot-store.plugin", "troupe.cluster-snapshot-store")
         .nodeSetting("troupe.cluster-journal.nodes", nodes -> nodes)

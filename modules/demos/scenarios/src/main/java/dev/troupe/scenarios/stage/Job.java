@@ -1,5 +1,6 @@
 package dev.troupe.scenarios.stage;
 
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.checkers.Checker;
 import dev.troupe.harness.cluster.NodeSpec;
 import dev.troupe.harness.recording.Marks;
@@ -106,6 +107,14 @@ public final class Job {
   /** Adds a setting whose value depends on the ids of all nodes. */
   public Job nodeSetting(String path, Function<List<String>, Object> value) {
     nodeSettings.put(path, value);
+    return this;
+  }
+
+  /** Adds the settings of a file on the class path. */
+  public Job including(String resource) {
+    ConfigFactory.parseResources(resource)
+        .entrySet()
+        .forEach(it -> nodeSetting(it.getKey(), it.getValue().unwrapped()));
     return this;
   }
 
