@@ -37,6 +37,10 @@
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
+      <artifactId>troupe-cluster-journal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
       <artifactId>troupe-membership</artifactId>
     </dependency>
     <!-- For its plots, and its cluster of JVMs. -->

@@ -3,6 +3,7 @@ package dev.troupe.clusterjournal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.clusterjournal.protocol.Admin;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Answers;
 import dev.troupe.clusterjournal.protocol.Journal.Append;
@@ -108,6 +109,16 @@ class JournalMachineTest {
   private List<Long> events() {
     return ((Page) ask(new ReadEvents("cart", 1, Long.MAX_VALUE)))
         .events().stream().map(Event::number).toList();
+  }
+
+  /** Its author may be among the members that the earlier decision has downed. */
+  @Test
+  void downingThatIgnoresAnEarlierDecisionHasNoEffect() {
+    var first = new Admin.Downed(1, List.of(7L));
+    assertThat(change(new Admin.Down(0, List.of(7L)))).isEqualTo(first);
+    assertThat(change(new Admin.Down(0, List.of(8L)))).isEqualTo(first);
+    change(new Admin.Down(1, List.of(9L)));
+    assertThat(ask(new Admin.ReadDowned())).isEqualTo(new Admin.Downed(2, List.of(9L, 7L)));
   }
 
   @Test

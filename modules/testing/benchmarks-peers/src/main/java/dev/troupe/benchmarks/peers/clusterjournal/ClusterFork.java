@@ -1,5 +1,6 @@
 package dev.troupe.benchmarks.peers.clusterjournal;
 
+import dev.troupe.benchmarks.load.ChildJvm;
 import dev.troupe.benchmarks.load.ClosedLoop.Client;
 import dev.troupe.benchmarks.log.Loopback;
 import dev.troupe.benchmarks.peers.journal.Load;

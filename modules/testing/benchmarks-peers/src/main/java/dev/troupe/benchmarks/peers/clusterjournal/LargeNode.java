@@ -1,5 +1,6 @@
 package dev.troupe.benchmarks.peers.clusterjournal;
 
+import dev.troupe.benchmarks.load.ChildJvm;
 import dev.troupe.benchmarks.peers.journal.Load;
 import dev.troupe.clusterjournal.JournalNodes;
 import java.lang.management.ManagementFactory;

@@ -1,6 +1,5 @@
-package dev.troupe.benchmarks.peers.clusterjournal;
+package dev.troupe.benchmarks.load;
 
-import dev.troupe.benchmarks.load.Forks;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -9,10 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** A child JVM that reads one command per line and replies to each with a number. */
-final class ChildJvm implements AutoCloseable {
+public final class ChildJvm implements AutoCloseable {
 
   /** The commands that the child executes. */
-  interface Commands {
+  public interface Commands {
     double run(String[] words) throws Exception;
   }
 
@@ -21,13 +20,13 @@ final class ChildJvm implements AutoCloseable {
   private final Process process;
   private final PrintWriter commands;
 
-  ChildJvm(List<String> flags, Class<?> main, Object... arguments) throws IOException {
+  public ChildJvm(List<String> flags, Class<?> main, Object... arguments) throws IOException {
     process = Forks.start(flags, main, arguments);
     commands = new PrintWriter(process.outputWriter(StandardCharsets.UTF_8), true);
   }
 
   /** Runs in the child, which exits at the end of its input or at the first failure. */
-  static void serve(Commands commands) {
+  public static void serve(Commands commands) {
     try (var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
       for (String line; (line = in.readLine()) != null; ) {
         System.out.println(ANSWER + commands.run(line.split(" ")));
@@ -38,11 +37,11 @@ final class ChildJvm implements AutoCloseable {
     Runtime.getRuntime().halt(1);
   }
 
-  void tell(String command) {
+  public void tell(String command) {
     commands.println(command);
   }
 
-  double answer() throws IOException {
+  public double answer() throws IOException {
     for (String line; (line = process.inputReader(StandardCharsets.UTF_8).readLine()) != null; ) {
       if (line.startsWith(ANSWER)) {
         return Double.parseDouble(line.substring(ANSWER.length()));
@@ -52,12 +51,12 @@ final class ChildJvm implements AutoCloseable {
     throw new IOException("JVM %d has ended: see above".formatted(process.pid()));
   }
 
-  double ask(String command) throws IOException {
+  public double ask(String command) throws IOException {
     tell(command);
     return answer();
   }
 
-  void kill() {
+  public void kill() {
     process.destroyForcibly().onExit().join();
   }
 

@@ -1,0 +1,123 @@
+package dev.troupe.benchmarks.failover;
+
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.benchmarks.load.ChildJvm;
+import dev.troupe.core.Wire;
+import dev.troupe.core.ask.Asks;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.MemberStatus;
+import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
+
+/** A JVM with sharded counters. Its argument is a configuration file. */
+public final class FailoverNode {
+
+  static final int ENTITIES = 30;
+
+  private static final int IN_FLIGHT = 64;
+  private static final Duration RETRY = Duration.ofMillis(100);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  record Increment(ActorRef<Long> replyTo) implements Wire {}
+
+  private static final class Counter extends EventSourcedBehavior<Increment, Long, Long> {
+    Counter(String id) {
+      super(PersistenceId.of("counter", id));
+    }
+
+    @Override
+    public Long emptyState() {
+      return 0L;
+    }
+
+    @Override
+    public CommandHandler<Increment, Long, Long> commandHandler() {
+      return (count, it) -> Effect().persist(1L).thenReply(it.replyTo(), after -> after);
+    }
+
+    @Override
+    public EventHandler<Long, Long> eventHandler() {
+      return Long::sum;
+    }
+
+    @Override
+    public RetentionCriteria retentionCriteria() {
+      return RetentionCriteria.snapshotEvery(500, 1).withDeleteEventsOnSnapshot();
+    }
+  }
+
+  private final ActorSystem<Void> system;
+  private final ActorRef<ShardingEnvelope<Increment>> counters;
+
+  private FailoverNode(Path settings) {
+    var config = ConfigFactory.load(ConfigFactory.parseFile(settings.toFile()));
+    var key = EntityTypeKey.create(Increment.class, "counter");
+    system = ActorSystem.create(Behaviors.empty(), "failover", config);
+    counters =
+        ClusterSharding.get(system).init(Entity.of(key, it -> new Counter(it.getEntityId())));
+  }
+
+  public static void main(String[] arguments) {
+    var node = new FailoverNode(Path.of(arguments[0]));
+    ChildJvm.serve(
+        words ->
+            switch (words[0]) {
+              case "members" -> node.membersUp();
+              case "write-all" -> node.writeAll();
+              case "load" -> node.load(Duration.ofSeconds(Long.parseLong(words[1])));
+              default -> throw new IllegalArgumentException("unknown command " + words[0]);
+            });
+  }
+
+  private int membersUp() {
+    return Cluster.get(system).state().members().count(it -> it.status() == MemberStatus.up());
+  }
+
+  private CompletionStage<Long> increment(int id) {
+    return Asks.get(system)
+        .ask(counters, to -> new ShardingEnvelope<>("c" + id, new Increment(to)), TIMEOUT);
+  }
+
+  /** Returns the seconds until every entity has acknowledged a write. */
+  private double writeAll() throws InterruptedException {
+    long start = System.nanoTime();
+    var waiting = new ConcurrentSkipListSet<>(IntStream.range(0, ENTITIES).boxed().toList());
+    while (!waiting.isEmpty()) {
+      waiting.forEach(id -> increment(id).thenRun(() -> waiting.remove(id)));
+      Thread.sleep(RETRY);
+    }
+    return (System.nanoTime() - start) / 1e9;
+  }
+
+  /** Returns the acknowledged writes per second. */
+  private double load(Duration time) throws InterruptedException {
+    var permits = new Semaphore(IN_FLIGHT);
+    var acknowledged = new AtomicLong();
+    long end = System.nanoTime() + time.toNanos();
+    for (int id = 0; System.nanoTime() < end; id = (id + 1) % ENTITIES) {
+      permits.acquire();
+      increment(id)
+          .thenRun(acknowledged::incrementAndGet)
+          .whenComplete((done, failure) -> permits.release());
+    }
+    permits.acquire(IN_FLIGHT);
+    return (double) acknowledged.get() / time.toSeconds();
+  }
+}
