@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
@@ -185,10 +186,14 @@ public final class Ensemble {
     return Behaviors.<Object>setup(
             context -> {
               context.watch(context.spawn(actor.apply(context.getSelf().narrow()), "keeper"));
+              // After a restart, the report of the previous child can still be in the mailbox.
+              var started = new TreeSet<String>();
               return Behaviors.receive(Object.class)
+                  .onMessage(String.class, started::contains, tag -> Behaviors.same())
                   .onMessage(
                       String.class,
                       tag -> {
+                        started.add(tag);
                         Outbox.startWithUnlimitedAttempts(
                                 context,
                                 node,

@@ -12,6 +12,7 @@ import dev.troupe.text.Texts;
 import dev.troupe.transactions.outbox.Message;
 import dev.troupe.transactions.outbox.Outbox;
 import dev.troupe.transactions.outbox.Receipt;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -144,6 +145,11 @@ final class OutboxWorkload implements Workload {
   @Override
   public void tick() {
     boolean isLoading = firstProbe == Integer.MAX_VALUE;
+    if (!isLoading && reportsCorruption()) {
+      faultsEnded(); // The probes so far are lost with the disk.
+      sim.after(Duration.ZERO, this::replaceDisk);
+      return;
+    }
     boolean isProbing =
         payloads.size() < firstProbe + 6L || !persisted.contains(payloads.size() - 1);
     sim.node("n1")
@@ -158,6 +164,22 @@ final class OutboxWorkload implements Workload {
               outbox.status().thenAccept(now -> status = Optional.of(now));
               outbox.deadLetters().thenAccept(letters -> letters.forEach(this::operate));
             });
+  }
+
+  private boolean reportsCorruption() {
+    return sim.damagedNodes().contains(sim.node("n1").id())
+        && status
+            .flatMap(Outbox.Status::problem)
+            .filter(it -> it.contains("is corrupt"))
+            .isPresent();
+  }
+
+  /** The outbox never skips a corrupt event, so the operator follows the error's advice. */
+  private void replaceDisk() {
+    var node = sim.node("n1");
+    node.kill();
+    node.disk().replace();
+    node.restart();
   }
 
   /** Dropping is safe only for a reason that names the payload itself. */

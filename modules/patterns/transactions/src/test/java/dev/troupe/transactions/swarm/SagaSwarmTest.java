@@ -52,7 +52,7 @@ class SagaSwarmTest {
 
   @SimulationTest(
       seeds = 30,
-      also = {7100160, 8100217},
+      also = {7100160, 8100217, 9400051, 9400902},
       mustReach = {
         "COMPLETED",
         "COMPENSATED",
