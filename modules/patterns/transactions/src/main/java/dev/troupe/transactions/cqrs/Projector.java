@@ -69,6 +69,7 @@ final class Projector extends AbstractBehavior<Projector.Message> {
       implements Message {}
 
   private final NodeContext node;
+  private final String copy;
   private final CqrsSettings settings;
   private final Generations database;
   private final SortedMap<Integer, Projection> versions;
@@ -85,8 +86,12 @@ final class Projector extends AbstractBehavior<Projector.Message> {
   private boolean isRefreshing;
   private boolean needsRefresh;
 
+  /**
+   * @param copy distinguishes several copies of a view as consumers of one journal; else empty
+   */
   static Behavior<Message> create(
       NodeContext node,
+      String copy,
       CqrsSettings settings,
       Generations database,
       SortedMap<Integer, Projection> versions,
@@ -95,7 +100,8 @@ final class Projector extends AbstractBehavior<Projector.Message> {
         context ->
             Behaviors.withTimers(
                 timers ->
-                    new Projector(context, timers, node, settings, database, versions, blocking)
+                    new Projector(
+                            context, timers, node, copy, settings, database, versions, blocking)
                         .refresh()));
   }
 
@@ -103,12 +109,14 @@ final class Projector extends AbstractBehavior<Projector.Message> {
       ActorContext<Message> context,
       TimerScheduler<Message> timers,
       NodeContext node,
+      String copy,
       CqrsSettings settings,
       Generations database,
       SortedMap<Integer, Projection> versions,
       Blocking blocking) {
     super(context);
     this.node = node;
+    this.copy = copy;
     this.settings = settings;
     this.database = database;
     this.versions = versions;
@@ -332,7 +340,7 @@ final class Projector extends AbstractBehavior<Projector.Message> {
   private CompletionStage<Generation> release(Generation it, Offset upTo) {
     return journal instanceof ConsumerOffsets log
             && versions.get(it.version()).events() instanceof Events.Tagged
-        ? log.seen(it.schema(), upTo).thenApply(done -> it)
+        ? log.seen(it.schema() + copy, upTo).thenApply(done -> it)
         : CompletableFuture.completedStage(it);
   }
 
@@ -347,7 +355,8 @@ final class Projector extends AbstractBehavior<Projector.Message> {
                 blocking
                     .call(() -> database.cursor(it))
                     .thenCompose(
-                        cursor -> cursor.releaseIfCaughtUp(log, it.schema(), tag, materializer));
+                        cursor ->
+                            cursor.releaseIfCaughtUp(log, it.schema() + copy, tag, materializer));
               }
             });
     return this;
@@ -355,7 +364,7 @@ final class Projector extends AbstractBehavior<Projector.Message> {
 
   private CompletionStage<?> forget(Generation it) {
     return journal instanceof ConsumerOffsets log
-        ? log.forget(it.schema())
+        ? log.forget(it.schema() + copy)
         : CompletableFuture.completedStage(it);
   }
 }

@@ -70,7 +70,7 @@ public final class ReadModel {
     var blocking = Blocking.of(context.getSystem());
     var projector =
         context.spawn(
-            Projector.create(node, settings, generations, versions, blocking),
+            Projector.create(node, "", settings, generations, versions, blocking),
             "view-" + projection.name());
     context.watch(projector);
     return new ReadModel(
@@ -87,14 +87,26 @@ public final class ReadModel {
   @API(status = API.Status.INTERNAL)
   public static ReadModel start(
       Placement placement, DataSource database, Projection projection, Projection... older) {
+    return start(placement, false, database, projection, older);
+  }
+
+  static ReadModel start(
+      Placement placement,
+      boolean isPerNode,
+      DataSource database,
+      Projection projection,
+      Projection... older) {
     var system = placement.system();
     var node = Troupe.get(system).node();
     var settings = CqrsSettings.from(placement.configWithReadJournal("troupe.cqrs.read-journal"));
     var generations = new Generations(database, projection);
     var blocking = Blocking.of(system);
+    String copy = isPerNode ? "@" + node.id() : "";
     var behavior =
-        Projector.create(node, settings, generations, versions(projection, older), blocking);
-    var projector = placement.oncePerJournal("view-" + projection.name(), behavior);
+        Projector.create(node, copy, settings, generations, versions(projection, older), blocking);
+    String name = "view-" + projection.name();
+    var projector =
+        isPerNode ? placement.onThisNode(name, behavior) : placement.oncePerJournal(name, behavior);
     var asks = Asks.get(system);
     return new ReadModel(
         generations,

@@ -87,8 +87,20 @@ public final class ViewBuilder {
 
   /** Starts the view. If the nodes share a journal, they must also share the database. */
   public ReadModel start(DataSource database) {
-    var projection =
-        new Statements(name, version, Events.tagged(tag), List.copyOf(schema), List.copyOf(rules));
-    return ReadModel.start(placement, database, projection);
+    return ReadModel.start(placement, database, projection());
+  }
+
+  /**
+   * Starts this node's own copy of the view, in a database that no other node uses. The journal
+   * keeps deleted events until every copy has read them, so evict the consumer of a node that is
+   * gone.
+   */
+  public ReadModel startOnThisNode(DataSource database) {
+    return ReadModel.start(placement, true, database, projection());
+  }
+
+  private Projection projection() {
+    return new Statements(
+        name, version, Events.tagged(tag), List.copyOf(schema), List.copyOf(rules));
   }
 }
