@@ -690,6 +690,13 @@
       </build>
     </profile>
     <profile>
+      <!-- A standalone project. This profile builds it against the checkout, without installing Troupe. -->
+      <id>examples</id>
+      <modules>
+        <module>modules/examples</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- For scripts/benchmark, and for the benchmarks' own tests. -->
       <id>benchmarks</id>
       <modules>

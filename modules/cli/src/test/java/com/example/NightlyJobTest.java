@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the applications of the README and of the coordination page. */
+/** Runs the applications of the first release's manual, which must keep working. */
 class NightlyJobTest {
 
   @TempDir Path data;

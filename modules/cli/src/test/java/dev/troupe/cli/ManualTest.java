@@ -69,7 +69,7 @@ class ManualTest {
 
   /** The settings of the README's application; its own test runs it. */
   private static final String APPLICATION =
-      read(Path.of("src/test/resources/com/example/application.conf"));
+      read(Path.of("../runtime/starter/src/test/resources/com/example/application.conf"));
 
   /** Every page with its text. */
   private static final TreeMap<Path, String> PAGES = pages();
@@ -187,6 +187,10 @@ class ManualTest {
         .allSatisfy(row -> assertThat(sources).contains("#" + anchor(row.pattern()) + ")"));
   }
 
+  private static boolean isExample(Path file) {
+    return file.toString().matches(".*/(src/test/java/.*/example|modules/examples/src)/.*");
+  }
+
   @Test
   void everyJavaExampleIsPartOfATest() {
     var sources = new ArrayList<String>();
@@ -194,7 +198,7 @@ class ManualTest {
         HOME.resolve("modules"),
         ".java",
         (file, text) -> {
-          if (file.toString().matches(".*/src/test/java/.*/example/.*")) {
+          if (isExample(file)) {
             sources.add(text);
           }
         });
@@ -216,7 +220,7 @@ class ManualTest {
         HOME.resolve("modules"),
         ".java",
         (file, source) -> {
-          if (file.toString().matches(".*/src/test/java/.*/example/.*")) {
+          if (isExample(file)) {
             blocks(
                 "java",
                 (page, code) ->
@@ -295,7 +299,10 @@ class ManualTest {
   void readmeShowsAWholeApplication() {
     assertThat(read(HOME.resolve("README.md")))
         .contains("```hocon\n" + APPLICATION + "```")
-        .contains("```java\n" + read(Path.of("src/test/java/com/example/NightlyJob.java")) + "```");
+        .contains(
+            "```java\n"
+                + read(Path.of("../runtime/starter/src/test/java/com/example/LeaderJob.java"))
+                + "```");
   }
 
   @Test

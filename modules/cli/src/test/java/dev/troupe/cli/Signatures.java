@@ -36,6 +36,7 @@ final class Signatures {
           "cli",
           "benchmarks",
           "benchmarks-peers",
+          "examples",
           "bom");
 
   private static final List<String> OF_ANY_ENUM = List.of("values", "valueOf");

@@ -1,0 +1,41 @@
+package com.example.shop;
+
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.http.javadsl.Http;
+import org.h2.jdbcx.JdbcConnectionPool;
+import org.slf4j.LoggerFactory;
+
+/** Runs one node. Give each its own address with {@code -Dtroupe.node-name=127.0.0.2}. */
+public final class Main {
+
+  private Main() {}
+
+  public static void main(String[] args) {
+    var log = LoggerFactory.getLogger(Main.class);
+    var system = ActorSystem.create(Behaviors.empty(), "shop");
+    Mailer mailer =
+        (id, text) -> {
+          log.info("Mail: {}", text);
+          return CompletableFuture.completedStage(id);
+        };
+    var database = JdbcConnectionPool.create("jdbc:h2:mem:sales;DB_CLOSE_DELAY=-1", "", "");
+    var shop = new Shop(system, database, mailer);
+
+    String host = system.address().getHost().orElseThrow();
+    int port = system.settings().config().getInt("shop.http-port");
+    Http.get(system)
+        .newServerAt(host, port)
+        .bind(new Routes(shop).all())
+        .whenComplete(
+            (bound, failure) -> {
+              if (failure == null) {
+                log.info("Serving http://{}:{}", host, port);
+              } else {
+                log.error("Cannot serve: {}. Set another shop.http-port", failure.getMessage());
+                system.terminate();
+              }
+            });
+  }
+}
