@@ -57,7 +57,9 @@ public record ClusterJournalSettings(
   public static ClusterJournalSettings from(Config config) {
     var keys = new Keys(config);
     var nodes = keys.texts(PATH + ".nodes").stream().map(NodeId::new).toList();
-    int copies = keys.integer(PATH + ".replication-factor", 1, 9);
+    int configured = keys.integer(PATH + ".replication-factor", 1, 9);
+    // A single voter is the development setup, of which the Troupe extension warns.
+    int copies = nodes.size() == 1 && keys.texts("troupe.voters").size() == 1 ? 1 : configured;
     if (!nodes.isEmpty() && new TreeSet<>(nodes).size() < Math.max(copies, nodes.size())) {
       throw keys.refuse(
           PATH + ".nodes",
