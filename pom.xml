@@ -39,6 +39,7 @@
     <module>modules/runtime/cluster-journal</module>
     <module>modules/patterns/transactions</module>
     <module>modules/patterns/replication</module>
+    <module>modules/runtime/management</module>
     <module>modules/runtime/starter</module>
     <module>modules/runtime/node</module>
     <module>modules/demos/demo-apps</module>
@@ -87,6 +88,8 @@
     <j2html.version>1.6.0</j2html.version>
     <java-diff-utils.version>4.16</java-diff-utils.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
+    <kubernetes-model.version>7.5.2</kubernetes-model.version>
+    <jackson-yaml.version>2.23.0</jackson-yaml.version>
     <jmh.version>1.37</jmh.version>
     <!-- scripts/test sets these for its tiers. -->
     <tests.excluded>cluster</tests.excluded>
@@ -123,6 +126,16 @@
         <groupId>org.apache.pekko</groupId>
         <artifactId>pekko-http_${scala.binary}</artifactId>
         <version>${pekko-http.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.pekko</groupId>
+        <artifactId>pekko-management_${scala.binary}</artifactId>
+        <version>${pekko-management.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.pekko</groupId>
+        <artifactId>pekko-management-cluster-bootstrap_${scala.binary}</artifactId>
+        <version>${pekko-management.version}</version>
       </dependency>
       <!-- The BOM does not list the TCK. -->
       <dependency>
@@ -373,6 +386,11 @@
       <dependency>
         <groupId>dev.troupe</groupId>
         <artifactId>troupe-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>troupe-management</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

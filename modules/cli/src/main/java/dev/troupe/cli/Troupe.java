@@ -6,6 +6,7 @@ import dev.troupe.cli.check.CheckCommand;
 import dev.troupe.cli.detector.DetectorCommand;
 import dev.troupe.cli.install.PackageCommand;
 import dev.troupe.cli.install.PrepareCommand;
+import dev.troupe.cli.journal.JournalCommand;
 import dev.troupe.cli.lock.LockCommand;
 import dev.troupe.cli.log.LogCommand;
 import dev.troupe.cli.mutation.MutantsCommand;
@@ -55,6 +56,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       StoreCommand.class,
       LockCommand.class,
       GroupCommand.class,
+      JournalCommand.class,
       LogCommand.class,
       ListCommand.class,
       EndpointsCommand.class,

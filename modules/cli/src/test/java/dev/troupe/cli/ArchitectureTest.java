@@ -61,6 +61,7 @@ class ArchitectureTest {
         "transactions",
         List.of("consensus", "resilience", "journal", "core", "text", "log", "time"));
     ARROWS.put("replication", List.of("membership", "resilience", "core", "text", "log", "time"));
+    ARROWS.put("management", List.of("cluster-journal", "core"));
     ARROWS.put("starter", List.of());
     ARROWS.put(
         "node",

@@ -43,6 +43,13 @@ public final class NodeOption {
     return credentials.client(spec, "--node", node);
   }
 
+  /** Returns the path of the node's URL, without a final slash. */
+  public String path() {
+    return node == null || node.getRawPath() == null
+        ? ""
+        : node.getRawPath().replaceFirst("/+$", "");
+  }
+
   /**
    * Prints a response or its error.
    *

@@ -72,7 +72,7 @@ public final class Certificates {
   }
 
   /** Speaks TLS with this key, and trusts this authority. */
-  SSLContext context(Path keyStore) throws Exception {
+  public SSLContext context(Path keyStore) throws Exception {
     var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(load(keyStore), PASSWORD.toCharArray());
     var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());

@@ -49,6 +49,7 @@ public final class KnownKeys {
           "lease",
           "ledger",
           "mailing",
+          "management",
           "node",
           "node-name",
           "orders",

@@ -1,0 +1,170 @@
+package dev.troupe.cli.journal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.cli.remote.NodeOption;
+import dev.troupe.cli.support.CommandGroup;
+import java.util.List;
+import java.util.function.Function;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The client of the routes of {@code troupe-management}. */
+@Command(
+    name = "journal",
+    description = {
+      "Shows and operates the cluster journal of an application.",
+      "The application needs troupe-management, and --node is the URL of its Pekko Management, such as http://127.0.0.1:7626. An operation continues on the node if this command is interrupted."
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {NodeOption.DONE, NodeOption.REFUSED, NodeOption.BAD})
+public final class JournalCommand extends CommandGroup {
+
+  private static final String FILE = "an absolute path on that node, not on this machine";
+
+  @Mixin NodeOption node;
+
+  @Command(
+      name = "status",
+      description =
+          "Shows leaders, voters, lag, disk use, and how many more failures are tolerated.",
+      exitCodeListHeading = "%nExit codes:%n",
+      exitCodeList = {
+        "0:the journal is healthy",
+        "1:it has a problem or is being resized, or the node rejected the request",
+        NodeOption.BAD
+      })
+  int status(@Option(names = "--json", description = "print the node's response") boolean json) {
+    var reply = node.client().get(root());
+    int code = node.told(reply, json ? it -> it.toPrettyString() + "\n" : JournalText::status);
+    return code == ExitCode.OK && !JournalText.isHealthy(reply.body()) ? ExitCode.SOFTWARE : code;
+  }
+
+  @Command(name = "members", description = "Lists the nodes with their replicas and disk use.")
+  int members() {
+    return node.told(node.client().get(root()), JournalText::members);
+  }
+
+  @Command(
+      name = "operations",
+      description = "Lists the running and recent operations of one node.")
+  int operations() {
+    return node.told(node.client().get(root() + "/operations"), JournalText::operations);
+  }
+
+  @Command(
+      name = "resize",
+      description = "Moves the replicas to these nodes while actors keep writing.")
+  int resize(
+      @Parameters(
+              paramLabel = "NODE",
+              split = ",",
+              arity = "1..*",
+              description = "all nodes that will store the journal")
+          List<String> nodes,
+      @Option(
+              names = "--replication-factor",
+              paramLabel = "N",
+              required = true,
+              description = "the number of voters of each group: 3 tolerates one failure, 5 two")
+          int factor)
+      throws InterruptedException {
+    var request = request("resize").put("replication_factor", factor);
+    nodes.forEach(request.putArray("nodes")::add);
+    return run(request, JournalText::status);
+  }
+
+  @Command(name = "replace", description = "Moves all replicas of one node to another.")
+  int replace(
+      @Parameters(
+              index = "0",
+              paramLabel = "OLD",
+              description = "the node to remove; it may be down")
+          String oldNode,
+      @Parameters(
+              index = "1",
+              paramLabel = "NEW",
+              description = "the running node that takes its place")
+          String newNode)
+      throws InterruptedException {
+    return run(
+        request("replace").put("old_node", oldNode).put("new_node", newNode), JournalText::status);
+  }
+
+  @Command(
+      name = "backup",
+      description = "Writes a backup to a new file on the node, and verifies it.")
+  int backup(@Parameters(paramLabel = "FILE", description = FILE) String file)
+      throws InterruptedException {
+    return run(
+        request("backup").put("file", file), it -> JournalText.backup("Wrote and verified", it));
+  }
+
+  @Command(
+      name = "verify",
+      description = "Checks that a backup file on the node is complete and undamaged.")
+  int verify(@Parameters(paramLabel = "FILE", description = FILE) String file)
+      throws InterruptedException {
+    return run(request("verify").put("file", file), it -> JournalText.backup("Verified", it));
+  }
+
+  @Command(
+      name = "restore",
+      description = "Restores a backup file on the node into an empty journal.")
+  int restore(@Parameters(paramLabel = "FILE", description = FILE) String file)
+      throws InterruptedException {
+    return run(request("restore").put("file", file), it -> JournalText.backup("Restored", it));
+  }
+
+  @Command(
+      name = "compact",
+      description = "Rewrites the files of all replicas without their deleted data.")
+  int compact() throws InterruptedException {
+    return run(request("compact"), none -> "Compacted the files of all replicas.\n");
+  }
+
+  @Command(
+      name = "force-new-cluster",
+      description = {
+        "Continues the groups that have permanently lost their quorum on their surviving replicas.",
+        "Acknowledged writes may be lost. Never start a node on one of the lost disks afterwards."
+      })
+  int forceNewCluster(
+      @Option(
+              names = "--gone",
+              paramLabel = "NODE",
+              split = ",",
+              required = true,
+              description = "the nodes whose disks are lost")
+          List<String> gone,
+      @Option(
+              names = "--yes",
+              description = "make the change; without it, only report what would be lost")
+          boolean yes)
+      throws InterruptedException {
+    var request = request("force-new-cluster").put("dry_run", !yes);
+    gone.forEach(request.putArray("lost_nodes")::add);
+    return run(request, JournalText::recovery);
+  }
+
+  private static ObjectNode request(String type) {
+    return JsonNodeFactory.instance.objectNode().put("type", type);
+  }
+
+  private int run(JsonNode request, Function<JsonNode, String> text) throws InterruptedException {
+    var operation = new RemoteOperation(node.client(), root(), spec.commandLine().getErr());
+    var result = operation.run(request);
+    result.map(text).ifPresent(spec.commandLine().getOut()::print);
+    spec.commandLine().getOut().flush();
+    return result.isPresent() ? ExitCode.OK : ExitCode.SOFTWARE;
+  }
+
+  /** The URL's path is Pekko Management's {@code base-path}. */
+  private String root() {
+    return node.path() + "/troupe/journal";
+  }
+}

@@ -1,0 +1,70 @@
+package dev.troupe.management;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonSubTypes.Type;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.troupe.clusterjournal.JournalAdmin;
+import dev.troupe.core.extension.RejectedException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** The body of a request that starts an operation. All fields are required. */
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+@JsonSubTypes({
+  @Type(value = Request.Resize.class, name = "resize"),
+  @Type(value = Request.Replace.class, name = "replace"),
+  @Type(value = Request.Backup.class, name = "backup"),
+  @Type(value = Request.Verify.class, name = "verify"),
+  @Type(value = Request.Restore.class, name = "restore"),
+  @Type(value = Request.Compact.class, name = "compact"),
+  @Type(value = Request.ForceNewCluster.class, name = "force-new-cluster")
+})
+sealed interface Request {
+
+  /** How long an operation follows a move of replicas, which continues afterwards. */
+  Duration MOVE_TIMEOUT = Duration.ofDays(1);
+
+  record Resize(List<String> nodes, int replicationFactor) implements Request {}
+
+  record Replace(String oldNode, String newNode) implements Request {}
+
+  record Backup(String file) implements Request {}
+
+  record Verify(String file) implements Request {}
+
+  record Restore(String file) implements Request {}
+
+  record Compact() implements Request {}
+
+  record ForceNewCluster(List<String> lostNodes, boolean dryRun) implements Request {}
+
+  /** Starts the operation. The stage's value is its result. */
+  default CompletionStage<?> start(JournalAdmin admin) {
+    return switch (this) {
+      case Resize(var nodes, int factor) -> admin.resize(nodes, factor, MOVE_TIMEOUT);
+      case Replace(var oldNode, var newNode) -> admin.replace(oldNode, newNode, MOVE_TIMEOUT);
+      case Backup(var file) -> admin.backup(path(file));
+      case Verify(var file) -> admin.verifyBackup(path(file));
+      case Restore(var file) -> admin.restore(path(file));
+      case Compact() -> admin.compact().thenApply(done -> null);
+      case ForceNewCluster(var lost, boolean dryRun) -> admin.forceNewCluster(lost, dryRun);
+    };
+  }
+
+  /** A relative path suggests that the caller means a file on its own machine. */
+  private static Path path(String file) {
+    try {
+      if (Path.of(file).isAbsolute()) {
+        return Path.of(file);
+      }
+    } catch (InvalidPathException e) {
+      // reported below
+    }
+    throw new RejectedException(
+        "'%s' is not an absolute path: name a file on the node's own disk, such as /backups/journal.gz"
+            .formatted(file));
+  }
+}
