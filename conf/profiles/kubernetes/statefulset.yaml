@@ -1,0 +1,153 @@
+# An application on three pods, each of which runs entities and stores the journal.
+# Set the image, and create the admin token first:
+#   kubectl create secret generic app-tokens --from-file=admin=admin.tokens
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: app
+data:
+  kubernetes.conf: |
+    # The application's own settings, which include troupe.conf.
+    include required(classpath("application.conf"))
+    troupe.node-name = ${NODE_NAME}
+    troupe.voters = [app-0.app, app-1.app, app-2.app]
+    troupe.data-directory = /var/lib/app
+    troupe.management.admin-token-file = /etc/app-tokens/admin
+    # A pod's DNS name resolves only some time after its start, so do not bind by name.
+    pekko.remote.artery.bind.hostname = "0.0.0.0"
+    pekko.management.http { hostname = ${NODE_NAME}, bind-hostname = "0.0.0.0", port = 7626 }
+---
+# Gives each voter its DNS name. No pod is ready until the voters have found each other.
+apiVersion: v1
+kind: Service
+metadata:
+  name: app
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {app: app, component: voter}
+  ports:
+    - {name: artery, port: 7355}
+    - {name: management, port: 7626}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: app
+spec:
+  serviceName: app
+  replicas: 3
+  # The default would wait for the first pod to be ready, which needs the others.
+  podManagementPolicy: Parallel
+  # Time for a restarted voter to catch up before the next one is stopped.
+  minReadySeconds: 30
+  selector:
+    matchLabels: {app: app, component: voter}
+  template:
+    metadata:
+      labels: {app: app, component: voter}
+    spec:
+      # Longer than a coordinated shutdown, which hands over shards and leadership.
+      terminationGracePeriodSeconds: 90
+      automountServiceAccountToken: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 1000
+        fsGroup: 1000
+        seccompProfile: {type: RuntimeDefault}
+      # One voter per machine, so that a machine's failure costs one vote.
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: {app: app, component: voter}
+      containers:
+        - name: app
+          image: registry.example/app:1.0
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef: {fieldPath: metadata.name}
+            - {name: NODE_NAME, value: $(POD_NAME).app}
+            # A restarted pod has a new address under its old name, so DNS is cached only briefly.
+            - name: JAVA_TOOL_OPTIONS
+              value: >-
+                -Dconfig.file=/etc/app/kubernetes.conf -Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=1
+                -XX:+UseG1GC -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError
+          ports:
+            - {name: artery, containerPort: 7355}
+            - {name: management, containerPort: 7626}
+            - {name: http, containerPort: 8080}
+          # No CPU limit: throttling looks like a failure to the other nodes.
+          resources:
+            requests: {cpu: "1", memory: 2Gi}
+            limits: {memory: 2Gi}
+          # /alive depends on no other pod. /ready passes while this pod can write to the journal.
+          startupProbe:
+            httpGet: {path: /alive, port: management}
+            periodSeconds: 2
+            failureThreshold: 150
+          livenessProbe:
+            httpGet: {path: /alive, port: management}
+            periodSeconds: 10
+            timeoutSeconds: 5
+          readinessProbe:
+            httpGet: {path: /ready, port: management}
+            periodSeconds: 5
+            timeoutSeconds: 2
+          volumeMounts:
+            - {name: settings, mountPath: /etc/app, readOnly: true}
+            - {name: tokens, mountPath: /etc/app-tokens, readOnly: true}
+            - {name: data, mountPath: /var/lib/app}
+      volumes:
+        - name: settings
+          configMap: {name: app}
+        - name: tokens
+          secret: {secretName: app-tokens, defaultMode: 288} # 0440
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: {storage: 20Gi}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: app
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app: app, component: voter}
+---
+# Sends the application's clients to the pods that are ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: app-http
+spec:
+  selector: {app: app, component: voter}
+  ports:
+    - {name: http, port: 80, targetPort: http}
+---
+# Artery has no authentication here, so only the cluster's own pods may reach it. The kubelet's probes and
+# kubectl port-forward are not affected.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: app
+spec:
+  podSelector:
+    matchLabels: {app: app}
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels: {app: app}
+    - ports:
+        - port: 8080
