@@ -121,7 +121,7 @@ final class Explainer {
     List<String> lines = new ArrayList<>();
     replay.injectedFaults().forEach((id, text) -> lines.add("  " + id + " " + text));
     if (lines.isEmpty()) {
-      return "Faults: it fails without any random fault.";
+      return "Faults: it fails without any fault of a nemesis.";
     }
     int omitted = lines.size() - MAX_FAULT_LINES;
     if (omitted > 1) {

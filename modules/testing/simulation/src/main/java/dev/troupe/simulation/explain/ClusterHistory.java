@@ -29,6 +29,9 @@ final class ClusterHistory {
   private static final Map<String, String> LINK_FAULTS =
       Map.of("cut", "network cut", "held", "network stalls", "opened", "network heals");
 
+  /** These and the constants of environment faults reach the recorder with a description. */
+  private static final String DESCRIBED_ELSEWHERE = "cpu|clock|ended|sometimes|[A-Z_]+";
+
   private static final String ONE_WAY = " from {1} to {2}";
 
   /** A node changes its state; {@code what} is a key of {@link #NODE_FAULTS}, or "ended". */
@@ -54,6 +57,8 @@ final class ClusterHistory {
   void nodeFault(Position at, String what, String node) {
     if (NODE_FAULTS.containsKey(what)) {
       nodeChanged(at, node, what, node + NODE_FAULTS.get(what));
+    } else if (!what.matches(DESCRIBED_ELSEWHERE)) {
+      add(at, Kind.FAULT, what.replace('-', ' ') + ": {1}", node, "");
     }
   }
 
