@@ -230,7 +230,7 @@ final class FaultInjector {
 
   /** Like an orchestrator, restarts the next node only when this one has rejoined the cluster. */
   private void restartFrom(int first, Duration startTime) {
-    if (first == simulation.servers().size()) {
+    if (first >= simulation.servers().size()) {
       return;
     }
     SimulatedNode node = simulation.servers().get(first);

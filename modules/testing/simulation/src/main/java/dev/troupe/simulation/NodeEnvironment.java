@@ -97,7 +97,7 @@ record NodeEnvironment(Simulation simulation, SimulatedNode node)
   @Override
   public Receptionist receptionist(ActorSystem<?> system) {
     return new SimulatedReceptionist(
-        system, node, simulation.nodes().stream().map(SimulatedNode::id).toList());
+        system, node, () -> simulation.nodes().stream().map(SimulatedNode::id).toList());
   }
 
   @Override

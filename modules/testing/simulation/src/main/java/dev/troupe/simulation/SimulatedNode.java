@@ -44,6 +44,7 @@ public final class SimulatedNode implements NodeContext {
   private long nanosPerStep;
   private boolean movesAtNextStart;
   private boolean isRemoved;
+  private boolean isKeptDown;
 
   SimulatedNode(
       Simulation simulation,
@@ -160,7 +161,10 @@ public final class SimulatedNode implements NodeContext {
     config = ConfigFactory.parseString(hocon).withFallback(config).resolve();
   }
 
-  /** Runs this guardian from the node's next start on, as when new code is deployed. */
+  /**
+   * Runs this guardian or {@link Release} from the node's next start on, as when new code is
+   * deployed.
+   */
   @API(status = API.Status.EXPERIMENTAL)
   public void deploy(Function<NodeContext, Behavior<?>> newGuardian) {
     guardian = newGuardian;
@@ -188,8 +192,23 @@ public final class SimulatedNode implements NodeContext {
       kill();
       simulation.fault("remove", id.name());
       isRemoved = true;
+      keepDown();
       simulation.registry().changed();
     }
+  }
+
+  /** Makes {@link #restart} and {@link #resume} do nothing from now on. */
+  void keepDown() {
+    isKeptDown = true;
+  }
+
+  /** Returns whether the node would pass a readiness probe: it runs, and is a cluster member. */
+  boolean isReady() {
+    return simulation.isCluster() ? simulation.cluster().isMember(this) : isUp() && !isPaused();
+  }
+
+  Function<NodeContext, Behavior<?>> guardian() {
+    return guardian;
   }
 
   boolean isRemoved() {
@@ -198,7 +217,7 @@ public final class SimulatedNode implements NodeContext {
 
   /** Starts the node on its existing disk. Does nothing if it is up or has been removed. */
   public void restart() {
-    if (!isUp() && !isRemoved) {
+    if (!isUp() && !isKeptDown) {
       simulation.fault("start", id.name());
       start();
     }
@@ -233,7 +252,7 @@ public final class SimulatedNode implements NodeContext {
 
   /** Resumes a paused node. Overdue timers fire in a burst. */
   public void resume() {
-    if (isPaused()) {
+    if (isPaused() && !isKeptDown) {
       simulation.fault("resume", id.name());
       incarnation.resume();
     }
@@ -290,7 +309,12 @@ public final class SimulatedNode implements NodeContext {
         new Incarnation(
             simulation.loop(), new NodeEnvironment(simulation, this), systemName, stream("pekko"));
     incarnation.nanosPerStep(nanosPerStep);
-    incarnation.start(guardian.apply(this), simulation.registry().settingsOf(id, config));
+    Config own = config;
+    if (guardian instanceof Release release) {
+      own = release.settingsOver(config);
+      incarnation.useClasses(release.classes());
+    }
+    incarnation.start(guardian.apply(this), simulation.registry().settingsOf(id, own));
   }
 
   private RandomGenerator stream(String purpose) {

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -40,9 +41,9 @@ final class SimulatedReceptionist extends Receptionist {
   private final ActorRef<Object> actor;
 
   /**
-   * @param all the nodes of the simulation
+   * @param all returns the current nodes of the simulation
    */
-  SimulatedReceptionist(ActorSystem<?> system, NodeContext node, List<NodeId> all) {
+  SimulatedReceptionist(ActorSystem<?> system, NodeContext node, Supplier<List<NodeId>> all) {
     Behavior<Object> behavior =
         Behaviors.setup(
             context -> Behaviors.withTimers(timers -> new Body(context, timers, node, all)));
@@ -76,7 +77,7 @@ final class SimulatedReceptionist extends Receptionist {
 
     private final TimerScheduler<Object> timers;
     private final NodeContext node;
-    private final List<NodeId> all;
+    private final Supplier<List<NodeId>> all;
     private final Set<Service> own = new LinkedHashSet<>();
     private final Map<String, Set<Service>> others = new LinkedHashMap<>();
     private ActorRef<Command> local; // null until the first use
@@ -85,7 +86,7 @@ final class SimulatedReceptionist extends Receptionist {
         ActorContext<Object> context,
         TimerScheduler<Object> timers,
         NodeContext node,
-        List<NodeId> all) {
+        Supplier<List<NodeId>> all) {
       super(context);
       this.timers = timers;
       this.node = node;
@@ -130,7 +131,7 @@ final class SimulatedReceptionist extends Receptionist {
     private Behavior<Object> tell() {
       var registered = new Registered(node.id().name(), List.copyOf(own));
       var peers = node.discovery().peers(KEY);
-      all.stream()
+      all.get().stream()
           .filter(other -> !other.equals(node.id()))
           .forEach(other -> peers.tell(other, registered));
       return this;

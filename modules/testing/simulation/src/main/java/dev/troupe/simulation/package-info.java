@@ -27,6 +27,10 @@
  * deployment, fails the run. Durable Distributed Data is stored on the simulated disks, and events
  * and snapshots in a {@link dev.troupe.simulation.database.SimulatedDatabase}.
  *
+ * <p><b>Deployments.</b> {@link dev.troupe.simulation.Orchestrator} scales the nodes and deploys a
+ * {@link dev.troupe.simulation.Release}. {@link dev.troupe.simulation.Outages} measures how long
+ * entities do not reply, and {@link dev.troupe.simulation.BrokenMinority} tests liveness.
+ *
  * <p><b>Without Pekko Cluster.</b> Nodes find each other through {@code NodeContext.discovery()} or
  * Pekko's receptionist. Both use gossip, which does not cross a partition, and the receptionist
  * keeps listing the live actors of unreachable nodes. Death watch reports an actor on a crashed

@@ -1,5 +1,6 @@
 package dev.troupe.simulation.pekko;
 
+import com.typesafe.config.Config;
 import dev.troupe.simulation.kernel.Loop;
 import dev.troupe.simulation.kernel.Names;
 import dev.troupe.simulation.network.Packet;
@@ -51,12 +52,16 @@ public final class ClusterRemoting extends RemoteTransport implements Remoting {
       Set.of("remote-watcher", "heartbeatSender", "crossDcHeartbeatSender", "heartbeatReceiver");
 
   private static final String SETTINGS = "pekko.remote.artery.advanced.";
+  private static final String PROPAGATES =
+      "pekko.remote.artery.propagate-harmless-quarantine-events";
 
   private final Incarnation incarnation;
   private final Address address;
   private final UniqueAddress self;
   private final Map<String, Association> associations = new TreeMap<>(); // by host
   private final Set<UniqueAddress> quarantined = new HashSet<>(); // never iterated
+
+  private final Set<UniqueAddress> silenced = new HashSet<>(); // never iterated
 
   private MessageDispatcher dispatcher;
 
@@ -211,7 +216,7 @@ public final class ClusterRemoting extends RemoteTransport implements Remoting {
       association(from.host()).observed(there.self);
       dispatcher.dispatch(
           InboundEnvelope$.MODULE$.apply(receiver, message, sender, there.self.uid(), null));
-    } else if (!isHeartbeat(message)) {
+    } else if (!isHeartbeat(message) && !silenced.contains(there.self)) {
       sendControl(from.host(), "Quarantined", to -> to.isCutOffBy(self, there.self));
     }
   }
@@ -254,8 +259,22 @@ public final class ClusterRemoting extends RemoteTransport implements Remoting {
   public void quarantine(Address other, Option<Object> uid, String reason) {
     UniqueAddress peer = association(other.host().get()).peer();
     if (peer != null && uid.contains(peer.uid())) {
-      quarantine(peer);
+      if (isHarmless(reason) && !propagatesHarmless()) {
+        ends(peer);
+      } else {
+        quarantine(peer);
+      }
     }
+  }
+
+  /** Pekko passes this flag only to Artery. It is set for members that were not downed. */
+  private static boolean isHarmless(String reason) {
+    return reason.startsWith("Cluster member removed") && !reason.contains("[Down]");
+  }
+
+  private boolean propagatesHarmless() {
+    Config config = system().settings().config();
+    return !config.hasPath(PROPAGATES) || config.getBoolean(PROPAGATES);
   }
 
   /** Quarantine lasts until either side restarts. Does nothing if the peer is unknown. */
@@ -277,6 +296,9 @@ public final class ClusterRemoting extends RemoteTransport implements Remoting {
 
   private void ends(UniqueAddress peer) {
     if (quarantined.add(peer)) {
+      if (!propagatesHarmless()) {
+        silenced.add(peer);
+      }
       system()
           .eventStream()
           .publish(new GracefulShutdownQuarantinedEvent(peer, "ActorSystem terminated"));

@@ -48,15 +48,25 @@ final class Codec {
   private final boolean checksSize;
   private final Map<Class<?>, JacksonCodec> jacksonCodecs = new HashMap<>(); // never iterated
 
+  private boolean sharesSerializers = true;
+
   Codec(Messages messages, boolean checksSize) {
     this.checksSize = checksSize;
     this.messages = messages;
+  }
+
+  /** Makes each receiver use its own serializer, because the nodes may run different releases. */
+  void stopSharingSerializers() {
+    sharesSerializers = false;
   }
 
   /**
    * @throws Exception any exception of the serializer, declared or not
    */
   InTransit encode(Object message, Incarnation sender) throws Exception {
+    if (!sharesSerializers) {
+      return as(sender, () -> encoded(message, sender.serialization()));
+    }
     return messages == Messages.COPIED
             && Copies.areKnownOf(message)
             && !(checksSize && SizeEstimate.mayExceedAFrame(message))

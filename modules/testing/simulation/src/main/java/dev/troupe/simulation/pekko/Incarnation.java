@@ -103,6 +103,7 @@ public final class Incarnation extends Label implements Host {
   private final Watches watches = new Watches(this);
   private Map<ActorRef, String> systemSpawnSites; // never iterated; null until first used
   private Cpu cpu; // null unless the node has been slowed down
+  private ClassLoader classes = QUIET;
   private boolean dead;
   private boolean paused;
   private ActorSystem<?> system;
@@ -124,13 +125,22 @@ public final class Incarnation extends Label implements Host {
     this.failures = new Failures(loop, node.id().name(), node.sharedState().allowedFailures());
   }
 
+  /** Gives this incarnation the classes and serializers of a release. Call it before the start. */
+  public void useClasses(ClassLoader ofRelease) {
+    classes = new QuietClassLoader(ofRelease);
+    codec.stopSharingSerializers();
+  }
+
   /** Starts the ActorSystem. */
   public void start(Behavior<?> guardian, Config config) {
     boolean isInCluster = SystemConfig.isCluster(config);
     ActorSystemSetup common =
         ActorSystemSetup.create(
-            BootstrapSetup.create(ManagementConfig.at(systemName, config)).withClassloader(QUIET),
-            JacksonObjectMapperProviderSetup.create(node.sharedState().mappers(config)),
+            BootstrapSetup.create(ManagementConfig.at(systemName, config)).withClassloader(classes),
+            JacksonObjectMapperProviderSetup.create(
+                classes == QUIET
+                    ? node.sharedState().mappers(config)
+                    : node.sharedState().mappers(config, classes.getParent())),
             new JournalStorageSetup(plugin -> folder(folderOf(plugin)), node::monotonicNanos),
             new ClockSetup(node::monotonicNanos),
             new NodeSetup(made -> isInCluster ? withClusterDiscovery(made) : node.context()),
@@ -347,7 +357,7 @@ public final class Incarnation extends Label implements Host {
     } catch (Exception notReadable) {
       loop.fail(
           "a message of class %s to %s cannot be deserialized on %s: %s"
-              .formatted(what, target.path(), node.id(), notReadable.getMessage()),
+              .formatted(what, target.path(), node.id(), notReadable),
           notReadable);
       return;
     }

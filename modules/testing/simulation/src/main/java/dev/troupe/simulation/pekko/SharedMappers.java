@@ -26,11 +26,17 @@ final class SharedMappers extends JacksonObjectMapperFactory {
   private static final ThreadLocal<SharedMappers> LATEST = new ThreadLocal<>();
 
   private final Config settings;
+  private final ClassLoader classes; // null for those of the test
   private final Map<String, ObjectMapper> mappers = new HashMap<>();
   private final Set<String> withModules = new HashSet<>();
 
   private SharedMappers(Config settings) {
+    this(settings, null);
+  }
+
+  SharedMappers(Config settings, ClassLoader classes) {
     this.settings = settings;
+    this.classes = classes;
   }
 
   /** Returns the mappers for a run with this configuration. */
@@ -53,6 +59,9 @@ final class SharedMappers extends JacksonObjectMapperFactory {
     ObjectMapper known = mappers.get(binding);
     if (known == null) {
       known = super.newObjectMapper(binding, factory);
+      if (classes != null) { // for class names inside a payload
+        known.setTypeFactory(known.getTypeFactory().withClassLoader(classes));
+      }
       mappers.put(binding, known);
     }
     return known;

@@ -19,6 +19,7 @@ public final class SharedState {
   private final Targets targets = new Targets();
   private final ActorLocations locations = new ActorLocations();
   private final Map<String, Config> dispatchers = new HashMap<>(); // never iterated
+  private final Map<List<Object>, SharedMappers> mappersOfReleases = new HashMap<>(); // likewise
   private final DatabaseSetup database;
   private final Codec codec;
   private final Checks checks;
@@ -63,6 +64,13 @@ public final class SharedState {
       mappers = SharedMappers.of(config);
     }
     return mappers;
+  }
+
+  /** Returns the mappers of a release, which may have its own classes and Jackson settings. */
+  SharedMappers mappers(Config config, ClassLoader classes) {
+    Config settings = config.getConfig("pekko.serialization.jackson");
+    return mappersOfReleases.computeIfAbsent(
+        List.of(settings, classes), first -> new SharedMappers(settings, classes));
   }
 
   Checks checks() {

@@ -10,9 +10,11 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.management.cluster.bootstrap.ClusterBootstrap;
 import org.apache.pekko.management.javadsl.PekkoManagement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pekko Management and Cluster Bootstrap, unmodified, on simulated nodes. */
+@Tag("slow")
 class BootstrapTest {
 
   private static final String KUBERNETES =

@@ -1,0 +1,295 @@
+package dev.troupe.simulation;
+
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.simulation.pekko.Incarnation;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apiguardian.api.API;
+
+/**
+ * Deploys and scales the nodes of a simulation, as Kubernetes does. Client nodes are left alone.
+ *
+ * <p>Each method queues an operation and returns at once. Operations run one at a time while the
+ * simulation runs, also alongside a nemesis. A node is ready when it is {@code Up} in its cluster.
+ * A node that must stop gets SIGTERM, and is killed after 30 s. End the test with {@link
+ * #awaitCompletion}, which fails if an operation is stuck.
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public final class Orchestrator {
+
+  private static final Duration GRACE_PERIOD = Duration.ofSeconds(30);
+  private static final Duration POLL = Duration.ofSeconds(1);
+  private static final int MAX_EXTRA_NODES = 2;
+
+  private final Simulation simulation;
+  private final RandomGenerator random;
+  private final int originalSize;
+  private final Deque<Runnable> operations = new ArrayDeque<>();
+  private String waitingFor; // null while no operation is in progress
+  private int injections;
+  private int major = 1;
+
+  private Orchestrator(Simulation simulation) {
+    this.simulation = simulation;
+    this.random = simulation.seeds().stream("orchestrator");
+    this.originalSize = simulation.servers().size();
+  }
+
+  /** Returns a new orchestrator. Use one per simulation. */
+  public static Orchestrator of(Simulation simulation) {
+    return new Orchestrator(simulation);
+  }
+
+  /**
+   * Replaces the nodes like a Deployment with a surge of one, in random order: a node with a new
+   * id, a new address and an empty disk starts, and when it is ready an old one stops. Nodes that
+   * store data, such as {@code troupe.voters}, need {@link #updateInPlace} instead.
+   */
+  public Orchestrator rollingUpdate(Release release) {
+    return queue(() -> replaceAll(release));
+  }
+
+  /**
+   * Restarts the nodes with a release like a StatefulSet, from the last to the first. They keep
+   * their ids, host names and disks. Each waits until the previous one is ready.
+   */
+  public Orchestrator updateInPlace(Release release) {
+    return queue(() -> restartAll(release));
+  }
+
+  /**
+   * Adds or removes nodes, one at a time. New nodes run the newest node's code, and the newest
+   * nodes are removed first.
+   *
+   * @throws IllegalArgumentException if the count is less than 1
+   */
+  public Orchestrator scaleTo(int count) {
+    if (count < 1) {
+      throw new IllegalArgumentException("cannot scale to " + count + " nodes: keep at least 1");
+    }
+    return queue(() -> scale(count));
+  }
+
+  /** Kills a node, and starts it again under the same name with an empty disk. */
+  public Orchestrator loseVolume(SimulatedNode node) {
+    return queue(() -> replaceDisk(node));
+  }
+
+  /**
+   * Starts operations of these kinds at random. One that is due during another is skipped.
+   *
+   * @param interval the mean time between two operations
+   * @param until how long operations may start
+   * @throws IllegalArgumentException if a volume is to be lost but no node may lose data
+   */
+  public Orchestrator inject(
+      Duration interval, Duration until, DeploymentFault first, DeploymentFault... more) {
+    var kinds = List.copyOf(EnumSet.of(first, more));
+    if (kinds.contains(DeploymentFault.LOST_VOLUME) && maxDamagedNodes() == 0) {
+      throw new IllegalArgumentException(
+          "LOST_VOLUME destroys data, but 0 of %d nodes may lose data: set the builder's maxDamagedNodes(1), or leave the fault out"
+              .formatted(originalSize));
+    }
+    injections++;
+    injectLater(kinds, interval, simulation.time().plus(until));
+    return this;
+  }
+
+  /** Returns whether no operation is queued, in progress or still to be injected. */
+  public boolean isIdle() {
+    return waitingFor == null && injections == 0;
+  }
+
+  /**
+   * Runs the simulation until the orchestrator is idle.
+   *
+   * @throws SimulationFailure after the timeout, saying what the orchestrator waits for
+   */
+  public Orchestrator awaitCompletion(Duration timeout) {
+    if (!simulation.runUntil(timeout, this::isIdle)) {
+      throw SimulationFailure.of(
+          simulation,
+          "the deployment did not complete within %s: it waits for %s"
+              .formatted(timeout, waitingFor == null ? "the end of inject(...)" : waitingFor),
+          null);
+    }
+    return this;
+  }
+
+  private void injectLater(List<DeploymentFault> kinds, Duration interval, Duration end) {
+    Duration delay = FaultInjector.around(interval, random);
+    DeploymentFault kind = kinds.get(random.nextInt(kinds.size()));
+    if (simulation.time().plus(delay).compareTo(end) >= 0) {
+      injections--;
+      return;
+    }
+    simulation.after(
+        delay,
+        () -> {
+          if (waitingFor == null) {
+            queue(() -> start(kind));
+          }
+          injectLater(kinds, interval, end);
+        });
+  }
+
+  private void start(DeploymentFault kind) {
+    List<SimulatedNode> servers = simulation.servers();
+    switch (kind) {
+      case ROLLING_UPDATE -> replaceAll(nextRelease());
+      case UPDATE_IN_PLACE -> restartAll(nextRelease());
+      case SCALING -> scale(originalSize + random.nextInt(MAX_EXTRA_NODES + 1));
+      case LOST_VOLUME -> {
+        SimulatedNode victim = servers.get(random.nextInt(servers.size()));
+        var damaged = simulation.damagedNodes();
+        if (damaged.contains(victim.id()) || damaged.size() < maxDamagedNodes()) {
+          replaceDisk(victim);
+        } else {
+          next();
+        }
+      }
+    }
+  }
+
+  private int maxDamagedNodes() {
+    return simulation.settings().maxDamagedNodes.orElse((originalSize - 1) / 2);
+  }
+
+  private Release nextRelease() {
+    var running = simulation.servers().getLast().guardian();
+    if (running instanceof Release release && release.version().matches("\\d{1,8}(\\D.*)?")) {
+      major = Math.max(major, Integer.parseInt(release.version().split("\\D")[0]));
+    }
+    return Release.of(++major + ".0.0", running);
+  }
+
+  private void replaceAll(Release release) {
+    simulation.fault("rolling-update", release.version());
+    var old = new ArrayList<>(simulation.servers());
+    Collections.shuffle(old, random);
+    replace(new ArrayDeque<>(old), release);
+  }
+
+  private void replace(Deque<SimulatedNode> old, Release release) {
+    if (old.isEmpty()) {
+      next();
+    } else {
+      add(release, () -> retire(old.removeFirst(), () -> replace(old, release)));
+    }
+  }
+
+  private void restartAll(Release release) {
+    simulation.fault("update-in-place", release.version());
+    restart(new ArrayDeque<>(simulation.servers()), release);
+  }
+
+  private void restart(Deque<SimulatedNode> old, Release release) {
+    if (old.isEmpty()) {
+      next();
+      return;
+    }
+    SimulatedNode node = old.removeLast();
+    node.deploy(release);
+    terminate(
+        node,
+        () -> {
+          node.restart();
+          whenReady(node, () -> restart(old, release));
+        });
+  }
+
+  private void scale(int count) {
+    List<SimulatedNode> servers = simulation.servers();
+    if (servers.size() < count) {
+      add(servers.getLast().guardian(), () -> scale(count));
+    } else if (servers.size() > count) {
+      retire(servers.getLast(), () -> scale(count));
+    } else {
+      next();
+    }
+  }
+
+  private void replaceDisk(SimulatedNode node) {
+    simulation.fault("lost-volume", node.id().name());
+    node.kill();
+    node.disk().replace();
+    simulation.damaged(node);
+    node.restart();
+    whenReady(node, this::next);
+  }
+
+  private void add(Function<NodeContext, Behavior<?>> guardian, Runnable then) {
+    int number = 1;
+    while (simulation.registry().withId(new NodeId("n" + number)) != null) {
+      number++;
+    }
+    whenReady(simulation.addNode("n" + number, guardian, ""), then);
+  }
+
+  private void retire(SimulatedNode node, Runnable then) {
+    node.keepDown(); // or the test's onExit would restart it
+    terminate(
+        node,
+        () -> {
+          node.remove();
+          then.run();
+        });
+  }
+
+  private void terminate(SimulatedNode node, Runnable then) {
+    Incarnation old = node.incarnation();
+    node.stop();
+    simulation.after(
+        GRACE_PERIOD,
+        () -> {
+          if (old.alive()) {
+            node.kill();
+          }
+        });
+    when(node + " to exit", () -> !old.alive(), then);
+  }
+
+  private void whenReady(SimulatedNode node, Runnable then) {
+    when(node + " to be ready", () -> node.isReady() || node.isRemoved(), then);
+  }
+
+  private void when(String what, BooleanSupplier condition, Runnable then) {
+    waitingFor = what;
+    simulation.after(
+        POLL,
+        () -> {
+          if (condition.getAsBoolean()) {
+            then.run();
+          } else {
+            when(what, condition, then);
+          }
+        });
+  }
+
+  private Orchestrator queue(Runnable operation) {
+    operations.add(operation);
+    if (waitingFor == null) {
+      waitingFor = "its first step";
+      simulation.after(Duration.ZERO, this::next);
+    }
+    return this;
+  }
+
+  private void next() {
+    if (operations.isEmpty()) {
+      waitingFor = null;
+    } else {
+      operations.removeFirst().run();
+    }
+  }
+}

@@ -1,0 +1,109 @@
+package dev.troupe.simulation;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apiguardian.api.API;
+
+/**
+ * Measures the longest time for which an entity did not reply. It sends each entity a request at a
+ * fixed interval, through the client nodes in turn or, without clients, through the nodes that are
+ * ready. An outage lasts from the first request after a successful reply until the next such reply,
+ * so it is exact to one interval.
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public final class Outages {
+
+  /**
+   * A period without a reply.
+   *
+   * @param start the simulated time of the first unanswered request
+   */
+  public record Outage(String entity, Duration start, Duration duration) {}
+
+  private final Simulation simulation;
+  private final Duration interval;
+  private final List<String> entities;
+  private final BiFunction<ActorSystem<?>, String, CompletionStage<?>> request;
+  private final Map<String, Duration> waitingSince = new LinkedHashMap<>();
+  private Outage longestEnded;
+  private int rounds;
+
+  private Outages(
+      Simulation simulation,
+      Duration interval,
+      List<String> entities,
+      BiFunction<ActorSystem<?>, String, CompletionStage<?>> request) {
+    this.simulation = simulation;
+    this.interval = interval;
+    this.entities = List.copyOf(entities);
+    this.request = request;
+    this.longestEnded = new Outage(entities.getFirst(), simulation.time(), Duration.ZERO);
+  }
+
+  /**
+   * Starts measuring, for the rest of the run.
+   *
+   * @param request asks the entity with this id, in a step of a node; a failure is no reply
+   * @throws IllegalArgumentException if there is no entity, or the interval is not positive
+   */
+  public static Outages measure(
+      Simulation simulation,
+      Duration interval,
+      List<String> entities,
+      BiFunction<ActorSystem<?>, String, CompletionStage<?>> request) {
+    if (entities.isEmpty() || !interval.isPositive()) {
+      throw new IllegalArgumentException(
+          "cannot measure %s every %s: give at least one entity and a positive interval"
+              .formatted(entities, interval));
+    }
+    var outages = new Outages(simulation, interval, entities, request);
+    outages.probe();
+    return outages;
+  }
+
+  /** Returns the longest outage so far, including those that have not ended. */
+  public Outage longest() {
+    return Stream.concat(Stream.of(longestEnded), waitingSince.keySet().stream().map(this::current))
+        .max(Comparator.comparing(Outage::duration))
+        .orElseThrow();
+  }
+
+  private Outage current(String entity) {
+    Duration start = waitingSince.get(entity);
+    return new Outage(entity, start, simulation.time().minus(start));
+  }
+
+  private void probe() {
+    entities.forEach(entity -> waitingSince.putIfAbsent(entity, simulation.time()));
+    var clients = simulation.nodes().stream().filter(simulation::isClient).toList();
+    var senders =
+        clients.isEmpty()
+            ? simulation.nodes().stream().filter(SimulatedNode::isReady).toList()
+            : clients;
+    if (!senders.isEmpty()) {
+      senders.get(rounds++ % senders.size()).call("probe", this::askAll);
+    }
+    simulation.after(interval, this::probe);
+  }
+
+  private void askAll(ActorSystem<?> system) {
+    entities.forEach(entity -> request.apply(system, entity).thenRun(() -> replied(entity)));
+  }
+
+  private void replied(String entity) {
+    if (waitingSince.containsKey(entity)) {
+      Outage ended = current(entity);
+      waitingSince.remove(entity);
+      if (ended.duration().compareTo(longestEnded.duration()) > 0) {
+        longestEnded = ended;
+      }
+    }
+  }
+}

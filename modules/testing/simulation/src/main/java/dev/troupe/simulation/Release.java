@@ -1,0 +1,117 @@
+package dev.troupe.simulation;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.simulation.pekko.ReleaseClassLoader;
+import java.lang.invoke.MethodHandleProxies;
+import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.nio.file.Path;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apiguardian.api.API;
+
+/**
+ * One version of an application: its guardian, its settings and, optionally, its own classes. It
+ * can be used wherever a guardian can, so old and new code can run in one cluster. Immutable; load
+ * it once for all seeds.
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public final class Release implements Function<NodeContext, Behavior<?>> {
+
+  private static final String VERSION = "pekko.cluster.app-version";
+
+  private final Function<NodeContext, Behavior<?>> guardian;
+  private final Config settings;
+  private final ClassLoader classes;
+
+  private Release(
+      Function<NodeContext, Behavior<?>> guardian, Config settings, ClassLoader classes) {
+    this.guardian = guardian;
+    this.settings = settings;
+    this.classes = classes;
+  }
+
+  /**
+   * Returns a release that uses the test's classes.
+   *
+   * @param version the nodes' {@code pekko.cluster.app-version}, such as {@code 2.0.0}
+   */
+  public static Release of(String version, Function<NodeContext, Behavior<?>> guardian) {
+    var release =
+        guardian instanceof Release other
+            ? other
+            : new Release(guardian, ConfigFactory.empty(), Release.class.getClassLoader());
+    return release.withVersion(version);
+  }
+
+  /**
+   * Returns a release with its own classes, such as the jar that is in production. The package of
+   * {@code mainClass} and its subpackages come only from there. All other classes, and the
+   * configuration files, come from the test's class path. The test must reach such nodes through
+   * serialized messages from a node that runs its own classes.
+   *
+   * @param classes a jar or a directory of class files
+   * @param method the name of a static method of {@code mainClass} that has no parameters and
+   *     returns the guardian
+   * @throws IllegalArgumentException if there is no such class or method
+   */
+  public static Release load(String version, Path classes, String mainClass, String method) {
+    var loader = new ReleaseClassLoader(classes, mainClass);
+    try {
+      Method factory = loader.loadClass(mainClass).getDeclaredMethod(method);
+      if (!Modifier.isStatic(factory.getModifiers())
+          || !Behavior.class.isAssignableFrom(factory.getReturnType())) {
+        throw new NoSuchMethodException(factory.toString());
+      }
+      factory.setAccessible(true);
+      Supplier<?> guardian =
+          MethodHandleProxies.asInterfaceInstance(
+              Supplier.class, MethodHandles.lookup().unreflect(factory));
+      return new Release(node -> (Behavior<?>) guardian.get(), ConfigFactory.empty(), loader)
+          .withVersion(version);
+    } catch (ReflectiveOperationException absent) {
+      throw new IllegalArgumentException(
+          "%s has no 'static Behavior<?> %s()' in the class %s (%s): name the method that creates the guardian"
+              .formatted(classes, method, mainClass, absent),
+          absent);
+    }
+  }
+
+  /** Returns a copy whose nodes have these settings, which override all others. */
+  public Release withSettings(String hocon) {
+    return new Release(guardian, ConfigFactory.parseString(hocon).withFallback(settings), classes);
+  }
+
+  private Release withVersion(String version) {
+    var value = ConfigValueFactory.fromAnyRef(version);
+    return new Release(guardian, settings.withValue(VERSION, value), classes);
+  }
+
+  public String version() {
+    return settings.getString(VERSION);
+  }
+
+  /** Creates the guardian. */
+  @Override
+  public Behavior<?> apply(NodeContext node) {
+    return guardian.apply(node);
+  }
+
+  Config settingsOver(Config node) {
+    return settings.withFallback(node).resolve();
+  }
+
+  ClassLoader classes() {
+    return classes;
+  }
+
+  @Override
+  public String toString() {
+    return version();
+  }
+}
