@@ -1,4 +1,4 @@
-package dev.troupe.simulation.example;
+package dev.troupe.simulation.example.bank;
 
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
@@ -9,7 +9,6 @@ import dev.troupe.simulation.Orchestrator;
 import dev.troupe.simulation.Outages;
 import dev.troupe.simulation.Release;
 import dev.troupe.simulation.Simulation;
-import dev.troupe.simulation.example.bank.Bank;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

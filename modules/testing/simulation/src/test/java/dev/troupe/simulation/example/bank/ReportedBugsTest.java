@@ -1,4 +1,4 @@
-package dev.troupe.simulation.example;
+package dev.troupe.simulation.example.bank;
 
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
@@ -10,7 +10,6 @@ import dev.troupe.simulation.Outages;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.SimulationBuilder;
-import dev.troupe.simulation.example.bank.Bank;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

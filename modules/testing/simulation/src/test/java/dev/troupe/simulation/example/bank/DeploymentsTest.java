@@ -1,4 +1,4 @@
-package dev.troupe.simulation.example;
+package dev.troupe.simulation.example.bank;
 
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
@@ -14,7 +14,6 @@ import dev.troupe.simulation.Release;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.SimulationBuilder;
-import dev.troupe.simulation.example.bank.Bank;
 import dev.troupe.simulation.junit.SimulationTest;
 import java.util.ArrayList;
 import java.util.HashMap;
