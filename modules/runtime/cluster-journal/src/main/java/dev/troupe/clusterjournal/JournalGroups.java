@@ -251,11 +251,6 @@ public final class JournalGroups implements Extension {
     return done;
   }
 
-  /** Returns the nodes in this node's settings. */
-  List<NodeId> nodes() {
-    return settings.nodes();
-  }
-
   /** Returns the members of a group, by node. */
   Peers<ReplicatedLog.Command> members(String group) {
     return node.discovery().peers(ReplicatedLog.key(group));
