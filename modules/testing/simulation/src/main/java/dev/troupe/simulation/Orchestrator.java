@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -136,7 +137,10 @@ public final class Orchestrator {
     simulation.after(
         delay,
         () -> {
-          if (waitingFor == null) {
+          FaultLog log = simulation.faultLog();
+          Optional<String> id = log.due(kind.name()); // empty if shrinking has left it out
+          if (id.isPresent() && waitingFor == null) {
+            log.injected(id.get(), () -> "a deployment begins");
             queue(() -> start(kind));
           }
           injectLater(kinds, interval, end);
