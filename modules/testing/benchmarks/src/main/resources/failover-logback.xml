@@ -5,5 +5,6 @@
     <encoder><pattern>%d{HH:mm:ss.SSS} %-5level %logger{20} %msg%n%ex{2}</pattern></encoder>
   </appender>
   <logger name="dev.troupe.clusterjournal.failover" level="WARN"/>
+  <logger name="org.apache.pekko.actor.typed.ActorSystem" level="WARN"/>
   <root level="ERROR"><appender-ref ref="err"/></root>
 </configuration>

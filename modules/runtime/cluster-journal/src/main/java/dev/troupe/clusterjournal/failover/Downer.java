@@ -221,9 +221,7 @@ final class Downer {
 
   private void committed(Downed decisions) {
     majoritySeenAt = now();
-    if (decisions.revision() > downed.revision()) {
-      downed = decisions;
-    }
+    downed = decisions; // even with a lower revision, which a forced new cluster can have
     for (Member member : members()) {
       if (isDowned(member) && member.status() != MemberStatus.down()) {
         context

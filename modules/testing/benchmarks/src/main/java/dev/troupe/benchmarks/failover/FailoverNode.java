@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -33,6 +35,7 @@ public final class FailoverNode {
 
   private static final int IN_FLIGHT = 64;
   private static final Duration RETRY = Duration.ofMillis(100);
+  private static final Duration LATE_REPLIES = Duration.ofMinutes(2);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   record Increment(ActorRef<Long> replyTo) implements Wire {}
@@ -90,19 +93,32 @@ public final class FailoverNode {
     return Cluster.get(system).state().members().count(it -> it.status() == MemberStatus.up());
   }
 
-  private CompletionStage<Long> increment(int id) {
+  private CompletionStage<Long> increment(int id, Duration timeout) {
     return Asks.get(system)
-        .ask(counters, to -> new ShardingEnvelope<>("c" + id, new Increment(to)), TIMEOUT);
+        .ask(counters, to -> new ShardingEnvelope<>("c" + id, new Increment(to)), timeout);
   }
 
-  /** Returns the seconds until every entity has acknowledged a write. */
+  /**
+   * Returns the seconds until every entity has acknowledged a write. Retries back off, and late
+   * replies count, so that a slow start does not end in overload.
+   */
   private double writeAll() throws InterruptedException {
     long start = System.nanoTime();
     var waiting = new ConcurrentSkipListSet<>(IntStream.range(0, ENTITIES).boxed().toList());
-    while (!waiting.isEmpty()) {
-      waiting.forEach(id -> increment(id).thenRun(() -> waiting.remove(id)));
-      Thread.sleep(RETRY);
-    }
+    var all = new CountDownLatch(ENTITIES);
+    long pause;
+    do {
+      for (Integer id : waiting) {
+        increment(id, LATE_REPLIES)
+            .thenRun(
+                () -> {
+                  if (waiting.remove(id)) {
+                    all.countDown();
+                  }
+                });
+      }
+      pause = Math.max(RETRY.toNanos(), (System.nanoTime() - start) / 20);
+    } while (!all.await(pause, TimeUnit.NANOSECONDS));
     return (System.nanoTime() - start) / 1e9;
   }
 
@@ -113,7 +129,7 @@ public final class FailoverNode {
     long end = System.nanoTime() + time.toNanos();
     for (int id = 0; System.nanoTime() < end; id = (id + 1) % ENTITIES) {
       permits.acquire();
-      increment(id)
+      increment(id, TIMEOUT)
           .thenRun(acknowledged::incrementAndGet)
           .whenComplete((done, failure) -> permits.release());
     }
