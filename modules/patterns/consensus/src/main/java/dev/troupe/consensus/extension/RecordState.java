@@ -30,7 +30,7 @@ record RecordState<S extends Record>(S value) implements ReplicatedState<RecordS
   public Optional<?> answer(Ask<?> question) {
     try {
       return Optional.of(Reply.of(((Read<S>) question).query().answer(value)));
-    } catch (Exception | AssertionError e) {
+    } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
       return Optional.of(refusal(e));
     }
   }
