@@ -1,5 +1,6 @@
 package dev.troupe.consensus.replicatedlog;
 
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Applied;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.ChangeMembers;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.ChangeRules;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
@@ -12,11 +13,13 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Read;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Refused;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Request;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.TransferLeadership;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Unknown;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -42,6 +45,8 @@ final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.Step> {
 
   private record Again() implements Step {}
 
+  private record Probe() implements Step {}
+
   private record TooLate() implements Step {}
 
   private final Request request;
@@ -51,6 +56,10 @@ final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.Step> {
   private final TimerScheduler<Step> timers;
   private final ActorRef<Reply> answers;
   private final Optional<Duration> hedge;
+  private final Optional<Failover> failover;
+
+  /** The member that was asked last. */
+  private ActorRef<Command> asked;
 
   /** Whether a member has the request now. */
   private boolean sent;
@@ -64,6 +73,7 @@ final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.Step> {
   /**
    * @param firstContact supplies the member to try first, and again while there is no leader
    * @param hedge for reads only: how long to wait for a reply before also trying the next member
+   * @param failover not for {@code GetStatus}, whose reply could not be told from that of a witness
    */
   static Behavior<Step> create(
       Request request,
@@ -71,14 +81,15 @@ final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.Step> {
       Supplier<Optional<ActorRef<Command>>> firstContact,
       Peers<Command> members,
       Duration timeout,
-      Optional<Duration> hedge) {
+      Optional<Duration> hedge,
+      Optional<Failover> failover) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers -> {
                   timers.startSingleTimer(new TooLate(), timeout);
                   return new ForwardedRequest(
-                      request, frame, firstContact, members, hedge, context, timers);
+                      request, frame, firstContact, members, hedge, failover, context, timers);
                 }));
   }
 
@@ -88,6 +99,7 @@ final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.Step> {
       Supplier<Optional<ActorRef<Command>>> firstContact,
       Peers<Command> members,
       Optional<Duration> hedge,
+      Optional<Failover> failover,
       ActorContext<Step> context,
       TimerScheduler<Step> timers) {
     super(context);
@@ -96,6 +108,7 @@ final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.Step> {
     this.firstContact = firstContact;
     this.members = members;
     this.hedge = hedge;
+    this.failover = failover;
     this.timers = timers;
     this.answers = context.messageAdapter(Reply.class, Answered::new);
     tryFirstContact();
@@ -109,6 +122,7 @@ final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.Step> {
   private Behavior<Step> receive(Step step) {
     return switch (step) {
       case Answered(NotLeader(long id, var leader)) -> {
+        presumeLeader(Optional.empty());
         goOn(leader);
         yield this;
       }
@@ -117,13 +131,39 @@ final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.Step> {
         tryFirstContact();
         yield this;
       }
-      case Answered(Reply reply) -> end(reply);
+      case Answered(Status witness) when failover.isPresent() -> {
+        var other = witness.leader().flatMap(members::find).filter(it -> sent && !it.equals(asked));
+        yield other.isPresent() ? giveUp(other) : this;
+      }
+      case Answered(Reply reply) -> {
+        if (reply instanceof Applied) {
+          presumeLeader(Optional.of(asked));
+        }
+        yield end(reply);
+      }
+      case Probe probe -> {
+        witnesses().forEach(witness -> witness.tell(new GetStatus(request.id(), answers)));
+        yield this;
+      }
       case Again again -> {
         tryFirstContact();
         yield this;
       }
-      case TooLate late -> end(noAnswer());
+      case TooLate late -> giveUp(Optional.empty());
     };
+  }
+
+  private List<ActorRef<Command>> witnesses() {
+    return failover.filter(it -> sent).map(it -> it.witnessesOf(asked)).orElse(List.of());
+  }
+
+  private void presumeLeader(Optional<ActorRef<Command>> leader) {
+    failover.ifPresent(it -> it.leader = leader);
+  }
+
+  private Behavior<Step> giveUp(Optional<ActorRef<Command>> leader) {
+    presumeLeader(leader);
+    return end(noAnswer());
   }
 
   private void tryFirstContact() {
@@ -141,6 +181,10 @@ final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.Step> {
       return;
     }
     sent = true;
+    asked = member;
+    if (!witnesses().isEmpty()) {
+      timers.startTimerWithFixedDelay(new Probe(), failover.orElseThrow().interval);
+    }
     member.tell(answeredHere());
     hedge.ifPresent(silence -> timers.startSingleTimer(new Again(), silence));
   }

@@ -20,6 +20,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apiguardian.api.API;
 
 /**
  * Routes requests to a group's leader, so that callers need not know which member leads.
@@ -55,7 +56,10 @@ public final class Forwarder {
    */
   public static Behavior<Request> create(
       NodeContext node, String group, ActorRef<Command> member, Duration timeout) {
-    return create(node, group, members -> routing(() -> Optional.of(member), members, timeout));
+    return create(
+        node,
+        group,
+        members -> routing(() -> Optional.of(member), members, timeout, Optional.empty()));
   }
 
   /**
@@ -65,7 +69,8 @@ public final class Forwarder {
    */
   public static Behavior<Request> create(
       NodeContext node, String group, List<NodeId> known, Duration timeout) {
-    return create(node, group, members -> routing(members.inTurn(known), members, timeout));
+    return create(
+        node, group, members -> routing(members.inTurn(known), members, timeout, Optional.empty()));
   }
 
   /**
@@ -76,30 +81,72 @@ public final class Forwarder {
   public static Behavior<Request> create(
       NodeContext node, String group, ReplicatedLogSettings settings) {
     var known = List.copyOf(settings.founders().all());
-    var near = settings.near(node.id());
-    return near.isEmpty()
-        ? create(node, group, known, settings.waiting().patience())
-        : create(node, group, members -> nearFirst(near, known, members, settings));
+    Duration timeout = settings.waiting().patience();
+    return create(
+        node,
+        group,
+        members ->
+            nearFirst(
+                node,
+                members,
+                settings,
+                routing(members.inTurn(known), members, timeout, Optional.empty())));
+  }
+
+  /**
+   * Creates a forwarder for a caller that retries within a session. If a request is at a silent
+   * member while another one leads, it ends after {@code resend-after} as if it had timed out.
+   *
+   * @param own the group's member on this node, if it has one
+   */
+  @API(status = API.Status.INTERNAL)
+  public static Behavior<Request> createWithFailover(
+      NodeContext node,
+      String group,
+      Optional<ActorRef<Command>> own,
+      ReplicatedLogSettings settings) {
+    var known = List.copyOf(settings.founders().all());
+    Duration timeout = settings.waiting().patience();
+    Duration silence = settings.pipeline().resendAfter();
+    return create(
+        node,
+        group,
+        members -> {
+          if (own.isPresent()) {
+            var failover = new Failover(silence, () -> List.of(own.get()));
+            return routing(() -> own, members, timeout, Optional.of(failover));
+          }
+          var failover =
+              new Failover(
+                  silence, () -> known.stream().flatMap(it -> members.find(it).stream()).toList());
+          var inTurn = members.inTurn(known);
+          var toLeader =
+              routing(() -> failover.leader.or(inTurn), members, timeout, Optional.of(failover));
+          return nearFirst(node, members, settings, toLeader);
+        });
   }
 
   private static Routing routing(
       Supplier<Optional<ActorRef<Command>>> firstContact,
       Peers<Command> members,
-      Duration timeout) {
+      Duration timeout,
+      Optional<Failover> failover) {
     return (request, frame) ->
-        ForwardedRequest.create(request, frame, firstContact, members, timeout, Optional.empty());
+        ForwardedRequest.create(
+            request, frame, firstContact, members, timeout, Optional.empty(), failover);
   }
 
+  /** Routes reads to this node's zone first, if there are zones, and the rest as {@code others}. */
   private static Routing nearFirst(
-      List<NodeId> near,
-      List<NodeId> known,
-      Peers<Command> members,
-      ReplicatedLogSettings settings) {
+      NodeContext node, Peers<Command> members, ReplicatedLogSettings settings, Routing others) {
+    var near = settings.near(node.id());
+    if (near.isEmpty()) {
+      return others;
+    }
     Duration timeout = settings.waiting().patience();
     var hedge = Optional.of(settings.pipeline().resendAfter());
-    var others = routing(members.inTurn(known), members, timeout);
     var first = new ArrayList<>(near);
-    var then = new ArrayList<>(known);
+    var then = new ArrayList<>(settings.founders().all());
     then.removeAll(near);
     return (request, frame) -> {
       if (!(request instanceof Read)) {
@@ -109,7 +156,7 @@ public final class Forwarder {
       Collections.rotate(then, 1);
       var order = Stream.concat(first.stream(), then.stream()).toList();
       return ForwardedRequest.create(
-          request, frame, members.inTurn(order), members, timeout, hedge);
+          request, frame, members.inTurn(order), members, timeout, hedge, Optional.empty());
     };
   }
 

@@ -93,6 +93,9 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
     /** Whether an earlier attempt may have been applied. */
     boolean mayBeApplied;
 
+    /** Whether a waiting query was last sent to another node. */
+    boolean isRemote;
+
     String lastFailure = "no leader of the group has answered";
 
     Pending(Asked<?> asked, Bytes bytes, long now) {
@@ -194,7 +197,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       case Asked<?> asked -> ask(asked);
       case Replied(var reply) -> replied(reply);
       case WaiterReplied(Arrived(long id, Bytes answer)) -> answered(id, answer);
-      case WaiterReplied(NotYet(long id)) -> again(id);
+      case WaiterReplied(NotYet(long id)) -> notYet(id);
       case WaiterReplied(StateKeeper.Refused(long id, String why)) -> end(id, new Refused<>(why));
       case Retry(long id) -> again(id);
       case TimedOut(long id) when backlog.contains(id) ->
@@ -302,7 +305,18 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
     question.lastFailure = "there is no answer yet";
     long left = question.until - node.monotonic().nanos() - 2 * StateKeeper.SWEEP.toNanos();
     waiter.tell(new Await(id, question.bytes, TimeUnit.NANOSECONDS.toMillis(left), answers));
-    later(id, StateKeeper.HOLD.multipliedBy(2)); // a reachable waiter replies before that
+    // A local waiter replies before that. Another node may have crashed, so ask the next one too.
+    question.isRemote = !isChild;
+    later(id, isChild ? StateKeeper.HOLD.multipliedBy(2) : attemptTimeout);
+  }
+
+  /** Until its last hold, only the timer repeats a remote query, or its copies would multiply. */
+  private void notYet(long id) {
+    Pending question = questions.get(id);
+    long lastHold = node.monotonic().nanos() + StateKeeper.HOLD.toNanos();
+    if (question != null && (!question.isRemote || question.until <= lastHold)) {
+      again(id);
+    }
   }
 
   private void later(long id, Duration pause) {

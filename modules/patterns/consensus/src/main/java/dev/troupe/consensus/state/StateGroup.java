@@ -67,9 +67,13 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
                   node,
                   name,
                   form,
-                  hasMember
-                      ? forwarder(context, node, settings, member(context, node, settings, plugins))
-                      : stranger(context, node, settings),
+                  forwarder(
+                      context,
+                      node,
+                      settings,
+                      hasMember
+                          ? Optional.of(member(context, node, settings, plugins))
+                          : Optional.empty()),
                   keepers(node, settings, hasMember),
                   settings);
           node.discovery().announce(key(name), context.getSelf());
@@ -99,7 +103,12 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
           var keepers = standby.contacts(node.discovery().peers(StateKeeper.key(name)));
           node.discovery().announce(key(name), context.getSelf());
           return StateClient.create(
-              node, name, form, forwarder(context, node, settings, router), keepers, settings);
+              node,
+              name,
+              form,
+              forwarder(context, node, settings, Optional.of(router)),
+              keepers,
+              settings);
         });
   }
 
@@ -126,14 +135,8 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
       ActorContext<?> context,
       NodeContext node,
       ReplicatedLogSettings settings,
-      ActorRef<Command> member) {
-    return spawn(
-        context, Forwarder.create(node, name, member, settings.waiting().patience()), "forwarder");
-  }
-
-  private ActorRef<Request> stranger(
-      ActorContext<?> context, NodeContext node, ReplicatedLogSettings settings) {
-    return spawn(context, Forwarder.create(node, name, settings), "forwarder");
+      Optional<ActorRef<Command>> member) {
+    return spawn(context, Forwarder.createWithFailover(node, name, member, settings), "forwarder");
   }
 
   /** If a child stops, the client stops and passes the cause on, so Pekko need not log it too. */

@@ -15,6 +15,7 @@ import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.SimulationBuilder;
 import dev.troupe.simulation.junit.SimulationTest;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -49,6 +50,13 @@ class ConsensusTest {
     }
   }
 
+  record Endless() implements Query<Notes, Integer> {
+    @Override
+    public Integer answer(Notes notes) {
+      throw new StackOverflowError();
+    }
+  }
+
   record Unlisted() implements Query<Notes, Integer> {
     @Override
     public Integer answer(Notes notes) {
@@ -76,7 +84,8 @@ class ConsensusTest {
   }
 
   private static RecordMachine<Notes> notes(Consensus consensus) {
-    return consensus.stateMachine("notes", new Notes(List.of()), Append.class, All.class);
+    return consensus.stateMachine(
+        "notes", new Notes(List.of()), Append.class, All.class, Endless.class);
   }
 
   private void lead(String node, Consensus consensus) {
@@ -218,6 +227,48 @@ class ConsensusTest {
       assertThat((Throwable) await(sim, "n1", it -> notes(it).query(new All())))
           .isInstanceOf(UnavailableException.class)
           .hasMessage("group 'notes': no quorum: waiting for n2, n3");
+    }
+  }
+
+  @SimulationTest(seeds = 2)
+  void requestsMoveOnFromACrashedVoterLongBeforeTheirTimeout(long seed) {
+    try (var sim = cluster(seed, 4, (node, it) -> notes(it)).start()) {
+      var stored = new ArrayList<Note>();
+      for (String crashed : List.of("n1", "n2", "n3")) {
+        sim.runFor(ofSeconds(2)).node(crashed).crash();
+        var crashedAt = sim.time();
+        var clients = new ArrayList<>(List.of("n1", "n2", "n3", "n4", "n4", "n4", "n4"));
+        clients.remove(crashed);
+        Collections.rotate(clients, (int) (seed % 2) * 3);
+        for (String node : clients) {
+          var note = new Note(stored.size() + 1, node);
+          stored.add(note);
+          await(sim, node, it -> notes(it).submit(new Append(note)));
+          assertThat(await(sim, node, it -> notes(it).query(new All()))).isEqualTo(stored);
+        }
+        assertThat(sim.time().minus(crashedAt)).isLessThan(ofSeconds(3));
+        sim.node(crashed).restart();
+      }
+    }
+  }
+
+  @Test
+  void queryThatOverflowsTheStackStopsNoNode() {
+    try (var sim = cluster(1, 3, (node, it) -> notes(it)).start()) {
+      assertThat(await(sim, "n1", it -> notes(it).query(new Endless())))
+          .isInstanceOf(RejectedException.class);
+      assertThat(await(sim, "n1", it -> notes(it).query(new All()))).isEqualTo(List.of());
+    }
+  }
+
+  @Test
+  void voterThatNeverCallsRunOnLeaderIsNamedInTheLog() {
+    try (var sim = cluster(1, 3, (node, it) -> {}).start()) {
+      for (String node : List.of("n1", "n2")) {
+        sim.node(node).call("start", system -> lead(node, Consensus.get(system)));
+      }
+      assertThat(sim.runFor(ofSeconds(5)).log())
+          .anyMatch(line -> line.matches(".* n1 .*Group job cannot start.*waiting for n3.*"));
     }
   }
 }

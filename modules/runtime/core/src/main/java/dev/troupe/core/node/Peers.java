@@ -12,15 +12,20 @@ public interface Peers<M> {
   /** Returns the node's actor if it has been discovered. The node may be unreachable now. */
   Optional<ActorRef<M>> find(NodeId node);
 
-  /** Returns a supplier that cycles through these nodes' actors, skipping undiscovered ones. */
+  /**
+   * Returns a thread-safe supplier that cycles through these nodes' actors, skipping undiscovered
+   * ones.
+   */
   default Supplier<Optional<ActorRef<M>>> inTurn(Collection<NodeId> nodes) {
     nodes.forEach(this::find); // start discovery now, so that it is ready for the first call
     var turn = new ArrayDeque<>(nodes);
     return () -> {
       Optional<ActorRef<M>> found = Optional.empty();
-      for (int i = 0; i < nodes.size() && found.isEmpty(); i++) {
-        turn.addLast(turn.removeFirst());
-        found = find(turn.getLast());
+      synchronized (turn) { // the requests of a forwarder are actors that share one supplier
+        for (int i = 0; i < nodes.size() && found.isEmpty(); i++) {
+          turn.addLast(turn.removeFirst());
+          found = find(turn.getLast());
+        }
       }
       return found;
     };
