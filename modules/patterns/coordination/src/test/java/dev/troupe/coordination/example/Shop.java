@@ -28,10 +28,8 @@ record Shop(ActorSystem<?> system, CoordinationService coordination, Consumer<St
   }
 
   CompletionStage<String> billOnce() {
-    return coordination.withLock(
-        "billing",
-        Duration.ofSeconds(30), // how long to wait for the lock
-        lock -> bill(lock.token(), lock.lost())); // lost() completes if the work must stop
+    var timeout = Duration.ofSeconds(30); // how long to wait for the lock
+    return coordination.withLock("billing", timeout, lock -> bill(lock.token(), lock.lost()));
   }
 
   CompletionStage<Long> countVisit() {
