@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
@@ -47,45 +47,54 @@ public final class Resilience implements Extension {
    * fails with {@link RejectedException}, it is neither retried nor counted by the breaker.
    *
    * @param timeout of all attempts together
-   * @return fails with {@link UnavailableException} if no attempt was made, with {@link
-   *     OutcomeUnknownException} if the last one timed out or a guard rejected a retry, and
-   *     otherwise with the last attempt's exception. Cancelling it stops the retries
+   * @return fails with {@link RejectedException} or {@link UnavailableException} only if no attempt
+   *     can have had an effect. If one can, those failures, a timeout and a guard's rejection
+   *     become {@link OutcomeUnknownException}. Any other exception of the last attempt is passed
+   *     on. Cancelling the stage stops the retries
    */
   public <T> CompletionStage<T> call(String dependency, Duration timeout, Guard.Call<T> call) {
-    var wasMade = new AtomicBoolean();
+    var inDoubt = new AtomicInteger(); // the attempts that may have had an effect
     Guard.Call<CompletionStage<T>> attempt =
         deadline -> {
-          wasMade.set(true);
+          inDoubt.incrementAndGet();
           var result = call.tried(deadline);
           return result
-              .handle(
-                  (value, failure) ->
-                      failure == null || Guard.cause(failure) instanceof RejectedException)
+              .handle((value, failure) -> Guard.cause(failure))
               .thenCompose(
-                  isFinal ->
-                      isFinal
-                          ? CompletableFuture.completedStage(result)
-                          : result.thenApply(value -> result));
+                  failure -> {
+                    if (hadNoEffect(failure)) {
+                      inDoubt.decrementAndGet();
+                    }
+                    return failure == null || failure instanceof RejectedException
+                        ? CompletableFuture.completedStage(result)
+                        : CompletableFuture.failedStage(failure);
+                  });
         };
     var guarded =
         dependency(dependency).call(Deadline.in(system, timeout), attempt).toCompletableFuture();
     var result =
         guarded
-            .exceptionally(
+            .thenCompose(outcome -> outcome)
+            .exceptionallyCompose(
                 failure ->
                     CompletableFuture.failedStage(
-                        translate(dependency, Guard.cause(failure), wasMade.get())))
-            .thenCompose(outcome -> outcome);
+                        translate(dependency, Guard.cause(failure), inDoubt.get() > 0)));
     result.whenComplete((value, failure) -> guarded.cancel(false));
     return result;
   }
 
-  private static Throwable translate(String dependency, Throwable failure, boolean wasMade) {
-    if (!(failure instanceof CallNotPermittedException || failure instanceof TimeoutException)) {
+  private static boolean hadNoEffect(Throwable failure) {
+    return failure instanceof RejectedException || failure instanceof UnavailableException;
+  }
+
+  private static Throwable translate(String dependency, Throwable failure, boolean isInDoubt) {
+    boolean isOfGuard =
+        failure instanceof CallNotPermittedException || failure instanceof TimeoutException;
+    if (!isOfGuard && !(isInDoubt && hadNoEffect(failure))) {
       return failure;
     }
     String message = "The call to '%s' %s: %s";
-    return (wasMade
+    return (isInDoubt
             ? new OutcomeUnknownException(
                 message.formatted(dependency, "may have taken effect", failure.getMessage()))
             : new UnavailableException(

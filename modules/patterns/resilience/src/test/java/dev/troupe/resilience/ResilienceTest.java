@@ -37,11 +37,15 @@ class ResilienceTest {
   }
 
   private CompletableFuture<String> begin(CompletionStage<String> result) {
+    return begin(result, result);
+  }
+
+  private CompletableFuture<String> begin(
+      CompletionStage<String> first, CompletionStage<String> later) {
     var call = new ArrayList<CompletableFuture<String>>();
     Guard.Call<String> counted =
         deadline -> {
-          attempts++;
-          return result;
+          return attempts++ == 0 ? first : later;
         };
     sim.node("n1")
         .call(
@@ -93,5 +97,33 @@ class ResilienceTest {
     begin(CompletableFuture.failedStage(new IOException("reset"))).cancel(false);
     sim.runFor(Duration.ofSeconds(10));
     assertThat(attempts).isEqualTo(1);
+  }
+
+  @Test
+  void rejectedRetryDoesNotHideThatTheFirstAttemptMayHaveApplied() {
+    var rejected = new RejectedException("the token has expired");
+    var call =
+        begin(
+            CompletableFuture.failedStage(new IOException("reset")),
+            CompletableFuture.failedStage(rejected));
+    assertThat(failureOf(call)).isInstanceOf(OutcomeUnknownException.class).hasCause(rejected);
+  }
+
+  @Test
+  void unavailableRetryDoesNotHideThatTheFirstAttemptMayHaveApplied() {
+    var call =
+        begin(
+            CompletableFuture.failedStage(new OutcomeUnknownException("no reply")),
+            CompletableFuture.failedStage(new UnavailableException("no quorum")));
+    assertThat(failureOf(call)).isInstanceOf(OutcomeUnknownException.class);
+  }
+
+  @Test
+  void attemptsWithoutEffectLeaveTheCallUnavailable() {
+    var unavailable = CompletableFuture.<String>failedStage(new UnavailableException("no quorum"));
+    assertThat(failureOf(begin(unavailable))).isInstanceOf(UnavailableException.class);
+    assertThat(failureOf(begin(unavailable)))
+        .as("the circuit opens")
+        .isInstanceOf(UnavailableException.class);
   }
 }
