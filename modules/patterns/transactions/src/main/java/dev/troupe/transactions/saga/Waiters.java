@@ -3,9 +3,9 @@ package dev.troupe.transactions.saga;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.saga.Saga.AwaitEnd;
 import dev.troupe.transactions.saga.Saga.GetReply;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -13,7 +13,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 final class Waiters {
 
   private final int maxWaiters;
-  private final TreeMap<RequestKey, List<ActorRef<GetReply>>> clients =
+  private final TreeMap<RequestKey, Set<ActorRef<GetReply>>> clients =
       new TreeMap<>(SagaTable.BY_ID);
   private int size;
 
@@ -27,8 +27,8 @@ final class Waiters {
   void add(SagaTable table, AwaitEnd request) {
     boolean isActive = table.find(request.id()).filter(Waiters::isActive).isPresent();
     if (isActive && size < maxWaiters) {
-      clients.computeIfAbsent(request.id(), id -> new ArrayList<>()).add(request.replyTo());
-      size++;
+      var waiters = clients.computeIfAbsent(request.id(), id -> new LinkedHashSet<>());
+      size += waiters.add(request.replyTo()) ? 1 : 0; // a resent request takes no second place
     } else {
       request.replyTo().tell(table.get(request.id()));
     }
@@ -36,7 +36,7 @@ final class Waiters {
 
   /** Answers the waiters of a saga that has finished or is parked. */
   void notifyOf(SagaTable table, RequestKey saga) {
-    List<ActorRef<GetReply>> waiters = Optional.ofNullable(clients.remove(saga)).orElse(List.of());
+    Set<ActorRef<GetReply>> waiters = Optional.ofNullable(clients.remove(saga)).orElse(Set.of());
     size -= waiters.size();
     waiters.forEach(client -> client.tell(table.get(saga)));
   }

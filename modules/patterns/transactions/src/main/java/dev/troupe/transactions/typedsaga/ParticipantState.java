@@ -17,8 +17,8 @@ import java.util.function.Function;
  * The state of a {@link SagaParticipant}, and the rules of {@link Participant}. Mutable.
  *
  * @param values the application's state per key, as JSON
- * @param outcomes per saga, its entries: {@code done:STEP}, {@code undone:STEP}, and {@code
- *     refused:REQUEST} with the reason
+ * @param outcomes per saga, its entries: {@code done:STEP} and {@code undone:STEP} with the
+ *     action's name, and {@code refused:REQUEST} with the reason
  */
 record ParticipantState(
     TreeMap<String, String> values, TreeMap<String, TreeMap<String, String>> outcomes)
@@ -31,22 +31,29 @@ record ParticipantState(
 
   record Change(String key, String json) {}
 
-  /** The persisted event. It holds the outcome, so a replay calls no application code. */
-  record Decided(String saga, String entry, String reason, Optional<Change> change)
+  /**
+   * The persisted event. It holds the outcome, so a replay calls no application code.
+   *
+   * @param isFirst whether the saga had no entries, so that a replay drops those that were evicted
+   */
+  record Decided(String saga, boolean isFirst, String entry, String detail, Optional<Change> change)
       implements Wire {}
 
   /** Returns the event to persist before the reply; empty for a duplicate. */
   Optional<Decided> decide(Perform request, Action action) {
     var known = outcomes.getOrDefault(request.saga(), new TreeMap<>());
     String entry = (action.compensates() ? "undone:" : "done:") + request.step();
-    if (known.containsKey(entry) || known.containsKey(refusal(request))) {
+    if (request.what().equals(known.get(entry)) || known.containsKey(refusal(request))) {
       return Optional.empty();
+    }
+    if (known.containsKey(entry)) { // Replying Done would skip a compensation.
+      return refuse(request, "the participant has no compensation '%s'".formatted(request.what()));
     }
     if (known.containsKey("undone:" + request.step())) {
       return refuse(request, "the step was compensated before its action arrived");
     }
     if (action.compensates() && !known.containsKey("done:" + request.step())) {
-      return Optional.of(new Decided(request.saga(), entry, "", Optional.empty()));
+      return decided(request, entry, request.what(), Optional.empty());
     }
     try {
       Change change = action.change().apply(request.facts(), values::get);
@@ -54,15 +61,21 @@ record ParticipantState(
       if (stored.getBytes(StandardCharsets.UTF_8).length > MAX_STATE_BYTES) {
         return refuse(request, "the new state exceeds %d bytes".formatted(MAX_STATE_BYTES));
       }
-      return Optional.of(new Decided(request.saga(), entry, "", Optional.of(change)));
-    } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
+      return decided(request, entry, request.what(), Optional.of(change));
+    } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
       return refuse(request, e instanceof RejectedException ? "" + e.getMessage() : e.toString());
     }
   }
 
-  private static Optional<Decided> refuse(Perform request, String reason) {
+  private Optional<Decided> refuse(Perform request, String reason) {
     String cut = Texts.cut(reason, Saga.LONGEST_REASON);
-    return Optional.of(new Decided(request.saga(), refusal(request), cut, Optional.empty()));
+    return decided(request, refusal(request), cut, Optional.empty());
+  }
+
+  private Optional<Decided> decided(
+      Perform request, String entry, String detail, Optional<Change> change) {
+    boolean isFirst = !outcomes.containsKey(request.saga());
+    return Optional.of(new Decided(request.saga(), isFirst, entry, detail, change));
   }
 
   private static String refusal(Perform request) {
@@ -70,9 +83,12 @@ record ParticipantState(
   }
 
   ParticipantState apply(Decided event) {
+    if (event.isFirst()) {
+      outcomes.remove(event.saga());
+    }
     outcomes
         .computeIfAbsent(event.saga(), it -> new TreeMap<>())
-        .put(event.entry(), event.reason());
+        .put(event.entry(), event.detail());
     event.change().ifPresent(change -> values.put(change.key(), change.json()));
     return this;
   }

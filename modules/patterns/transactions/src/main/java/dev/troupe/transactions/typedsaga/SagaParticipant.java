@@ -106,7 +106,8 @@ public final class SagaParticipant<T, S> {
   /**
    * Performs an action outside a saga, for example to restock an item.
    *
-   * @param key an idempotency key, which is remembered for {@code troupe.saga.sessions.window}
+   * @param key an idempotency key, which is remembered for {@code troupe.saga.sessions.window}.
+   *     Until then, a call with this key and action gets the first outcome, whatever its data is
    * @return fails with {@link RejectedException} if the action is refused, and with {@link
    *     OutcomeUnknownException} after a minute
    */

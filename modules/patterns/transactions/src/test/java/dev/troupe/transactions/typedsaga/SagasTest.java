@@ -214,4 +214,76 @@ class SagasTest {
           .contains("a journal that all nodes share");
     }
   }
+
+  @Test
+  void sagaIsParkedIfItsParticipantLacksTheCompensation() {
+    var misspelled =
+        SagaDefinition.named("misspelled", 1)
+            .step(Step.of("bank", "debit").undoneBy("refnud"))
+            .pivot(Step.of("shop", "deliver"))
+            .build();
+    try (var sim = start(1, "")) {
+      assertThat(statusOf(sim, misspelled)).isEqualTo(SagaStatus.PARKED);
+      assertThat(balance(sim)).isEqualTo(999);
+    }
+  }
+
+  /** An earlier attempt may have run on a node whose build could read the data. */
+  @Test
+  void serviceThatCannotReadTheDataLeavesTheOutcomeUnknown() {
+    var mail = SagaDefinition.named("mail", 1).pivot(Step.of("post", "send")).build();
+    try (var sim = start(1, "")) {
+      sim.node("n1")
+          .call(
+              "start",
+              it -> Transactions.get(it).service("post", Long.class, (call, data) -> null));
+      assertThat(statusOf(sim, mail)).isInstanceOf(OutcomeUnknownException.class);
+    }
+  }
+
+  private static Object statusOf(Simulation sim, SagaDefinition definition) {
+    return call(
+        sim,
+        it ->
+            Transactions.get(it)
+                .sagas(Payment.class, definition)
+                .run("key", new Payment("ada", 1), TIMEOUT)
+                .thenApply(Saga.Standing::status));
+  }
+
+  @Test
+  void restartDoesNotRestoreAnEvictedRefusalOverALaterSuccess() {
+    try (var sim = start(1, "")) {
+      assertThat(call(sim, it -> bank(it).perform("fee", "debit", new Payment("ada", 0))))
+          .isInstanceOf(RejectedException.class);
+      sim.runFor(Duration.ofHours(1));
+      Function<ActorSystem<?>, CompletionStage<?>> fee =
+          it -> bank(it).perform("fee", "debit", new Payment("ada", 100));
+      assertThat(call(sim, fee)).isEqualTo(Done.done());
+      sim.node("n1").crash();
+      sim.node("n1").restart();
+      assertThat(call(sim.runFor(Duration.ofSeconds(1)), fee)).isEqualTo(Done.done());
+      assertThat(balance(sim)).isEqualTo(900);
+    }
+  }
+
+  @Test
+  void callerThatResendsItsWaitLeavesRoomForOtherWaiters() {
+    try (var sim = start(1, "max-waiting = 2")) {
+      shopIsDown = true;
+      assertThat(pay(sim, "slow", 2)).isInstanceOf(OutcomeUnknownException.class);
+      sim.after(Duration.ofSeconds(1), () -> shopIsDown = false);
+      assertThat(
+              call(
+                  sim,
+                  it ->
+                      Asks.get(it)
+                          .<Saga.Command, Saga.GetReply>ask(
+                              payments(it).orchestrator(),
+                              replyTo -> new Saga.AwaitEnd(RequestKey.of("pay:slow"), replyTo),
+                              TIMEOUT)
+                          .thenApply(reply -> ((Saga.Standing) reply).status())))
+          .isEqualTo(SagaStatus.COMPLETED);
+    }
+  }
 }
