@@ -1,6 +1,7 @@
 package dev.troupe.transactions.cqrs;
 
 import dev.troupe.core.ask.Asks;
+import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.transactions.cqrs.Projector.Rebuild;
@@ -83,7 +84,10 @@ public final class ReadModel {
         });
   }
 
-  /** Starts updating a view once per journal. A rebuild request times out after a minute. */
+  /**
+   * Starts updating a view once per journal. Without a reply in a minute, a rebuild or a reset
+   * fails with {@link OutcomeUnknownException}.
+   */
   @API(status = API.Status.INTERNAL)
   public static ReadModel start(
       Placement placement, DataSource database, Projection projection, Projection... older) {
@@ -112,8 +116,11 @@ public final class ReadModel {
         generations,
         blocking,
         isReset ->
-            asks.<Projector.Message, Done>ask(
-                projector, it -> new RequestRebuild(isReset, it), Duration.ofMinutes(1)));
+            Placement.orFail(
+                asks.<Projector.Message, Done>ask(
+                    projector, it -> new RequestRebuild(isReset, it), Duration.ofMinutes(1)),
+                "view '" + projection.name() + "'",
+                OutcomeUnknownException::new));
   }
 
   private static TreeMap<Integer, Projection> versions(Projection projection, Projection... older) {

@@ -1,7 +1,10 @@
 package dev.troupe.transactions.outbox;
 
 import dev.troupe.core.ask.Asks;
+import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.Troupe;
+import dev.troupe.core.extension.TroupeException;
+import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.transactions.outbox.OutboxProtocol.Command;
 import dev.troupe.transactions.outbox.OutboxProtocol.DeadLetters;
@@ -15,10 +18,12 @@ import dev.troupe.transactions.outbox.OutboxProtocol.ResetOffset;
 import dev.troupe.transactions.placement.Placement;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -36,7 +41,9 @@ import org.apiguardian.api.API;
 /**
  * Publishes the tagged events of a journal to a {@link Sink}, at least once and in order per key.
  *
- * <p>Thread-safe. A returned stage fails with a timeout if the outbox does not reply within 5 s.
+ * <p>Thread-safe. If the outbox does not reply within 5 s, a stage fails with {@code
+ * TimeoutException}. If the {@code Transactions} extension started it, a query fails with {@link
+ * UnavailableException} instead, and a change with {@link OutcomeUnknownException}.
  */
 public final class Outbox {
 
@@ -92,9 +99,14 @@ public final class Outbox {
   }
 
   private final ActorSystem<?> system;
+  private final String name;
   private final ActorRef<Command> actor;
+  private final boolean isOfExtension;
 
-  private Outbox(ActorSystem<?> system, ActorRef<Command> actor) {
+  private Outbox(
+      ActorSystem<?> system, String name, ActorRef<Command> actor, boolean isOfExtension) {
+    this.name = name;
+    this.isOfExtension = isOfExtension;
     this.system = system;
     this.actor = actor;
   }
@@ -175,7 +187,7 @@ public final class Outbox {
         context.spawn(
             OutboxActor.create(node, settings, name, events, mapper, sink), "outbox-" + name);
     context.watch(actor);
-    return register(system, name, actor);
+    return new Outbox(system, name, actor, false).register();
   }
 
   /** Starts an outbox once per journal. */
@@ -192,13 +204,19 @@ public final class Outbox {
     var events = new TaggedEvents(system, node.trace(), name, tag, settings.readJournal());
     var mapper = new MessageMapper(event -> "", payload, SerializationExtension.get(system));
     var behavior = OutboxActor.create(node, settings, name, events, mapper, sink);
-    return register(system, name, placement.oncePerJournal("outbox-" + name, behavior));
+    return new Outbox(system, name, placement.oncePerJournal("outbox-" + name, behavior), true)
+        .register();
   }
 
-  private static Outbox register(ActorSystem<?> system, String name, ActorRef<Command> actor) {
-    var outbox = new Outbox(system, actor);
-    system.registerExtension(Registry.ID).byName().put(name, outbox);
-    return outbox;
+  private Outbox register() {
+    system.registerExtension(Registry.ID).byName().put(name, this);
+    return this;
+  }
+
+  private <R> CompletionStage<R> ask(
+      Function<ActorRef<R>, Command> request, Function<String, TroupeException> onTimeout) {
+    var reply = Asks.get(system).ask(actor, request, TIMEOUT);
+    return isOfExtension ? Placement.orFail(reply, "outbox '" + name + "'", onTimeout) : reply;
   }
 
   /** Returns the outboxes that were started in an actor system, by name. */
@@ -208,8 +226,7 @@ public final class Outbox {
 
   /** Returns the current state. */
   public CompletionStage<Status> status() {
-    return Asks.get(system)
-        .<Command, Metrics>ask(actor, GetMetrics::new, TIMEOUT)
+    return this.<Metrics>ask(GetMetrics::new, UnavailableException::new)
         .thenApply(
             it ->
                 new Status(
@@ -222,13 +239,22 @@ public final class Outbox {
   }
 
   /**
-   * Returns the dead letters, sorted by key. If the outbox runs on another node, it returns the
-   * first 25, with payloads truncated to 1,000 characters.
+   * Returns the dead letters, sorted by key. If the outbox runs on another node, their payloads are
+   * truncated to 1,000 characters.
    */
   public CompletionStage<List<DeadLetter>> deadLetters() {
-    return Asks.get(system)
-        .<Command, DeadLetters>ask(actor, ListDeadLetters::new, TIMEOUT)
-        .thenApply(reply -> reply.keys().stream().map(Outbox::deadLetter).toList());
+    return deadLetters("", new ArrayList<>());
+  }
+
+  private CompletionStage<List<DeadLetter>> deadLetters(String from, List<DeadLetter> all) {
+    return this.<DeadLetters>ask(it -> new ListDeadLetters(from, it), UnavailableException::new)
+        .thenCompose(
+            page -> {
+              page.keys().forEach(it -> all.add(deadLetter(it)));
+              return page.next()
+                  .map(next -> deadLetters(next, all))
+                  .orElseGet(() -> CompletableFuture.completedFuture(List.copyOf(all)));
+            });
   }
 
   private static DeadLetter deadLetter(OutboxProtocol.Blocked it) {
@@ -241,7 +267,7 @@ public final class Outbox {
    * @return false if the key has no dead letter
    */
   public CompletionStage<Boolean> retry(String key) {
-    return Asks.get(system).ask(actor, replyTo -> new Redrive(key, replyTo), TIMEOUT);
+    return ask(replyTo -> new Redrive(key, replyTo), OutcomeUnknownException::new);
   }
 
   /**
@@ -250,7 +276,7 @@ public final class Outbox {
    * @return the number of dead letters redriven
    */
   public CompletionStage<Integer> retryAll() {
-    return Asks.get(system).ask(actor, RedriveAll::new, TIMEOUT);
+    return ask(RedriveAll::new, OutcomeUnknownException::new);
   }
 
   /**
@@ -264,7 +290,7 @@ public final class Outbox {
     if (why.isBlank()) {
       throw new IllegalArgumentException("give a reason for dropping the dead letter of " + key);
     }
-    return Asks.get(system).ask(actor, replyTo -> new Drop(key, why, replyTo), TIMEOUT);
+    return ask(replyTo -> new Drop(key, why, replyTo), OutcomeUnknownException::new);
   }
 
   /**
@@ -275,6 +301,6 @@ public final class Outbox {
    * @return completes when the reset is persisted
    */
   public CompletionStage<Done> resetOffset() {
-    return Asks.get(system).ask(actor, ResetOffset::new, TIMEOUT);
+    return ask(ResetOffset::new, OutcomeUnknownException::new);
   }
 }

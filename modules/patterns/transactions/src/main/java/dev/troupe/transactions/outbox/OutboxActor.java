@@ -183,9 +183,9 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
       }
       case Tick.RELEASE -> Effect().none().thenRun(now -> releaseIfIdle());
       case GetMetrics(var replyTo) -> Effect().reply(replyTo, metrics(state));
-      case ListDeadLetters(var replyTo) -> {
+      case ListDeadLetters(var from, var replyTo) -> {
         boolean isRemote = replyTo.path().address().hasGlobalScope();
-        yield Effect().reply(replyTo, DeadLetters.of(state.blockedQueues(), isRemote));
+        yield Effect().reply(replyTo, DeadLetters.of(state, from, isRemote));
       }
       case Redrive(var key, var replyTo) -> unblock(state, key, Revived::redriven, replyTo);
       case Drop(var key, var reason, var replyTo) ->

@@ -26,18 +26,23 @@ final class OutboxProtocol {
       long sent, int waiting, int inFlight, Duration lag, int deadLetters, Optional<String> problem)
       implements Wire {}
 
-  record ListDeadLetters(ActorRef<DeadLetters> replyTo) implements Command, Wire {}
+  /** Requests the dead letters from a key on. */
+  record ListDeadLetters(String from, ActorRef<DeadLetters> replyTo) implements Command, Wire {}
 
   /** One {@link Blocked} per key that a dead letter blocks. */
-  record DeadLetters(List<Blocked> keys) implements Wire {
+  record DeadLetters(List<Blocked> keys, Optional<String> next) implements Wire {
+
+    private static final int REMOTE_PAGE = 25;
 
     /** A reply to another node must fit into a frame, so it has few keys and short payloads. */
-    static DeadLetters of(List<DeadLetterQueue> queues, boolean isRemote) {
-      return new DeadLetters(
-          queues.stream()
-              .limit(isRemote ? 25 : queues.size())
-              .map(it -> blocked(it, isRemote))
-              .toList());
+    static DeadLetters of(OutboxState state, String from, boolean isRemote) {
+      var queues = state.blockedQueues(from, isRemote ? REMOTE_PAGE + 1 : Integer.MAX_VALUE);
+      var keys = queues.stream().map(it -> blocked(it, isRemote)).toList();
+      return isRemote && keys.size() > REMOTE_PAGE
+          ? new DeadLetters(
+              keys.subList(0, REMOTE_PAGE),
+              Optional.of(queues.getLast().messages().getFirst().key()))
+          : new DeadLetters(keys, Optional.empty());
     }
 
     private static Blocked blocked(DeadLetterQueue queue, boolean isRemote) {

@@ -302,9 +302,13 @@ final class OutboxState {
         .sum();
   }
 
-  /** Returns copies of the queues that a dead letter blocks, sorted by key. */
-  List<DeadLetterQueue> blockedQueues() {
-    return blockedKeys().stream().map(key -> queues.get(key).copy()).toList();
+  /** Returns copies of the queues that a dead letter blocks, from a key on, sorted by key. */
+  List<DeadLetterQueue> blockedQueues(String from, int limit) {
+    return queues.tailMap(from).keySet().stream()
+        .filter(this::isBlocked)
+        .limit(limit)
+        .map(key -> queues.get(key).copy())
+        .toList();
   }
 
   /** Returns the dead-letter queue of a key. */

@@ -2,20 +2,28 @@ package dev.troupe.transactions.placement;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.core.extension.TroupeException;
 import dev.troupe.core.settings.SettingsException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.BehaviorBuilder;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
+import org.apache.pekko.persistence.typed.internal.JournalFailureException;
 import org.apiguardian.api.API;
 
 /** Starts named actors, each once, and restarts them when they stop. Thread-safe. */
@@ -78,28 +86,52 @@ public final class Placement {
             .orElseGet(
                 () ->
                     single
-                        ? ClusterSingleton.get(system).init(SingletonActor.of(host(behavior), path))
-                        : system.systemActorOf(host(behavior), path, Props.empty()));
+                        ? ClusterSingleton.get(system)
+                            .init(SingletonActor.of(host(name, behavior), path))
+                        : system.systemActorOf(host(name, behavior), path, Props.empty()));
     actors.put(name, actor);
     return actor;
   }
 
   /** A persistent actor stops when its journal fails, so supervising it is not enough. */
-  private static <M> Behavior<M> host(Behavior<M> behavior) {
+  private <M> Behavior<M> host(String name, Behavior<M> behavior) {
+    var silentStop = SupervisorStrategy.stop().withLoggingEnabled(false);
     Behavior<M> parent =
         Behaviors.setup(
             context -> {
-              var child = context.spawn(behavior, "instance");
+              var child =
+                  context.spawn(Behaviors.supervise(behavior).onFailure(silentStop), "instance");
               context.watch(child);
-              return Behaviors.receiveMessage(
-                  message -> {
-                    child.tell(message);
-                    return Behaviors.same();
-                  });
+              return BehaviorBuilder.<M>create()
+                  .onAnyMessage(
+                      message -> {
+                        child.tell(message);
+                        return Behaviors.same();
+                      })
+                  .onSignal(ChildFailed.class, failed -> restart(name, failed.cause()))
+                  .build();
             });
     var backoff =
         SupervisorStrategy.restartWithBackoff(Duration.ofSeconds(1), Duration.ofSeconds(10), 0);
-    return Behaviors.supervise(parent).onFailure(backoff);
+    return Behaviors.supervise(parent).onFailure(backoff.withLoggingEnabled(false));
+  }
+
+  /** Logs the failure, unless it is the journal's, which Pekko has logged with its cause. */
+  private <M> Behavior<M> restart(String name, Throwable failure) {
+    if (Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .noneMatch(JournalFailureException.class::isInstance)) {
+      system.log().error("{} has failed, and restarts with backoff", name, failure);
+    }
+    throw new IllegalStateException(name + " has failed", failure);
+  }
+
+  /** Turns the timeout of a request to one of these actors into one of Troupe's exceptions. */
+  public static <R> CompletionStage<R> orFail(
+      CompletionStage<R> reply, String actor, Function<String, TroupeException> onTimeout) {
+    String message =
+        "The %s did not reply in time: it may be moving to another node, or waiting for its journal or database";
+    return reply.exceptionallyCompose(
+        timeout -> CompletableFuture.failedStage(onTimeout.apply(message.formatted(actor))));
   }
 
   /** Returns the configuration, with the journal's own read journal if the key has its default. */
