@@ -137,7 +137,8 @@ public final class RaftGroup {
       return Optional.empty();
     } else if (newest.isPresent() && newest.get().last() == 0) {
       return Optional.of(
-          "no quorum: waiting for %s. Every voter must start a new group".formatted(silent));
+          "no quorum: waiting for %s. The first start of a group needs all its voters"
+              .formatted(silent));
     }
     return Optional.of("no quorum: waiting for " + silent)
         .filter(text -> !group.committing(settings.quorum()).isMetBy(responding));

@@ -208,7 +208,7 @@ class ConsensusTest {
       sim.node("n2").call("start", system -> notes(Consensus.get(system)));
       assertThat((Throwable) await(sim, "n1", it -> notes(it).submit(new Append(new Note(1, "")))))
           .isInstanceOf(UnavailableException.class)
-          .hasMessageContaining("no quorum: waiting for n3. Every voter must start");
+          .hasMessageContaining("no quorum: waiting for n3. The first start of a group needs all");
       assertThat((Throwable) await(sim, "n3", it -> notes(it).submit(new Append(new Note(0, "")))))
           .isInstanceOf(RejectedException.class)
           .hasMessageContaining("/ by zero");

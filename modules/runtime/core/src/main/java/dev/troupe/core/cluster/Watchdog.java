@@ -88,7 +88,9 @@ public final class Watchdog {
     context.watch(Adapter.toTyped(DistributedData.get(context.getSystem()).replicator()));
     return Behaviors.receive(Message.class)
         .onAnyMessage(this::receive)
-        .onSignal(Terminated.class, any -> exit("no-data", "Distributed Data has stopped"))
+        .onSignal(
+            Terminated.class,
+            any -> exit("no-data", "This member was downed, or its Distributed Data has stopped"))
         .build();
   }
 
