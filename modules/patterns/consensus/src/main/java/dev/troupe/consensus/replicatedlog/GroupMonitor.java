@@ -24,6 +24,9 @@ final class GroupMonitor {
   private static final long FOLLOWER_TIMEOUT = Duration.ofSeconds(5).toNanos();
   private static final long REMINDER_INTERVAL = Duration.ofMinutes(1).toNanos();
 
+  /** A node that has just started needs time to join its cluster and to find the other voters. */
+  private static final long STARTUP_GRACE = Duration.ofSeconds(10).toNanos();
+
   /** When a follower was last up to date, and the event that was reported since, if any. */
   private record Watched(long healthyAt, String reported) {}
 
@@ -39,6 +42,7 @@ final class GroupMonitor {
   private final Map<NodeId, Watched> followers = new TreeMap<>();
   private Role role;
   private boolean hasLeader = true;
+  private boolean hasHadLeader;
   private long sampleAt;
   private long sampledLastIndex;
   private long leaderlessSince;
@@ -95,6 +99,7 @@ final class GroupMonitor {
     }
     hasLeader = role.leader().isPresent();
     if (hasLeader) {
+      hasHadLeader = true;
       if (outageReported) {
         server.report("quorum-regained", "seconds", seconds(now - leaderlessSince));
       }
@@ -114,14 +119,19 @@ final class GroupMonitor {
     long seconds = seconds(now - leaderlessSince);
     if (missing.isEmpty() || !server.isVoter() && !server.machine.allowsBootstrap()) {
       waitFor(List.of());
-      if (server.isVoter() && !outageReported && now - electableSince >= 2 * voterTimeout) {
+      if (!server.isVoter()) {
+        electableSince = now;
+      } else if (!outageReported && now - electableSince >= 2 * voterTimeout) {
         outageReported = true;
         server.report("election-stalled", "seconds", seconds);
       }
       return;
     }
     electableSince = now;
-    if (!missing.equals(reportedMissing) || now >= remindAt) {
+    if (server.isVoter() && !hasHadLeader && now - leaderlessSince < STARTUP_GRACE) {
+      remindAt = now;
+      waitFor(missing);
+    } else if (!missing.equals(reportedMissing) || now >= remindAt) {
       remindAt = now + REMINDER_INTERVAL;
       String names = waitFor(missing);
       if (server.isVoter()) {

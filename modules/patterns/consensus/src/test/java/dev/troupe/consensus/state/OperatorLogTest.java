@@ -98,6 +98,18 @@ class OperatorLogTest {
   }
 
   @Test
+  void nodeThatStartsBeforeTheOthersReportsNoLostQuorumAtFirst() {
+    try (var sim = group(1)) {
+      linesOfNext(10, sim);
+      sim.nodes().forEach(SimulatedNode::kill);
+      sim.node("n1").restart();
+
+      assertThat(linesOfNext(9, sim)).noneMatch(line -> line.contains("has no quorum"));
+      assertThat(linesOfNext(4, sim)).anyMatch(line -> line.contains("waiting for n2, n3"));
+    }
+  }
+
+  @Test
   void logOfALostQuorumIsAsTheManualShows() throws IOException {
     try (var sim = group(1)) {
       linesOfNext(10, sim);

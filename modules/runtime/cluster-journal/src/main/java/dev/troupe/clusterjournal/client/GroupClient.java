@@ -223,9 +223,12 @@ public final class GroupClient {
       end(id)
           .completeExceptionally(
               new IllegalStateException(
-                  "no majority of the group replied within %s, so a write may or may not have been applied. Last status: %s. %s"
+                  "no majority of the group replied within %d ms%s. Last status: %s. %s"
                       .formatted(
-                          settings.timeout(),
+                          settings.timeout().toMillis(),
+                          asked.ask().isRead()
+                              ? ""
+                              : ", so a write may or may not have been applied",
                           errors.explain(ClusterJournalSettings.group(group), lastStatus),
                           placement.bootstrapObstacle(group).orElse(""))));
       return;
