@@ -48,6 +48,7 @@ public final class ActorClaim {
   private volatile boolean hasActorStopped;
   private CompletableFuture<Void> allSent = NOTHING;
   private CompletableFuture<Void> allCompleted;
+  private CompletableFuture<?> lastWrite = NOTHING;
 
   /** Whether the claim was made to load a snapshot, and nothing was submitted since. */
   private boolean isFresh;
@@ -87,15 +88,26 @@ public final class ActorClaim {
   private void acquire() {
     highestEvent = 0;
     highestSnapshot = 0;
+    lastWrite = NOTHING;
     grant = allCompleted.thenCompose(any -> groups.claim(id, () -> hasActorStopped));
     allCompleted = completion(grant);
   }
 
-  /** Sends events up to this sequence number, with the fencing token. */
+  /**
+   * Sends events up to this sequence number, with the fencing token. A restarted classic actor can
+   * have two batches in flight, since it mistakes a reply to its predecessor for its own. The
+   * second then waits for the first and fails with it, which keeps replies in order and leaves no
+   * gap.
+   */
   public synchronized <R> CompletionStage<R> write(
       long last, LongFunction<CompletionStage<R>> request) {
     highestEvent = Math.max(highestEvent, last);
-    return submit(it -> request.apply(it.writer()));
+    CompletableFuture<?> previous = lastWrite.isDone() ? NOTHING : lastWrite;
+    allSent = allSent.thenCompose(any -> completion(previous));
+    CompletionStage<R> result =
+        submit(it -> previous.thenCompose(any -> request.apply(it.writer())));
+    lastWrite = result.toCompletableFuture();
+    return result;
   }
 
   /** Sends the snapshot of this sequence number, with the fencing token. */
