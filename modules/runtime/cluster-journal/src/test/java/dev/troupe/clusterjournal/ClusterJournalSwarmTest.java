@@ -7,6 +7,7 @@ import dev.troupe.simulation.EnvironmentFault;
 import dev.troupe.simulation.Nemesis;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
+import dev.troupe.simulation.SimulationFailure;
 import dev.troupe.simulation.Swarm;
 import dev.troupe.simulation.junit.SimulationTest;
 import dev.troupe.simulation.network.Cut;
@@ -18,6 +19,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.pekko.persistence.query.Offset;
@@ -120,6 +122,13 @@ class ClusterJournalSwarmTest {
           eraseEntities();
         } else if (swarm.enabled("cleanup")) {
           deleteEverything();
+        }
+      } catch (SimulationFailure failure) {
+        // Raft cannot survive a member that votes from an old copy of its disk. It must say so.
+        if (sim == null
+            || sim.timesReached(EnvironmentFault.OLD_DISK.name()) == 0
+            || !failure.getMessage().contains("The group has lost committed entries")) {
+          throw failure;
         }
       }
     }
@@ -320,13 +329,32 @@ class ClusterJournalSwarmTest {
         journal.await("app", on -> ClusterJournalMaintenance.of(on).erase(id));
       }
       sim.runFor(Duration.ofSeconds(3)); // a split that has just started completes
-      journal.await("app", on -> ClusterJournalMaintenance.of(on).compact());
+      compact();
       for (SimulatedNode node : sim.nodes().stream().filter(SimulatedNode::isUp).toList()) {
         assertThat(SimulatedJournal.filesContaining(node, groups, "entity|"))
             .as("%s", node)
             .isEmpty();
       }
       sim.reached("erased");
+    }
+
+    /** A compaction can be the first to read a damaged Raft log. Its error names the node. */
+    private void compact() {
+      try {
+        journal.await("app", on -> ClusterJournalMaintenance.of(on).compact());
+      } catch (CompletionException failure) {
+        SimulatedNode damaged =
+            sim.damagedNodes().stream()
+                .filter(id -> failure.getMessage().contains(id + "/journal is corrupt"))
+                .map(id -> sim.node(id.name()))
+                .findFirst()
+                .orElseThrow(() -> failure);
+        damaged.kill();
+        damaged.disk().replace();
+        damaged.restart();
+        awaitHealth();
+        journal.await("app", on -> ClusterJournalMaintenance.of(on).compact());
+      }
     }
 
     /** Deletes all events. Snapshots, states, ids and highest sequence numbers stay. */

@@ -40,14 +40,25 @@ class CoordinationSwarmTest {
       try {
         run(swarm, cluster, sim);
       } catch (SimulationFailure failure) {
-        // Raft cannot survive a member that votes from an old copy of its disk. It must say so.
+        // Raft cannot survive a member that votes from an old copy of its disk. Accept that only
+        // with proof: the group reports the loss, or a second vote has given one term two leaders.
         if (sim.timesReached(EnvironmentFault.OLD_DISK.name()) == 0
-            || !failure.getMessage().contains("The group has lost committed entries")) {
+            || !(failure.getMessage().contains("The group has lost committed entries")
+                || hadTwoLeadersInATerm(sim))) {
           throw failure;
         }
         sim.reached("loss-reported");
       }
     }
+  }
+
+  private static boolean hadTwoLeadersInATerm(Simulation sim) {
+    var terms =
+        sim.events().stream()
+            .filter(it -> it.what().equals("leader-elected"))
+            .map(it -> it.text("group") + " " + it.number("generation"))
+            .toList();
+    return terms.stream().distinct().count() < terms.size();
   }
 
   private static void run(Swarm swarm, Cluster cluster, Simulation sim) {
