@@ -3,6 +3,7 @@ package dev.troupe.journal;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.setup.Setup;
 
 /**
@@ -29,9 +30,21 @@ public final class JournalFailureSetup extends Setup {
     return onFailure;
   }
 
-  /** Returns this system's callback, or one that does nothing. */
+  /**
+   * Returns this system's callback, or else the one of {@code troupe.persistence.exit-on-failure}.
+   */
   public static Consumer<Throwable> of(ActorSystem system) {
     Optional<JournalFailureSetup> setup = system.settings().setup().get(JournalFailureSetup.class);
-    return setup.map(JournalFailureSetup::onFailure).orElse(failure -> {});
+    return setup.map(JournalFailureSetup::onFailure).orElse(failure -> exitIfConfigured(system));
+  }
+
+  private static void exitIfConfigured(ActorSystem system) {
+    if (system.settings().config().getBoolean("troupe.persistence.exit-on-failure")) {
+      CoordinatedShutdown.get(system).runAll(Reason.JOURNAL_FAILED);
+    }
+  }
+
+  private enum Reason implements CoordinatedShutdown.Reason {
+    JOURNAL_FAILED
   }
 }
