@@ -96,7 +96,7 @@ public final class Node {
         createSystem(
             guardian, settings, trace, messages, config, listener, metrics, instrumentation);
     Formation.start(system, new Keys(config).texts(SEEDS), context.join());
-    Watchdog.start(system, context.join());
+    Watchdog.start(system, context.join(), false);
     var member = new CountDownLatch(1);
     ShutdownHandoff.install(system, context.join(), config);
     Cluster.get(system)

@@ -68,7 +68,7 @@ final class SimulatedMember {
           String self = cluster.selfAddress().toString();
           var contacts = all.stream().map(id -> self.replace(node.id().name(), id)).toList();
           Formation.start(system, contacts, node);
-          Watchdog.start(system, node);
+          Watchdog.start(system, node, false);
           cluster.registerOnMemberUp(() -> node.trace().emit("member-up"));
           return guardian;
         });

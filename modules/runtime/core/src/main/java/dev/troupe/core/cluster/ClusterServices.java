@@ -30,7 +30,7 @@ public final class ClusterServices extends ExtensionId<Extension> {
       Formation.start(system, contacts, node);
     }
     if (isOn(system, "troupe.cluster.watchdog")) {
-      Watchdog.start(system, Troupe.get(system).node());
+      Watchdog.start(system, Troupe.get(system).node(), true);
     }
     return new Extension() {};
   }

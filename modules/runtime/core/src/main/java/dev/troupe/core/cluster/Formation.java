@@ -1,7 +1,9 @@
 package dev.troupe.core.cluster;
 
+import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.settings.Keys;
+import dev.troupe.node.formation.Greeting;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,13 +40,11 @@ public final class Formation {
 
   private static final Duration POSITIVE = Duration.ofMillis(1);
 
-  sealed interface Message permits Greeting, Round {}
-
-  private enum Round implements Message {
+  private enum Round implements Wire {
     NEXT
   }
 
-  private final ActorContext<Message> context;
+  private final ActorContext<Wire> context;
   private final Cluster cluster;
   private final LoggingAdapter log;
   private final List<String> contacts;
@@ -54,7 +54,7 @@ public final class Formation {
   private int rounds;
   private boolean told;
 
-  private Formation(ActorContext<Message> context, List<String> contacts, NodeContext node) {
+  private Formation(ActorContext<Wire> context, List<String> contacts, NodeContext node) {
     var keys = new Keys(context.getSystem().settings().config());
     this.node = node;
     this.begun = now();
@@ -73,7 +73,7 @@ public final class Formation {
    * @param contacts the addresses of the nodes that vote, in the same order on all nodes
    */
   public static void start(ActorSystem<?> system, List<String> contacts, NodeContext node) {
-    Behavior<Message> behavior =
+    Behavior<Wire> behavior =
         Behaviors.withTimers(
             timers -> {
               timers.startTimerWithFixedDelay(Round.NEXT, Duration.ZERO, ROUND);
@@ -85,7 +85,7 @@ public final class Formation {
         Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume()), NAME, Props.empty());
   }
 
-  private Behavior<Message> receive(Message message) {
+  private Behavior<Wire> receive(Wire message) {
     Greeting self = greeting(true);
     switch (message) {
       case Greeting greeting -> {
@@ -99,6 +99,9 @@ public final class Formation {
         others(self).stream()
             .filter(contact -> !reachable().contains(contact))
             .forEach(contact -> greet(contact, self));
+      }
+      default -> {
+        return Behaviors.unhandled();
       }
     }
     return switch (state.step(self, reachable(), now())) {

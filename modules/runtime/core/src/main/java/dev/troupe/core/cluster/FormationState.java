@@ -1,5 +1,6 @@
 package dev.troupe.core.cluster;
 
+import dev.troupe.node.formation.Greeting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

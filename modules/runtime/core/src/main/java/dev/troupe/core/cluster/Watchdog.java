@@ -5,7 +5,11 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.settings.Keys;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.apache.pekko.actor.ActorIdentity;
+import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.Identify;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -46,15 +50,20 @@ public final class Watchdog {
   private final NodeContext node;
   private final Cluster cluster;
   private final Duration timeout;
+  private final int quorum;
   private final String role;
   private final org.apache.pekko.actor.ActorRef identities;
   private final Lasting tooFew = new Lasting();
   private final Lasting uncoordinated = new Lasting();
 
-  /** The singleton managers of shard coordinators, less those whose coordinator has replied. */
-  private int missingCoordinators;
+  /** The children of the sharding guardian that replied to the last check. */
+  private final SortedSet<String> named = new TreeSet<>();
 
-  private Watchdog(ActorContext<Message> context, NodeContext node, Duration timeout) {
+  /** Those of them that have a running singleton. */
+  private final SortedSet<String> coordinating = new TreeSet<>();
+
+  private Watchdog(
+      ActorContext<Message> context, NodeContext node, Duration timeout, boolean checksSize) {
     Config config = context.getSystem().settings().config();
     this.context = context;
     this.node = node;
@@ -62,13 +71,18 @@ public final class Watchdog {
     // A new oldest member waits for this margin before it starts its singletons.
     this.timeout =
         timeout.plus(DurationConverters.toJava(cluster.downingProvider().downRemovalMargin()));
+    this.quorum = checksSize ? cluster.settings().MinNrOfMembers() : 0;
     this.role = config.hasPath(SHARDING_ROLE) ? config.getString(SHARDING_ROLE) : "";
     this.identities =
         Adapter.toClassic(context.messageAdapter(ActorIdentity.class, Identified::new));
   }
 
-  /** Starts the watchdog of this node. */
-  public static void start(ActorSystem<?> system, NodeContext node) {
+  /**
+   * Starts the watchdog of this node.
+   *
+   * @param checksSize whether the member exits if fewer than {@code min-nr-of-members} are up
+   */
+  public static void start(ActorSystem<?> system, NodeContext node, boolean checksSize) {
     Duration timeout =
         new Keys(system.settings().config())
             .duration("troupe.cluster.watchdog-timeout", Duration.ofSeconds(1));
@@ -76,7 +90,8 @@ public final class Watchdog {
         Behaviors.withTimers(
             timers -> {
               timers.startTimerWithFixedDelay(Check.NOW, timeout.dividedBy(CHECKS_PER_TIMEOUT));
-              return Behaviors.setup(context -> new Watchdog(context, node, timeout).behavior());
+              return Behaviors.setup(
+                  context -> new Watchdog(context, node, timeout, checksSize).behavior());
             });
     system.systemActorOf(
         Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume()),
@@ -98,9 +113,7 @@ public final class Watchdog {
     return switch (message) {
       case Check now -> check();
       case Identified(var identity) -> {
-        if (identity.getActorRef().isPresent()) {
-          missingCoordinators += (Integer) identity.correlationId();
-        }
+        identity.getActorRef().map(it -> it.path()).ifPresent(this::identified);
         yield Behaviors.same();
       }
     };
@@ -110,7 +123,6 @@ public final class Watchdog {
     var now = Duration.ofNanos(node.monotonic().nanos());
     List<Member> members = CollectionConverters.asJava(cluster.state().members().toList());
     long up = members.stream().filter(it -> it.status() == MemberStatus.up()).count();
-    int quorum = cluster.settings().MinNrOfMembers();
     if (tooFew.lasts(!members.isEmpty() && up < quorum, timeout, now)) {
       return exit(
           "no-quorum",
@@ -118,18 +130,33 @@ public final class Watchdog {
               .formatted(up, timeout.toSeconds(), quorum));
     }
     boolean isOldest = isOldest(members);
-    if (uncoordinated.lasts(isOldest && missingCoordinators > 0, timeout, now)) {
+    if (uncoordinated.lasts(isOldest && lacksCoordinator(named, coordinating), timeout, now)) {
       return exit(
           "no-coordinator",
           "The oldest member has had no shard coordinator for %d s".formatted(timeout.toSeconds()));
     }
-    missingCoordinators = 0;
+    named.clear();
+    coordinating.clear();
     if (isOldest) {
       var classic = Adapter.toClassic(context);
-      classic.actorSelection(COORDINATORS).tell(new Identify(1), identities);
-      classic.actorSelection(COORDINATORS + "/singleton").tell(new Identify(-1), identities);
+      classic.actorSelection(COORDINATORS).tell(new Identify(""), identities);
+      classic.actorSelection(COORDINATORS + "/singleton").tell(new Identify(""), identities);
     }
     return Behaviors.same();
+  }
+
+  private void identified(ActorPath path) {
+    if (path.name().equals("singleton")) {
+      coordinating.add(path.parent().name());
+    } else {
+      named.add(path.name());
+    }
+  }
+
+  /** The region of an entity type such as {@code SagaCoordinator} only looks like a manager. */
+  static boolean lacksCoordinator(Set<String> named, Set<String> coordinating) {
+    return named.stream()
+        .anyMatch(it -> !coordinating.contains(it) && !named.contains(it + "Coordinator"));
   }
 
   private boolean isOldest(List<Member> members) {

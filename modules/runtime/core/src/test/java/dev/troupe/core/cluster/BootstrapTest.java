@@ -3,6 +3,7 @@ package dev.troupe.core.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.core.cluster.FormationState.Step;
+import dev.troupe.node.formation.Greeting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -6,6 +6,7 @@ import static dev.troupe.core.cluster.FormationState.Step.JOIN;
 import static dev.troupe.core.cluster.FormationState.Step.NOTHING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.node.formation.Greeting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,8 @@
-package dev.troupe.core.cluster;
+package dev.troupe.node.formation;
 
 import dev.troupe.core.Wire;
 import java.util.SortedSet;
+import org.apiguardian.api.API;
 
 /**
  * Announces a node and its cluster to another node.
@@ -13,16 +14,18 @@ import java.util.SortedSet;
  *     while it abstains
  * @param answer whether the receiver should reply with its own greeting
  */
-record Greeting(String address, long uid, SortedSet<Long> members, String founder, boolean answer)
-    implements Formation.Message, Wire {
+@API(status = API.Status.INTERNAL)
+public record Greeting(
+    String address, long uid, SortedSet<Long> members, String founder, boolean answer)
+    implements Wire {
 
   /** Returns whether at least one of the two nodes lists the other as a member of its cluster. */
-  boolean isKnownToEither(Greeting other) {
+  public boolean isKnownToEither(Greeting other) {
     return members.contains(other.uid) || other.members.contains(uid);
   }
 
   /** Returns whether each node lists the other. */
-  boolean isKnownToBoth(Greeting other) {
+  public boolean isKnownToBoth(Greeting other) {
     return members.contains(other.uid) && other.members.contains(uid);
   }
 }
