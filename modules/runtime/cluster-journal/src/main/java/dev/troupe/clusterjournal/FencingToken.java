@@ -12,8 +12,7 @@ import org.apiguardian.api.API;
  * stores the highest token per id and rejects lower ones is safe from an actor that has been
  * replaced.
  *
- * <p>Tokens start again in a journal that was restored from a backup, so reset the stored ones
- * then.
+ * <p>Tokens can go back after a restore or a forced new cluster, so reset the stored ones then.
  */
 @API(status = API.Status.EXPERIMENTAL)
 public final class FencingToken {

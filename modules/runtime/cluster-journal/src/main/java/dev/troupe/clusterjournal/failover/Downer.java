@@ -187,7 +187,8 @@ final class Downer {
     }
     var voters = new TreeMap<Long, NodeId>();
     for (NodeId voter : status.members().all()) {
-      if (status.members().isVoter(voter)) {
+      boolean hasVote = status.missing().stream().noneMatch(it -> it.node().equals(voter));
+      if (status.members().isVoter(voter) && hasVote) {
         memberOf(voter).ifPresent(member -> voters.put(uid(member), voter));
       }
     }
