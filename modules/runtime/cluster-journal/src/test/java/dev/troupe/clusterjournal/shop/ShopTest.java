@@ -57,9 +57,9 @@ class ShopTest {
 
   @Test
   void twinWithoutFsyncLosesAcknowledgedWrites() {
-    // Without fsync, members also lose entries that they acknowledged, and may crash on that.
+    // Without fsync, members also lose entries that they acknowledged, and one that notices stops.
     var twin = world(1).config("troupe.journal.fsync = never");
-    try (var sim = twin.allowFailure(IndexOutOfBoundsException.class).start()) {
+    try (var sim = twin.allowFailure(IllegalStateException.class).start()) {
       shopUntilThePowerFails(sim);
       shop(sim, Duration.ofSeconds(20), customers::next);
       assertThatThrownBy(() -> checkOutAndAudit(sim)).hasMessageContaining("and lost");
