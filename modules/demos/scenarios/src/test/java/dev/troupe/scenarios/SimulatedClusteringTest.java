@@ -41,9 +41,9 @@ class SimulatedClusteringTest {
             List.of(),
             JobRegistry.job(script).roles(),
             Map.of(strategy, "keep-majority"));
-    assertThat(ScenarioRunner.pattern(restarted, stage, 1, keepMajority).verdicts().verdict())
+    assertThat(ScenarioRunner.pattern(restarted, stage, 2, keepMajority).verdicts().verdict())
         .isEqualTo(RunVerdict.BROKEN);
-    assertThat(ScenarioRunner.pattern(restarted, stage, 1).verdicts().verdict())
+    assertThat(ScenarioRunner.pattern(restarted, stage, 2).verdicts().verdict())
         .isEqualTo(RunVerdict.HOLDS);
   }
 }
