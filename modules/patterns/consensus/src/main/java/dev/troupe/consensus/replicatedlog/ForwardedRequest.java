@@ -73,7 +73,6 @@ final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.Step> {
   /**
    * @param firstContact supplies the member to try first, and again while there is no leader
    * @param hedge for reads only: how long to wait for a reply before also trying the next member
-   * @param failover not for {@code GetStatus}, whose reply could not be told from that of a witness
    */
   static Behavior<Step> create(
       Request request,
@@ -131,7 +130,7 @@ final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.Step> {
         tryFirstContact();
         yield this;
       }
-      case Answered(Status witness) when failover.isPresent() -> {
+      case Answered(Status witness) when asksWitnesses() -> {
         var other = witness.leader().flatMap(members::find).filter(it -> sent && !it.equals(asked));
         yield other.isPresent() ? giveUp(other) : this;
       }
@@ -153,8 +152,19 @@ final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.Step> {
     };
   }
 
+  /** Not for operators' requests: nobody retries them, and their reply can be a status too. */
+  private boolean asksWitnesses() {
+    return failover.isPresent()
+        && (request instanceof Propose
+            || request instanceof Read
+            || request instanceof OpenSession);
+  }
+
   private List<ActorRef<Command>> witnesses() {
-    return failover.filter(it -> sent).map(it -> it.witnessesOf(asked)).orElse(List.of());
+    return failover
+        .filter(it -> sent && asksWitnesses())
+        .map(it -> it.witnessesOf(asked))
+        .orElse(List.of());
   }
 
   private void presumeLeader(Optional<ActorRef<Command>> leader) {
