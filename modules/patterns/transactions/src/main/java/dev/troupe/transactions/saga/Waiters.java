@@ -36,7 +36,8 @@ final class Waiters {
 
   /** Answers the waiters of a saga that has finished or is parked. */
   void notifyOf(SagaTable table, RequestKey saga) {
-    Set<ActorRef<GetReply>> waiters = Optional.ofNullable(clients.remove(saga)).orElse(Set.of());
+    Set<ActorRef<GetReply>> waiters =
+        Optional.ofNullable(clients.remove(saga)).orElseGet(LinkedHashSet::new);
     size -= waiters.size();
     waiters.forEach(client -> client.tell(table.get(saga)));
   }
