@@ -29,6 +29,10 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-cluster-typed_${scala.binary}</artifactId>
+    </dependency>
     <!-- Named here, or an application would get the older versions that Pekko Management asks for. -->
     <dependency>
       <groupId>org.apache.pekko</groupId>
