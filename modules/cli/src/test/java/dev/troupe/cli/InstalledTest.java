@@ -92,7 +92,11 @@ class InstalledTest {
   @Test
   void archiveContainsEveryLibrary() throws IOException {
     String bom = Files.readString(ProjectCopy.HOME.resolve("modules/bom/pom.xml"));
-    var libraries = Pattern.compile("<artifactId>(troupe-(?!bom<).*)<").matcher(bom).results();
+    // The starter and the management module belong in an application's build, not on a node.
+    var libraries =
+        Pattern.compile("<artifactId>(troupe-(?!bom<|starter<|management<).*)<")
+            .matcher(bom)
+            .results();
     assertThat(libraries)
         .isNotEmpty()
         .allSatisfy(library -> only(unpacked.resolve("lib"), library.group(1) + "-\\d.*\\.jar"));

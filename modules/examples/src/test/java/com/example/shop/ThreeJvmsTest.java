@@ -33,7 +33,7 @@ class ThreeJvmsTest {
     try (var cluster = new LocalCluster(data, ports)) {
       assertEquals("COMPLETED", order(1, "o1", 3));
       assertEquals("COMPLETED", order(2, "o1", 3));
-      assertEquals("COMPENSATED charge refused: ada has too little credit", order(2, "o2", 8));
+      assertEquals("COMPENSATED charge was refused: ada has too little credit", order(2, "o2", 8));
       assertEquals("97", send(3, "GET", "/stock/anvil"));
 
       cluster.kill("127.0.0.1");
