@@ -38,7 +38,7 @@ import org.apache.pekko.stream.javadsl.Source;
 /**
  * Erases entities from the cluster journal, compacts its files, and manages its consumers. It works
  * on any node, once all nodes support feature level 2. Its {@link #erase} and {@link #compact} are
- * those of the embedded journal's {@link JournalMaintenance}. Thread-safe.
+ * those of the embedded journal's {@link dev.troupe.journal.tools.JournalMaintenance}. Thread-safe.
  */
 public final class ClusterJournalMaintenance {
 
@@ -236,8 +236,9 @@ public final class ClusterJournalMaintenance {
 
   /**
    * Releases the deleted events that are kept for a consumer. If the consumer returns, {@link
-   * ClusterReadJournal#seen} fails with {@link ConsumerCutOffException}, because it may have missed
-   * events. That lasts until {@link ClusterReadJournal#forget} frees its name.
+   * ClusterReadJournal#seen} fails with {@link dev.troupe.journal.store.ConsumerCutOffException},
+   * because it may have missed events. That lasts until {@link ClusterReadJournal#forget} frees its
+   * name.
    */
   public CompletionStage<Done> evict(String consumer) {
     return groups
