@@ -48,7 +48,7 @@ public final class BrokenMinority {
    * @throws IllegalArgumentException if there are fewer than three nodes, not counting clients
    */
   public static BrokenMinority of(Simulation simulation, Defect... defects) {
-    var servers = new ArrayList<>(simulation.servers());
+    var servers = new ArrayList<>(simulation.registry().servers());
     if (servers.size() < 3) {
       throw new IllegalArgumentException(
           "%d nodes have no minority to break: simulate at least 3".formatted(servers.size()));
@@ -86,7 +86,9 @@ public final class BrokenMinority {
 
   /** Returns the nodes that are neither broken nor clients. */
   public List<SimulatedNode> healthy() {
-    return simulation.servers().stream().filter(node -> !broken.containsKey(node)).toList();
+    return simulation.registry().servers().stream()
+        .filter(node -> !broken.containsKey(node))
+        .toList();
   }
 
   /**

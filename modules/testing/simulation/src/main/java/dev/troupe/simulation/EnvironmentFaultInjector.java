@@ -37,13 +37,13 @@ final class EnvironmentFaultInjector {
     this.simulation = simulation;
     this.nemesis = nemesis;
     this.faults = faults;
-    this.servers = simulation.servers();
+    this.servers = simulation.registry().servers();
     this.settingsChanges = new ArrayDeque<>(simulation.settings().settingsChanges);
   }
 
   /** Rejects faults that the limits would never allow, so that no test passes without them. */
   static void requirePossible(Simulation simulation, Nemesis nemesis, Set<EnvironmentFault> kinds) {
-    int servers = simulation.servers().size();
+    int servers = simulation.registry().servers().size();
     for (EnvironmentFault kind : EnvironmentFault.values()) {
       if (!kinds.contains(kind)) {
         continue;
@@ -67,7 +67,10 @@ final class EnvironmentFaultInjector {
   }
 
   private static int maxDamaged(Simulation simulation) {
-    return simulation.settings().maxDamagedNodes.orElse((simulation.servers().size() - 1) / 2);
+    return simulation
+        .settings()
+        .maxDamagedNodes
+        .orElse((simulation.registry().servers().size() - 1) / 2);
   }
 
   void begin(Set<EnvironmentFault> kinds) {
@@ -75,7 +78,7 @@ final class EnvironmentFaultInjector {
       if (!kinds.contains(kind)) {
         continue;
       }
-      RandomGenerator random = simulation.faultStream(kind.name());
+      RandomGenerator random = simulation.context().faultStream(kind.name());
       if (kind.compareTo(EnvironmentFault.IDLE_PERIOD) < 0) {
         faults.repeat(random, () -> inject(kind, random));
       } else {
@@ -104,7 +107,7 @@ final class EnvironmentFaultInjector {
     switch (kind) {
       case BIT_ROT -> {
         if (mayDamage(victim) && victim.disk().rotAnyFile()) {
-          simulation.damaged(victim);
+          simulation.nemeses().damaged(victim);
           record.run();
         }
       }
@@ -145,7 +148,7 @@ final class EnvironmentFaultInjector {
 
   /** All nemeses share the active faults: a second one would save the faulty state as the usual. */
   private void once(String place, Duration time, Runnable fault, Runnable remedy) {
-    faults.once(simulation.activeEnvironmentFaults(), place, time, fault, remedy);
+    faults.once(simulation.nemeses().activeEnvironmentFaults(), place, time, fault, remedy);
   }
 
   private boolean mayDamage(SimulatedNode victim) {
@@ -181,7 +184,7 @@ final class EnvironmentFaultInjector {
           () -> {
             victim.crash();
             victim.disk().restore(image);
-            simulation.damaged(victim);
+            simulation.nemeses().damaged(victim);
             record.run();
           },
           () -> {});
@@ -249,7 +252,7 @@ final class EnvironmentFaultInjector {
   private void pause(List<SimulatedNode> down, Duration time, Runnable record) {
     record.run();
     down.forEach(SimulatedNode::crash);
-    simulation.suspendFaults(time);
+    simulation.nemeses().suspend(time);
     simulation.after(time, () -> down.forEach(faults::restartUnlessHeldDown));
   }
 }

@@ -99,7 +99,8 @@ final class Explainer {
 
   private SimulationFailure describe(Attempt replay, SimulationFailure failure, String heading) {
     Simulation run = replay.recorded();
-    var explanation = new Explanation(run.recorder(), failure.what(), failure.isOfLastStep());
+    var explanation =
+        new Explanation(run.context().recorder(), failure.what(), failure.isOfLastStep());
     String faults = faults(replay, heading);
     String commands = commands(replay);
     String page =

@@ -47,8 +47,9 @@ final class FaultInjector {
       simulation.cluster(); // fails if there is none
     }
     for (Fault kind : Fault.values()) {
-      if (nemesis.kinds().contains(kind) && (simulation.isCluster() || !kind.needsCluster())) {
-        RandomGenerator random = simulation.faultStream(kind.name());
+      if (nemesis.kinds().contains(kind)
+          && (simulation.registry().isCluster() || !kind.needsCluster())) {
+        RandomGenerator random = simulation.context().faultStream(kind.name());
         repeat(random, () -> inject(kind, random));
       }
     }
@@ -154,7 +155,7 @@ final class FaultInjector {
     String at = kind + " " + victim;
     String link = at + ">" + other;
     Network network = simulation.network();
-    if (kind.affectsOneNode() && simulation.isClient(victim)) {
+    if (kind.affectsOneNode() && simulation.registry().isClient(victim)) {
       return;
     }
     switch (kind) {
@@ -218,7 +219,7 @@ final class FaultInjector {
 
   /** Returns the servers that are down, paused or about to stop. Clients never count. */
   List<SimulatedNode> unavailableServers() {
-    return simulation.servers().stream().filter(node -> !isAvailable(node)).toList();
+    return simulation.registry().servers().stream().filter(node -> !isAvailable(node)).toList();
   }
 
   /** Starts a node that is down, unless another fault keeps it down and will start it. */
@@ -230,10 +231,10 @@ final class FaultInjector {
 
   /** Like an orchestrator, restarts the next node only when this one has rejoined the cluster. */
   private void restartFrom(int first, Duration startTime) {
-    if (first >= simulation.servers().size()) {
+    if (first >= simulation.registry().servers().size()) {
       return;
     }
-    SimulatedNode node = simulation.servers().get(first);
+    SimulatedNode node = simulation.registry().servers().get(first);
     if (mayStop(node)) {
       Incarnation old = node.incarnation();
       unavailable.add(node.id());
@@ -310,7 +311,7 @@ final class FaultInjector {
   }
 
   private List<SimulatedNode> withoutClients(List<SimulatedNode> nodes) {
-    return nodes.stream().filter(node -> !simulation.isClient(node)).toList();
+    return nodes.stream().filter(node -> !simulation.registry().isClient(node)).toList();
   }
 
   private boolean isAvailable(SimulatedNode node) {
@@ -318,7 +319,7 @@ final class FaultInjector {
   }
 
   private int mostDown() {
-    return nemesis.maxDownOf(simulation.servers().size());
+    return nemesis.maxDownOf(simulation.registry().servers().size());
   }
 
   private void partition(List<SimulatedNode> nodes, long sides, Duration time) {

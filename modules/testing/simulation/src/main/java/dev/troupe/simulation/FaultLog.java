@@ -84,7 +84,7 @@ final class FaultLog {
   }
 
   private Optional<RandomGenerator> streamInHalfOfAllSeeds(String name) {
-    RandomGenerator random = simulation.faultStream("sometimes/" + name);
+    RandomGenerator random = simulation.context().faultStream("sometimes/" + name);
     return random.nextBoolean() ? Optional.of(random) : Optional.empty();
   }
 

@@ -27,7 +27,7 @@ record NodeEnvironment(Simulation simulation, SimulatedNode node)
 
   @Override
   public void log(String level, String line) {
-    simulation.log(node.id(), level, line);
+    simulation.runLog().line(node.id(), level, line);
   }
 
   @Override
@@ -52,7 +52,7 @@ record NodeEnvironment(Simulation simulation, SimulatedNode node)
 
   @Override
   public SharedState sharedState() {
-    return simulation.sharedState();
+    return simulation.context().sharedState();
   }
 
   @Override

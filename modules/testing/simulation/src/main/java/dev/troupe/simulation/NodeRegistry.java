@@ -16,6 +16,7 @@ final class NodeRegistry {
 
   private final Simulation simulation;
   private final Config common;
+  private final boolean isCluster;
   private final NodeNames names;
   private final Map<NodeId, SimulatedNode> byId = new LinkedHashMap<>(); // also removed ones
   private final Map<String, SimulatedNode> byHost = new HashMap<>(); // never iterated
@@ -27,6 +28,7 @@ final class NodeRegistry {
     this.simulation = simulation;
     var ids = settings.guardians.keySet();
     common = SystemConfig.of(settings.config, ids.stream().map(SimulatedNode::systemName).toList());
+    isCluster = SystemConfig.isCluster(common);
     seedHosts = isCluster() ? SystemConfig.seedHosts(common) : List.of();
     names = new NodeNames(common);
     ids.forEach(id -> names.add(id, settings.clients.contains(id.name())));
@@ -95,7 +97,7 @@ final class NodeRegistry {
   }
 
   boolean isCluster() {
-    return SystemConfig.isCluster(common);
+    return isCluster;
   }
 
   List<String> seedHosts() {
@@ -105,6 +107,15 @@ final class NodeRegistry {
   /** Returns the nodes that have not been removed. */
   List<SimulatedNode> present() {
     return present;
+  }
+
+  /** Returns the present nodes that are not clients. */
+  List<SimulatedNode> servers() {
+    return present.stream().filter(node -> !isClient(node)).toList();
+  }
+
+  boolean isClient(SimulatedNode node) {
+    return simulation.settings().clients.contains(node.id().name());
   }
 
   /** Returns the node, also if it has been removed, or {@code null}. */

@@ -43,7 +43,7 @@ public final class Orchestrator {
   private Orchestrator(Simulation simulation) {
     this.simulation = simulation;
     this.random = simulation.seeds().stream("orchestrator");
-    this.originalSize = simulation.servers().size();
+    this.originalSize = simulation.registry().servers().size();
   }
 
   /** Returns a new orchestrator. Use one per simulation. */
@@ -148,7 +148,7 @@ public final class Orchestrator {
   }
 
   private void start(DeploymentFault kind) {
-    List<SimulatedNode> servers = simulation.servers();
+    List<SimulatedNode> servers = simulation.registry().servers();
     switch (kind) {
       case ROLLING_UPDATE -> replaceAll(nextRelease());
       case UPDATE_IN_PLACE -> restartAll(nextRelease());
@@ -170,7 +170,7 @@ public final class Orchestrator {
   }
 
   private Release nextRelease() {
-    var running = simulation.servers().getLast().guardian();
+    var running = simulation.registry().servers().getLast().guardian();
     if (running instanceof Release release && release.version().matches("\\d{1,8}(\\D.*)?")) {
       major = Math.max(major, Integer.parseInt(release.version().split("\\D")[0]));
     }
@@ -179,7 +179,7 @@ public final class Orchestrator {
 
   private void replaceAll(Release release) {
     simulation.fault("rolling-update", release.version());
-    var old = new ArrayList<>(simulation.servers());
+    var old = new ArrayList<>(simulation.registry().servers());
     Collections.shuffle(old, random);
     replace(new ArrayDeque<>(old), release);
   }
@@ -194,7 +194,7 @@ public final class Orchestrator {
 
   private void restartAll(Release release) {
     simulation.fault("update-in-place", release.version());
-    restart(new ArrayDeque<>(simulation.servers()), release);
+    restart(new ArrayDeque<>(simulation.registry().servers()), release);
   }
 
   private void restart(Deque<SimulatedNode> old, Release release) {
@@ -213,7 +213,7 @@ public final class Orchestrator {
   }
 
   private void scale(int count) {
-    List<SimulatedNode> servers = simulation.servers();
+    List<SimulatedNode> servers = simulation.registry().servers();
     if (servers.size() < count) {
       add(servers.getLast().guardian(), () -> scale(count));
     } else if (servers.size() > count) {
@@ -227,7 +227,7 @@ public final class Orchestrator {
     simulation.fault("lost-volume", node.id().name());
     node.kill();
     node.disk().replace();
-    simulation.damaged(node);
+    simulation.nemeses().damaged(node);
     node.restart();
     whenReady(node, this::next);
   }

@@ -82,7 +82,7 @@ public final class Outages {
 
   private void probe() {
     entities.forEach(entity -> waitingSince.putIfAbsent(entity, simulation.time()));
-    var clients = simulation.nodes().stream().filter(simulation::isClient).toList();
+    var clients = simulation.nodes().stream().filter(simulation.registry()::isClient).toList();
     var senders =
         clients.isEmpty()
             ? simulation.nodes().stream().filter(SimulatedNode::isReady).toList()

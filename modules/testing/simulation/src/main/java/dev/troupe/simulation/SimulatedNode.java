@@ -138,7 +138,7 @@ public final class SimulatedNode implements NodeContext {
   void ended(Incarnation ending, String why) {
     if (ending == incarnation && isUp()) {
       String reason = why.lines().findFirst().orElse("");
-      simulation.exited(this, reason);
+      simulation.runLog().exited(this, reason);
       end();
       disk.unmount();
       simulation.settings().onExit.accept(this, reason);
@@ -148,7 +148,7 @@ public final class SimulatedNode implements NodeContext {
   private void end() {
     Incarnation dead = incarnation;
     dead.die();
-    simulation.afterDeath(dead);
+    simulation.after(simulation.settings().deathNoticedAfter, dead::notifyWatchers);
   }
 
   /**
@@ -204,7 +204,9 @@ public final class SimulatedNode implements NodeContext {
 
   /** Returns whether the node would pass a readiness probe: it runs, and is a cluster member. */
   boolean isReady() {
-    return simulation.isCluster() ? simulation.cluster().isMember(this) : isUp() && !isPaused();
+    return simulation.registry().isCluster()
+        ? simulation.cluster().isMember(this)
+        : isUp() && !isPaused();
   }
 
   Function<NodeContext, Behavior<?>> guardian() {
@@ -351,7 +353,7 @@ public final class SimulatedNode implements NodeContext {
 
   @Override
   public Trace trace() {
-    return (what, details) -> simulation.report(this, what, details);
+    return (what, details) -> simulation.runLog().event(this, what, details);
   }
 
   @Override

@@ -3,41 +3,23 @@ package dev.troupe.simulation;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.trace.TraceEvent;
-import dev.troupe.simulation.SimulationFailure.Reason;
-import dev.troupe.simulation.database.DatabaseSetup;
 import dev.troupe.simulation.database.SimulatedDatabase;
-import dev.troupe.simulation.explain.FaultShrinker.Plan;
-import dev.troupe.simulation.explain.Recorder;
 import dev.troupe.simulation.guard.Guard;
-import dev.troupe.simulation.guard.Watchdog;
 import dev.troupe.simulation.kernel.Loop;
-import dev.troupe.simulation.kernel.Problem;
 import dev.troupe.simulation.kernel.RunTrace;
 import dev.troupe.simulation.kernel.Seeds;
 import dev.troupe.simulation.kernel.Task;
-import dev.troupe.simulation.kernel.World;
 import dev.troupe.simulation.network.Network;
-import dev.troupe.simulation.pekko.ActorRecorder;
-import dev.troupe.simulation.pekko.Checks;
 import dev.troupe.simulation.pekko.Incarnation;
 import dev.troupe.simulation.pekko.SharedState;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apiguardian.api.API;
 
@@ -59,70 +41,35 @@ import org.apiguardian.api.API;
 public final class Simulation implements AutoCloseable {
 
   private static final double RARE_PATH_PROBABILITY = 0.1;
-  private static final Duration WHILE_DEBUGGING = Duration.ofDays(1);
 
-  private final SimulationBuilder settings;
-  private final Attempt attempt;
-  private final Recorder recorder; // null unless the run is recorded
-  private final FaultLog faultLog;
-  private final Seeds seeds;
-  private final RunTrace trace = new RunTrace();
-  private final Loop loop;
-  private final World world;
-  private final Directory directory;
-  private final SharedState sharedState;
-  private final Network network;
-  private final SimulatedCluster cluster; // null without Pekko Cluster
-  private final Watchdog watchdog;
-  private final NodeRegistry nodes;
+  private final RunLog runLog = new RunLog(this);
+  private final Nemeses nemeses = new Nemeses(this);
   private final Invariants invariants = new Invariants(this);
   private final HealthChecks health = new HealthChecks(this);
-  private final List<FaultInjector> injectors = new ArrayList<>();
-  private final Set<String> activeEnvironmentFaults = new HashSet<>(); // never iterated
-  private final Set<NodeId> damaged = new LinkedHashSet<>();
-  private final List<TraceEvent> events = new ArrayList<>();
-  private final List<String> log = new ArrayList<>();
-  private final Map<String, Long> reached = new TreeMap<>();
+  private final RunContext context;
+  private final FaultLog faultLog;
+  private final Network network;
+  private final Directory directory;
+  private final NodeRegistry nodes;
+  private final SimulatedCluster cluster; // null without Pekko Cluster
+  private final Stepper stepper;
 
   Simulation(SimulationBuilder settings) {
     Guard.install();
-    this.settings = settings;
-    attempt = Attempt.current(settings.seed);
-    attempt.focusOn(this);
-    seeds = new Seeds(settings.seed).varied(attempt.plan().map(Plan::schedule).orElse(0));
-    loop = new Loop(seeds.stream("schedule"), trace);
-    recorder = attempt.isRecorded() ? new Recorder(loop) : null;
-    faultLog = new FaultLog(this, attempt, recorder);
-    loop.observe(recorder);
-    loop.breakAt(attempt.breakAt());
-    loop.decideRarePathsBy(faultLog::takesRarePath);
-    loop.virtualise(settings.virtualised);
-    loop.spendOnlyInSteps(settings.hasInstantTestDiskAccess);
-    world = new World(loop, seeds.stream("world"));
-    var database = new DatabaseSetup(loop, world, seeds.stream("database"));
-    var checks =
-        new Checks(
-            settings.checks.contains(Check.READ_BACK),
-            settings.checks.contains(Check.CHILDREN_WATCHED),
-            settings.checks.contains(Check.FRAME_SIZE),
-            settings.checks.contains(Check.TIMER_LIMIT));
-    sharedState = new SharedState(settings.messages, settings.allowedFailures, checks, database);
-    if (recorder != null) {
-      sharedState.recordWith(new ActorRecorder(loop, recorder));
-    }
+    context = RunContext.of(settings);
+    context.attempt().focusOn(this);
+    faultLog = new FaultLog(this, context.attempt(), context.recorder());
+    loop().decideRarePathsBy(faultLog::takesRarePath);
+    var ids = settings.guardians.keySet();
     network =
-        new Network(
-            loop, world, seeds, settings.links, settings.guardians.keySet(), this::incarnationOf);
+        new Network(loop(), context.world(), seeds(), settings.links, ids, this::incarnationOf);
     directory = new Directory(this);
-    watchdog = new Watchdog(loop, attempt.breakAt() == 0 ? settings.blockedAfter : WHILE_DEBUGGING);
     nodes = new NodeRegistry(this, settings);
-    database.useFor(nodes.common());
-    cluster = nodes.isCluster() ? new SimulatedCluster(this, sharedState.locations()) : null;
-    guarded(
-        () -> {
-          nodes().forEach(SimulatedNode::start);
-          return true;
-        });
+    SharedState shared = context.sharedState();
+    shared.database().useFor(nodes.common());
+    cluster = nodes.isCluster() ? new SimulatedCluster(this, shared.locations()) : null;
+    stepper = new Stepper(this, invariants);
+    stepper.startNodes();
   }
 
   /** Returns a builder for a simulation with this seed. */
@@ -174,7 +121,7 @@ public final class Simulation implements AutoCloseable {
    * {@code troupe.journal}, which is on each node's disk.
    */
   public SimulatedDatabase database() {
-    return sharedState.database().database();
+    return context.sharedState().database().database();
   }
 
   /**
@@ -190,18 +137,14 @@ public final class Simulation implements AutoCloseable {
     return cluster;
   }
 
-  boolean isCluster() {
-    return cluster != null;
-  }
-
   /** Returns the trace of all steps so far. */
   public RunTrace trace() {
-    return trace;
+    return context.trace();
   }
 
   /** Returns the events that the nodes reported to {@code NodeContext.trace()}, in order. */
   public List<TraceEvent> events() {
-    return List.copyOf(events);
+    return runLog.events();
   }
 
   /**
@@ -210,31 +153,26 @@ public final class Simulation implements AutoCloseable {
    */
   @API(status = API.Status.EXPERIMENTAL)
   public List<String> log() {
-    return List.copyOf(log);
-  }
-
-  void log(NodeId node, String level, String line) {
-    log.add(
-        String.format(Locale.ROOT, "%7.3f %s %-5s %s", time().toMillis() / 1e3, node, level, line));
+    return runLog.lines();
   }
 
   public long seed() {
-    return settings.seed;
+    return settings().seed;
   }
 
   /** Returns the time since the start. */
   public Duration time() {
-    return Duration.ofNanos(loop.nanos());
+    return Duration.ofNanos(loop().nanos());
   }
 
   /** Returns the true wall-clock time. A node's own clock can differ. */
   public Instant instant() {
-    return Instant.ofEpochMilli(Loop.EPOCH_MILLIS).plusNanos(loop.nanos());
+    return Instant.ofEpochMilli(Loop.EPOCH_MILLIS).plusNanos(loop().nanos());
   }
 
   /** Returns the number of steps so far. */
   public long steps() {
-    return loop.steps();
+    return loop().steps();
   }
 
   /**
@@ -253,8 +191,7 @@ public final class Simulation implements AutoCloseable {
    * The idea comes from Antithesis's "sometimes" assertions and FoundationDB's code probes.
    */
   public Simulation reached(String name) {
-    reached.merge(name, 1L, Long::sum);
-    attempt.reached().add(name);
+    runLog.reached(name);
     return this;
   }
 
@@ -288,16 +225,12 @@ public final class Simulation implements AutoCloseable {
 
   /** Returns how often this run has reached the situation. */
   public long timesReached(String name) {
-    return reached.getOrDefault(name, 0L);
+    return runLog.timesReached(name);
   }
 
   /** Fails the run unless it has reached each of these situations. */
   public Simulation mustReach(String... names) {
-    for (String name : names) {
-      if (timesReached(name) == 0) {
-        throw failure("'%s' was not reached; reached were %s".formatted(name, reached), null);
-      }
-    }
+    List.of(names).forEach(runLog::require);
     return this;
   }
 
@@ -306,11 +239,11 @@ public final class Simulation implements AutoCloseable {
    * random order among the steps that are due now.
    */
   public Simulation after(Duration delay, Runnable action) {
-    Task task = new Task(world, "world", "action", action);
+    Task task = new Task(context.world(), "world", "action", action);
     if (delay.isZero()) {
-      loop.submit(task);
+      loop().submit(task);
     } else {
-      loop.at(loop.nanos() + delay.toNanos(), task);
+      loop().at(loop().nanos() + delay.toNanos(), task);
     }
     return this;
   }
@@ -327,19 +260,13 @@ public final class Simulation implements AutoCloseable {
    *     data, which is the default for one or two nodes
    */
   public Simulation nemesis(Nemesis nemesis, Set<EnvironmentFault> more) {
-    var injector = new FaultInjector(nemesis, this);
-    injector.begin(more);
-    injectors.add(injector);
+    nemeses.start(nemesis, more);
     return this;
   }
 
   /** Runs until every nemesis has ended, undone its faults and restarted all nodes. */
   public Simulation runUntilFaultsEnd() {
-    for (FaultInjector injector : List.copyOf(injectors)) {
-      while (!injector.isOver() && step(Long.MAX_VALUE)) {
-        // The injector has scheduled its own end.
-      }
-    }
+    nemeses.awaitEnd(stepper);
     return this;
   }
 
@@ -348,12 +275,12 @@ public final class Simulation implements AutoCloseable {
    * EnvironmentFault#IDLE_PERIOD} and the other long faults.
    */
   public boolean isIdle() {
-    return injectors.stream().anyMatch(FaultInjector::isSuspended);
+    return nemeses.isAnySuspended();
   }
 
   /** Returns the nodes that have lost data through an {@link EnvironmentFault}, at any time. */
   public Set<NodeId> damagedNodes() {
-    return Collections.unmodifiableSet(damaged);
+    return nemeses.damagedNodes();
   }
 
   /**
@@ -388,10 +315,7 @@ public final class Simulation implements AutoCloseable {
 
   /** Runs for the given simulated time. */
   public Simulation runFor(Duration time) {
-    long limit = loop.nanos() + time.toNanos();
-    while (step(limit)) {
-      // Each step advances the run.
-    }
+    stepper.runFor(time);
     return this;
   }
 
@@ -401,157 +325,73 @@ public final class Simulation implements AutoCloseable {
    * @return false if it did not hold within the limit
    */
   public boolean runUntil(Duration limit, BooleanSupplier condition) {
-    long end = loop.nanos() + limit.toNanos();
-    while (!condition.getAsBoolean()) {
-      if (!step(end)) {
-        return condition.getAsBoolean();
-      }
-    }
-    return true;
+    return stepper.runUntil(limit, condition);
   }
 
   /** Runs until the condition holds, and fails the run if it does not within the given time. */
   public Simulation eventually(Duration within, String name, BooleanSupplier condition) {
     if (!runUntil(within, condition)) {
-      throw failure("'%s' did not happen within %s".formatted(name, within), null);
+      throw SimulationFailure.of(
+          this, "'%s' did not happen within %s".formatted(name, within), null);
     }
     return this;
-  }
-
-  private boolean step(long limit) {
-    attempt.step();
-    boolean more = guarded(() -> loop.step(limit));
-    invariants.check();
-    return more;
-  }
-
-  /** A problem that the loop has recorded takes precedence, since it caused any later exception. */
-  private boolean guarded(BooleanSupplier action) {
-    try {
-      boolean result = action.getAsBoolean();
-      throwProblem();
-      return result;
-    } catch (SimulationFailure known) {
-      throw known;
-    } catch (Throwable thrown) { // Scala throws undeclared checked exceptions
-      throwProblem();
-      throw SimulationFailure.of(this, Reason.of("a step threw " + thrown, true), thrown);
-    }
-  }
-
-  private void throwProblem() {
-    Problem problem = loop.problem();
-    if (problem != null) {
-      Thread.interrupted(); // clears the watchdog's interrupt, if any
-      throw SimulationFailure.of(this, Reason.of(problem.getMessage(), true), problem.getCause());
-    }
-  }
-
-  private SimulationFailure failure(String what, Throwable cause) {
-    return SimulationFailure.of(this, what, cause);
   }
 
   /** Stops all nodes and releases the run's resources. */
   @Override
   public void close() {
-    watchdog.close();
+    stepper.close();
     nodes().stream().filter(SimulatedNode::isUp).forEach(node -> node.incarnation().die());
-    loop.leave();
+    loop().leave();
   }
 
   // For the other classes of this package.
 
+  RunContext context() {
+    return context;
+  }
+
   SimulationBuilder settings() {
-    return settings;
+    return context.settings();
   }
 
-  boolean isClient(SimulatedNode node) {
-    return settings.clients.contains(node.id().name());
-  }
-
-  /** The nodes that are not clients. */
-  List<SimulatedNode> servers() {
-    return nodes().stream().filter(node -> !isClient(node)).toList();
-  }
-
-  Set<String> activeEnvironmentFaults() {
-    return activeEnvironmentFaults;
-  }
-
-  void suspendFaults(Duration time) {
-    injectors.forEach(injector -> injector.suspend(time));
-  }
-
-  void damaged(SimulatedNode node) {
-    damaged.add(node.id());
+  Loop loop() {
+    return context.loop();
   }
 
   Seeds seeds() {
-    return seeds;
+    return context.seeds();
   }
 
-  /** Returns a random stream for choosing faults, which is the same in every schedule. */
-  RandomGenerator faultStream(String name) {
-    return new Seeds(settings.seed).stream("faults/" + name);
+  RunLog runLog() {
+    return runLog;
+  }
+
+  Nemeses nemeses() {
+    return nemeses;
   }
 
   FaultLog faultLog() {
     return faultLog;
   }
 
-  Attempt attempt() {
-    return attempt;
-  }
-
-  Recorder recorder() {
-    return recorder;
-  }
-
-  Loop loop() {
-    return loop;
-  }
-
   Directory directory() {
     return directory;
-  }
-
-  SharedState sharedState() {
-    return sharedState;
   }
 
   NodeRegistry registry() {
     return nodes;
   }
 
+  /** Records a fault in the trace and as reached, so that a test can require it. */
+  void fault(String kind, String what) {
+    loop().note("fault", kind, what);
+    reached(kind);
+  }
+
   private Optional<Incarnation> incarnationOf(NodeId id) {
     return Optional.of(nodes.withId(id))
         .filter(SimulatedNode::isUp)
         .map(SimulatedNode::incarnation);
-  }
-
-  /** Records a fault in the trace and as reached, so that a test can require it. */
-  void fault(String kind, String what) {
-    loop.note("fault", kind, what);
-    reached(kind);
-  }
-
-  void exited(SimulatedNode node, String reason) {
-    fault("ended", reason);
-    if (recorder != null) {
-      recorder.exited(node.id().name(), reason);
-    }
-  }
-
-  void afterDeath(Incarnation dead) {
-    after(settings.deathNoticedAfter, dead::notifyWatchers);
-  }
-
-  void report(SimulatedNode node, String what, Object... details) {
-    reached(what);
-    TraceEvent event =
-        TraceEvent.of(node.clocks().wallNanos() / 1_000, node.id().name(), what, details);
-    loop.note("event", what, Arrays.toString(details));
-    events.add(event);
-    settings.onEvent.accept(event);
   }
 }

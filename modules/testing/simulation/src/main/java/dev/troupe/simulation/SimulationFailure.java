@@ -48,13 +48,14 @@ public final class SimulationFailure extends AssertionError {
 
   /** Creates a failure that describes the run's current state. */
   static SimulationFailure of(Simulation run, Reason reason, Throwable cause) {
-    run.attempt().focusOn(run);
+    run.context().attempt().focusOn(run);
     String headline =
         "seed %d, %.6f s, step %d: %s"
             .formatted(run.seed(), run.time().toNanos() / 1e9, run.steps(), reason.what());
     var text =
         new StringBuilder(
-            "%s%n%s%nThe last steps:".formatted(headline, run.attempt().replay(run.seed())));
+            "%s%n%s%nThe last steps:"
+                .formatted(headline, run.context().attempt().replay(run.seed())));
     run.trace().last().forEach(entry -> text.append("%n  ".formatted()).append(entry));
     return new SimulationFailure(run.seed(), reason, headline, text.toString(), cause);
   }

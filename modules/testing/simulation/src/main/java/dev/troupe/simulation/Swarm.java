@@ -143,7 +143,8 @@ public final class Swarm {
     EnvironmentFaultInjector.requirePossible(simulation, nemesis, more); // in every seed
     double density = pick("fault density", 0.15, 0.3, 0.6);
     var possible =
-        nemesis.kinds().stream().filter(kind -> simulation.isCluster() || !kind.needsCluster());
+        nemesis.kinds().stream()
+            .filter(kind -> simulation.registry().isCluster() || !kind.needsCluster());
     simulation.nemesis(
         new Nemesis(
             subset(Fault.class, possible.toList(), density),
