@@ -7,12 +7,9 @@ import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -33,9 +30,6 @@ public final class LsmTree implements Closeable {
   private static final int MAX_SIZE_RATIO = 2;
 
   private static final String DISCARDED = ".gone";
-
-  private static final NavigableMap<byte[], byte[]> NOTHING =
-      Collections.unmodifiableNavigableMap(new TreeMap<>(Arrays::compareUnsigned));
 
   /** Decides which entries survive a full merge. It sees them in key order, without tombstones. */
   @FunctionalInterface
@@ -60,14 +54,14 @@ public final class LsmTree implements Closeable {
    * @param frozen the entries that are being flushed to a file
    * @param runs newest first
    */
-  private record View(NavigableMap<byte[], byte[]> frozen, List<SortedRun> runs) {}
+  private record View(Memtable frozen, List<SortedRun> runs) {}
 
   private final Storage storage;
   private final Supplier<Survivors> survivors;
   private final UnaryOperator<byte[]> families;
-  private NavigableMap<byte[], byte[]> fresh = new TreeMap<>(Arrays::compareUnsigned);
+  private Memtable fresh = new Memtable();
   private BiConsumer<byte[], byte[]> listener = (key, value) -> {};
-  private volatile View view = new View(NOTHING, List.of());
+  private volatile View view = new View(new Memtable(), List.of());
 
   private volatile long maxFileBytes = Long.MAX_VALUE;
 
@@ -123,9 +117,9 @@ public final class LsmTree implements Closeable {
     List<SortedRun> opened = SortedRun.open(storage, files);
     synchronized (this) {
       merged.addAll(view.runs());
-      view = new View(NOTHING, opened);
+      view = new View(new Memtable(), opened);
     }
-    fresh = new TreeMap<>(Arrays::compareUnsigned);
+    fresh = new Memtable();
   }
 
   public void put(byte[] key, byte[] value) {
@@ -148,10 +142,10 @@ public final class LsmTree implements Closeable {
 
   public Optional<byte[]> get(byte[] key) throws IOException {
     View now = view;
-    for (var some : List.of(fresh, now.frozen())) {
-      var near = some.ceilingEntry(key);
-      if (near != null && Arrays.equals(near.getKey(), key)) {
-        return Optional.ofNullable(near.getValue());
+    for (Memtable some : List.of(fresh, now.frozen())) {
+      Memtable.Cell cell = some.get(key);
+      if (cell != null) {
+        return Optional.ofNullable(cell.value);
       }
     }
     byte[] family = families.apply(key);
@@ -186,8 +180,8 @@ public final class LsmTree implements Closeable {
   private Entries from(byte[] key, byte[] prefix, Predicate<SortedRun> which) throws IOException {
     View now = view;
     var sources = new ArrayList<Entries>();
-    sources.add(Entries.of(fresh, key));
-    sources.add(Entries.of(now.frozen(), key));
+    sources.add(fresh.from(key));
+    sources.add(now.frozen().from(key));
     now.runs().stream().filter(which).forEach(run -> sources.add(run.from(key)));
     return new LiveEntries(new Merged(sources), prefix, (any, value) -> true);
   }
@@ -204,24 +198,25 @@ public final class LsmTree implements Closeable {
    */
   public Writing freeze(long index) {
     synchronized (this) {
-      if (!view.frozen().isEmpty()) { // the previous flush failed
-        var all = new TreeMap<>(view.frozen());
+      if (view.frozen().size() > 0) { // the previous flush failed
+        var all = new Memtable();
+        all.putAll(view.frozen());
         all.putAll(fresh);
         fresh = all;
       }
-      view = new View(Collections.unmodifiableNavigableMap(fresh), view.runs());
-      fresh = new TreeMap<>(Arrays::compareUnsigned);
+      view = new View(fresh, view.runs());
+      fresh = new Memtable();
     }
     View frozen = view;
     return () -> write(frozen, index);
   }
 
   private List<String> write(View then, long index) throws IOException {
-    if (then.frozen().isEmpty()) {
+    if (then.frozen().size() == 0) {
       return thaw(then, List.of());
     }
     long from = then.runs().isEmpty() ? 0 : then.runs().getFirst().upTo();
-    Entries entries = Entries.of(then.frozen(), new byte[0]);
+    Entries entries = then.frozen().from(new byte[0]);
     return thaw(then, List.of(write(SortedRun.range(from, index), entries, then.frozen().size())));
   }
 
@@ -232,7 +227,7 @@ public final class LsmTree implements Closeable {
       merged.addAll(written);
       throw new IOException("the content of the tree was replaced while it was being flushed");
     }
-    view = new View(NOTHING, Stream.concat(written.stream(), view.runs().stream()).toList());
+    view = new View(new Memtable(), Stream.concat(written.stream(), view.runs().stream()).toList());
     return files();
   }
 
