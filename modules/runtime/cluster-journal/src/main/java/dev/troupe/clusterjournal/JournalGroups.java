@@ -36,11 +36,13 @@ import dev.troupe.clusterjournal.replica.Registrar;
 import dev.troupe.clusterjournal.replica.Splitter;
 import dev.troupe.clusterjournal.state.EntityKeys;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
+import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.live.LiveNode;
 import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
+import dev.troupe.core.trace.Trace;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -84,6 +86,7 @@ public final class JournalGroups implements Extension {
 
   private final ActorSystem<?> system;
   private final ClusterJournalSettings settings;
+  private final int maxBytes;
 
   /** Null, like the fields below, if this journal is not configured. */
   private final NodeContext node;
@@ -102,6 +105,7 @@ public final class JournalGroups implements Extension {
     this.system = system;
     var config = system.settings().config();
     this.settings = ClusterJournalSettings.from(config);
+    this.maxBytes = settings.maxBytes(config) - CHANGE_OVERHEAD_BYTES;
     if (settings.nodes().isEmpty()) {
       this.node = null;
       this.clients = null;
@@ -116,7 +120,7 @@ public final class JournalGroups implements Extension {
       return;
     }
     String id = settings.node().isEmpty() ? system.address().getHost().orElse("") : settings.node();
-    this.node = LiveNode.of(new NodeId(id), system, Monitoring.get(system));
+    this.node = LiveNode.of(new NodeId(id), system, trace(system));
     this.placement = new Placement(settings);
     this.surveyor = new Surveyor(system, node, settings, placement);
     this.clients = new GroupClients(system, node, settings, placement);
@@ -130,6 +134,13 @@ public final class JournalGroups implements Extension {
     startReplicas();
     restore.start();
     BackupSchedule.start(system, this, backups);
+  }
+
+  /** Monitoring discards protocol steps. The node's trace also reaches a simulation. */
+  private static Trace trace(ActorSystem<?> system) {
+    return system.settings().config().getBoolean("troupe.replicated-log.protocol-trace")
+        ? Troupe.get(system).node().trace()
+        : Monitoring.get(system);
   }
 
   /**
@@ -184,7 +195,7 @@ public final class JournalGroups implements Extension {
 
   /** Returns the limit for the events of one atomic write. */
   int maxBytes() {
-    return settings.maxBytes(system.settings().config()) - CHANGE_OVERHEAD_BYTES;
+    return maxBytes;
   }
 
   /** Returns the limit of an encoded change. */

@@ -7,6 +7,7 @@ import dev.troupe.simulation.EnvironmentFault;
 import dev.troupe.simulation.Nemesis;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
+import dev.troupe.simulation.SimulationBuilder;
 import dev.troupe.simulation.SimulationFailure;
 import dev.troupe.simulation.Swarm;
 import dev.troupe.simulation.junit.SimulationTest;
@@ -70,6 +71,8 @@ class ClusterJournalSwarmTest {
     private SwarmWorkload workload;
     private SwarmStates states;
     private int groups;
+    private boolean addsNodes;
+    private boolean replacesNode;
     private boolean hasConsumer;
     private boolean isTicking;
     private boolean isFinished;
@@ -80,25 +83,27 @@ class ClusterJournalSwarmTest {
       this.swarm = swarm;
     }
 
-    void run() throws IOException {
-      boolean addsNodes = swarm.enabled("more-nodes", 0.15);
-      boolean replacesNode = !addsNodes && swarm.enabled("replace-node", 0.25);
+    private SimulationBuilder builder() {
+      addsNodes = swarm.enabled("more-nodes", 0.15);
+      replacesNode = !addsNodes && swarm.enabled("replace-node", 0.25);
       groups = addsNodes ? 4 : swarm.pick("groups", 1, 1, 2);
       hasConsumer = swarm.enabled("consumer", 0.3);
-      var builder =
-          SimulatedJournal.builder(seed, addsNodes ? 3 : replacesNode ? 1 : 0, this::started)
-              .config(
-                  "troupe.cluster-journal { groups = %d, snapshot-every = %s }"
-                      .formatted(groups, swarm.pick("snapshot-every", "4KiB", "16KiB", "256KiB")))
-              .config("troupe.cluster-journal.scrub-interval = 2s")
-              .settingsChanges("troupe.cluster-journal { snapshot-every = 8KiB, spare-lag = 0 }")
-              .config(SHORT_LOGS)
-              .idlePeriod(QUIET_TIME)
-              .longAbsence(QUIET_TIME)
-              .instantTestDiskAccess()
-              .allowFailure(EventRejectedException.class)
-              .onExit(this::exited);
-      try (var started = builder.start()) {
+      return SimulatedJournal.builder(seed, addsNodes ? 3 : replacesNode ? 1 : 0, this::started)
+          .config(
+              "troupe.cluster-journal { groups = %d, snapshot-every = %s }"
+                  .formatted(groups, swarm.pick("snapshot-every", "4KiB", "16KiB", "256KiB")))
+          .config("troupe.cluster-journal.scrub-interval = 2s")
+          .settingsChanges("troupe.cluster-journal { snapshot-every = 8KiB, spare-lag = 0 }")
+          .config(SHORT_LOGS)
+          .idlePeriod(QUIET_TIME)
+          .longAbsence(QUIET_TIME)
+          .instantTestDiskAccess()
+          .allowFailure(EventRejectedException.class)
+          .onExit(this::exited);
+    }
+
+    void run() throws IOException {
+      try (var started = builder().start()) {
         sim = started;
         begin();
         injectFaults();
@@ -124,13 +129,27 @@ class ClusterJournalSwarmTest {
           deleteEverything();
         }
       } catch (SimulationFailure failure) {
-        // Raft cannot survive a member that votes from an old copy of its disk. It must say so.
+        // Raft cannot survive a member that votes from an old copy of its disk. Demand proof.
         if (sim == null
             || sim.timesReached(EnvironmentFault.OLD_DISK.name()) == 0
-            || !failure.getMessage().contains("The group has lost committed entries")) {
+            || !new Run(seed, Swarm.of(seed)).electsUnsafely()) {
           throw failure;
         }
+        System.out.println("seed " + seed + ": an old copy of a disk decided an election");
       }
+    }
+
+    /** Replays the faults, and returns whether they led to an election that Raft rules out. */
+    private boolean electsUnsafely() {
+      var audit = new ElectionAudit();
+      try (var started = audit.attach(builder()).start()) {
+        sim = started;
+        begin();
+        injectFaults();
+      } catch (SimulationFailure expected) {
+        // The run ends as it did before.
+      }
+      return audit.foundUnsafeElection();
     }
 
     private void started(NodeId node) {
