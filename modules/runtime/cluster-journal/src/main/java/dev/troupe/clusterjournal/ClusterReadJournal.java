@@ -16,6 +16,7 @@ import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
 import dev.troupe.clusterjournal.protocol.Journal.Wanted;
 import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.state.Consumers;
+import dev.troupe.clusterjournal.watch.Wakeups.Interest;
 import dev.troupe.journal.EventCodec;
 import dev.troupe.journal.JournalReader;
 import dev.troupe.journal.query.AbstractReadJournal;
@@ -36,7 +37,6 @@ import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.japi.Pair;
-import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.journal.EventAdapters;
@@ -59,7 +59,6 @@ public final class ClusterReadJournal extends AbstractReadJournal
   public static final String IDENTIFIER = "troupe.cluster-read-journal";
 
   private final ActorSystem<?> system;
-  private final Duration pollEvery;
   private final JournalGroups groups;
   private final ChunkClient chunks;
   private final OrderedStreams streams;
@@ -70,7 +69,6 @@ public final class ClusterReadJournal extends AbstractReadJournal
   ClusterReadJournal(ExtendedActorSystem system, Duration pollEvery) {
     super(Persistence.get(system));
     this.system = Adapter.toTyped(system);
-    this.pollEvery = pollEvery;
     this.groups = JournalGroups.in(this.system);
     this.chunks = new ChunkClient(groups);
     this.streams = new OrderedStreams(this.system, pollEvery);
@@ -117,8 +115,15 @@ public final class ClusterReadJournal extends AbstractReadJournal
             (Long next) ->
                 next > to
                     ? CompletableFuture.completedStage(Optional.<Pair<Long, List<Event>>>empty())
-                    : highest(persistenceId)
-                        .thenCompose(highest -> next(persistenceId, next, Math.min(to, highest)))
+                    : groups
+                        .ask(persistenceId, new ReadHighest(persistenceId))
+                        .thenCompose(
+                            it ->
+                                next(
+                                    persistenceId,
+                                    it.share().group(),
+                                    next,
+                                    Math.min(to, ((Highest) it.answer()).number())))
                         .thenApply(Optional::of))
         .mapConcat(found -> found)
         .mapAsync(1, event -> read(persistenceId, event))
@@ -126,13 +131,12 @@ public final class ClusterReadJournal extends AbstractReadJournal
         .map(JournalReader.Event::event);
   }
 
-  /** Returns the next page, or an empty one after the poll interval if there is no new event. */
-  private CompletionStage<Pair<Long, List<Event>>> next(String id, long from, long to) {
+  /** Returns the next page, or waits for a new event and then returns an empty page. */
+  private CompletionStage<Pair<Long, List<Event>>> next(String id, int group, long from, long to) {
     return from > to
-        ? Patterns.after(
-            pollEvery,
-            system,
-            () -> CompletableFuture.completedStage(Pair.create(from, List.<Event>of())))
+        ? streams
+            .await(List.of(Interest.inEvents(group, id, from - 1)))
+            .thenApply(ready -> Pair.create(from, List.of()))
         : groups
             .read(id, new ReadEvents(id, from, to), Page.class)
             .thenApply(

@@ -35,6 +35,7 @@ import dev.troupe.clusterjournal.replica.Placement;
 import dev.troupe.clusterjournal.replica.Registrar;
 import dev.troupe.clusterjournal.replica.Splitter;
 import dev.troupe.clusterjournal.state.EntityKeys;
+import dev.troupe.clusterjournal.watch.Wakeups;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.live.LiveNode;
@@ -52,6 +53,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
@@ -100,6 +102,9 @@ public final class JournalGroups implements Extension {
   private final Surveyor surveyor;
   private final Resizer resizer;
   private final StartupRestore restore;
+
+  /** Null until the first use. */
+  private ActorRef<Wakeups.Message> wakeups;
 
   private JournalGroups(ActorSystem<?> system) {
     this.system = system;
@@ -211,6 +216,17 @@ public final class JournalGroups implements Extension {
   /** Returns the claims of this node's actors. */
   Claims claims() {
     return claims;
+  }
+
+  /** Returns the actor at which this node's live queries wait. */
+  synchronized ActorRef<Wakeups.Message> wakeups() {
+    if (wakeups == null) {
+      var actor =
+          Behaviors.supervise(Wakeups.create(node, settings, placement))
+              .onFailure(SupervisorStrategy.resume());
+      wakeups = system.systemActorOf(actor, "cluster-journal-wakeups", Props.empty());
+    }
+    return wakeups;
   }
 
   NodeContext node() {
@@ -342,7 +358,12 @@ public final class JournalGroups implements Extension {
 
   /** Runs a linearizable query in the id's group. */
   <R> CompletionStage<R> read(String id, Question question, Class<R> answer) {
-    return ask(id, group -> read(group, question)).thenApply(it -> answer.cast(it.answer()));
+    return ask(id, question).thenApply(it -> answer.cast(it.answer()));
+  }
+
+  /** The same, but also returns which group has replied. */
+  CompletionStage<Answered> ask(String id, Question question) {
+    return ask(id, group -> read(group, question));
   }
 
   /** Runs a linearizable query in the first slice's group, about the slices that it has. */

@@ -17,6 +17,7 @@ import dev.troupe.clusterjournal.replica.SplitDriver;
 import dev.troupe.clusterjournal.replica.Splitter;
 import dev.troupe.clusterjournal.state.GroupFiles;
 import dev.troupe.clusterjournal.state.JournalMachine;
+import dev.troupe.clusterjournal.watch.WatchServer;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
@@ -310,7 +311,12 @@ final class JournalNode {
             "member",
             Props.empty());
     var growth = spawn(SplitDriver.create(replicator, splitter), "growth", Props.empty());
-    var running = new TreeSet<ActorRef<?>>(List.of(maintenance.get(), replicator, growth));
+    var watches =
+        spawn(
+            WatchServer.create(node, splitter.group(), started, replicator),
+            "watches",
+            Props.empty());
+    var running = new TreeSet<ActorRef<?>>(List.of(maintenance.get(), replicator, growth, watches));
     member = new Member(replicator, started.files(), running);
   }
 

@@ -9,6 +9,8 @@ import dev.troupe.clusterjournal.protocol.Journal.ReadOrder;
 import dev.troupe.clusterjournal.protocol.Journal.Wanted;
 import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.protocol.Split.Share;
+import dev.troupe.clusterjournal.watch.Wakeups;
+import dev.troupe.clusterjournal.watch.Wakeups.Interest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,10 +20,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.japi.Pair;
-import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.Sequence;
 import org.apache.pekko.stream.javadsl.Source;
@@ -29,7 +32,8 @@ import org.apache.pekko.stream.javadsl.Source;
 /**
  * Merges the {@code Order} of several groups into one stream by position, so that a single number
  * is a consumer's offset. An item is emitted once no group can produce a lower position. An idle
- * group is first told to {@link Pass} that position.
+ * group is first told to {@link Pass} that position. A live query that has reached the end of all
+ * groups waits at {@link Wakeups}.
  */
 final class OrderedStreams {
 
@@ -45,6 +49,10 @@ final class OrderedStreams {
       return seenTo == newest;
     }
 
+    Interest interest(Journal.Kind kind, Wanted wanted) {
+      return Interest.inOrder(share.group(), kind, wanted.in(share.slices()), seenTo);
+    }
+
     Part after(long emitted) {
       return new Part(
           share, held.stream().filter(it -> it.position() > emitted).toList(), seenTo, newest);
@@ -54,18 +62,30 @@ final class OrderedStreams {
   /**
    * @param end the last position of a current query; empty for a live one
    */
-  private record At(List<Part> parts, Optional<Long> end) {}
+  private record At(List<Part> parts, Optional<Long> end) {
 
-  private final ActorSystem<?> system;
+    boolean isCaughtUp() {
+      return end.isEmpty() && parts.stream().allMatch(it -> it.isAtEnd() && it.held().isEmpty());
+    }
+  }
+
   private final JournalGroups groups;
   private final ChunkClient chunks;
+  private final ActorRef<Wakeups.Message> wakeups;
   private final Duration pollEvery;
 
   OrderedStreams(ActorSystem<?> system, Duration pollEvery) {
-    this.system = system;
     this.groups = JournalGroups.in(system);
     this.chunks = new ChunkClient(groups);
+    this.wakeups = groups.wakeups();
     this.pollEvery = pollEvery;
+  }
+
+  /** Completes when one of the interests may have new items, or after the poll interval. */
+  CompletionStage<Done> await(List<Interest> interests) {
+    var ready = new CompletableFuture<Done>();
+    wakeups.tell(new Wakeups.Await(interests, pollEvery, ready));
+    return ready;
   }
 
   /** Returns the items that exist when the stream starts; if live, also all later ones. */
@@ -118,7 +138,7 @@ final class OrderedStreams {
     long after = position(offset);
     var all =
         new Share(0, new Slices(wanted.from(), wanted.to())); // the first read divides it by group
-    return List.of(new Part(all, List.of(), after, after));
+    return List.of(new Part(all, List.of(), after, Long.MAX_VALUE));
   }
 
   static long position(Offset offset) {
@@ -139,12 +159,19 @@ final class OrderedStreams {
                 at.isEmpty()
                     ? CompletableFuture.completedStage(
                         Optional.<Pair<Optional<At>, List<Ordered>>>empty())
-                    : read(at.get().parts(), kind, wanted)
+                    : awaitItems(at.get(), kind, wanted)
+                        .thenCompose(any -> read(at.get().parts(), kind, wanted))
                         .thenCompose(parts -> step(new At(parts, at.get().end())))
                         .thenApply(Optional::of))
         .mapConcat(found -> found)
         .mapAsync(1, item -> resolve(item, kind))
         .mapConcat(found -> found);
+  }
+
+  private CompletionStage<Done> awaitItems(At at, Journal.Kind kind, Wanted wanted) {
+    return at.isCaughtUp()
+        ? await(at.parts().stream().map(part -> part.interest(kind, wanted)).toList())
+        : CompletableFuture.completedStage(Done.getInstance());
   }
 
   /** Loads a large value. If it is gone by now, it is skipped as a later query would skip it. */
@@ -231,8 +258,6 @@ final class OrderedStreams {
           all(
               parts.stream().filter(part -> part.isAtEnd() && part.newest() < goal).toList(),
               part -> groups.change(part.share().group(), new Pass(goal)));
-    } else if (emitted.isEmpty() && parts.stream().allMatch(Part::isAtEnd)) {
-      ready = Patterns.after(pollEvery, system, () -> CompletableFuture.completedStage("later"));
     }
     return ready.thenApply(any -> Pair.create(Optional.of(next), emitted));
   }

@@ -32,7 +32,8 @@
  * counters in step. One number is therefore a consumer's offset, and it skips and repeats nothing.
  * A new or restored journal skips a random range of positions, which exposes the offsets of any
  * other history. A consumer misses events that are deleted before it reads them, unless it
- * registers with {@link dev.troupe.clusterjournal.ClusterReadJournal#seen}.
+ * registers with {@link dev.troupe.clusterjournal.ClusterReadJournal#seen}. The replicas wake a
+ * live query when there is something new for it ({@code Wakeups}).
  *
  * <p><b>Durable state.</b> {@link dev.troupe.clusterjournal.ClusterDurableStateStore} keeps only
  * the latest state of each actor. Of two writers of the same revision, the second is rejected.

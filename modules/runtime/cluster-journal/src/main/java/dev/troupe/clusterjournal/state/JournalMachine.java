@@ -122,6 +122,11 @@ public final class JournalMachine implements StateMachine {
     return layout.layout();
   }
 
+  /** Sets the one listener. Any thread. */
+  public void onWrite(WriteListener listener) {
+    order.onWrite(listener);
+  }
+
   /** Closes the files. No other thread may still use them. */
   public void close() throws IOException {
     tree.close();

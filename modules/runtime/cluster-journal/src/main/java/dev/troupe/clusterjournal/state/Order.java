@@ -51,9 +51,14 @@ final class Order {
 
   private final LsmTree tree;
   private boolean indexesIds;
+  private volatile WriteListener listener = (kind, position, id, number, tags) -> {};
 
   Order(LsmTree tree) {
     this.tree = tree;
+  }
+
+  void onWrite(WriteListener listener) {
+    this.listener = listener;
   }
 
   private long count() throws IOException {
@@ -149,6 +154,7 @@ final class Order {
     tags.forEach(value::putText);
     ByteBuffer bytes = value.bytes();
     tree.put(key(kind, position), Arrays.copyOf(bytes.array(), bytes.limit()));
+    listener.written(kind, position, id, number, tags);
   }
 
   void remove(Kind kind, long position) {
