@@ -69,7 +69,7 @@ public final class ClosedLoop {
         Arrays.copyOf(nanos, count), failed, Duration.ofNanos(System.nanoTime() - begin));
   }
 
-  private static boolean isAnswered(Client client) {
+  static boolean isAnswered(Client client) {
     try {
       return client.ask();
     } catch (Exception noAnswer) {

@@ -9,22 +9,28 @@ import java.util.List;
 /** Measures the shop. Arguments: the results file, and a data folder. */
 public final class ShopMain {
 
-  private static final Duration WARM = Duration.ofSeconds(8);
+  private static final Duration WARM = Duration.ofSeconds(2);
   private static final Duration COLD = Duration.ofSeconds(40);
   private static final List<Integer> CLIENTS = List.of(1, 16, 64);
-  private static final Duration ROUND = Duration.ofSeconds(6);
+  private static final Duration ROUND = Duration.ofSeconds(4);
   private static final int ROUNDS = 5;
+  private static final int ORDERS_PER_SECOND = 20;
 
   private ShopMain() {}
 
   public static void main(String[] arguments) throws IOException {
     Path file = Path.of(arguments[0]);
     var table = new ShopTable(ROUNDS, ROUND);
-    try (var shop = ShopRun.start(Path.of(arguments[1]), Jvms.FLAGS)) {
+    Path folder = Path.of(arguments[1]);
+    try (var shop = ShopRun.start(folder, false, Jvms.FLAGS)) {
       shop.measure(CLIENTS.getLast(), COLD, 0, ROUND); // JIT warm-up
       for (int clients : CLIENTS) {
-        table.row(shop.measure(clients, WARM, ROUNDS, ROUND));
+        table.row("orchestrated", shop.measure(clients, WARM, ROUNDS, ROUND));
       }
+    }
+    try (var shop = ShopRun.start(folder, true, Jvms.FLAGS)) {
+      table.row("choreographed", shop.measure(CLIENTS.getLast(), COLD, ROUNDS, ROUND));
+      table.row("choreographed", shop.measureAtRate(ORDERS_PER_SECOND, WARM, ROUNDS, ROUND));
     }
     table.loadInTheEnd();
     table.write(file);

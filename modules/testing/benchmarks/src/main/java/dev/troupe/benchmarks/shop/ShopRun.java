@@ -4,6 +4,7 @@ import dev.troupe.benchmarks.load.Api;
 import dev.troupe.benchmarks.load.ClosedLoop;
 import dev.troupe.benchmarks.load.Jvms;
 import dev.troupe.benchmarks.load.Measured;
+import dev.troupe.benchmarks.load.OpenLoop;
 import dev.troupe.harness.cluster.NodeSpec;
 import dev.troupe.node.NodeMain;
 import java.io.IOException;
@@ -13,20 +14,31 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A shop on three JVMs. Each orchestrates orders and hosts one of the services. */
 final class ShopRun implements AutoCloseable {
 
   /**
-   * The results for one number of clients.
+   * The results for one load.
    *
    * @param rounds rounds of equal length
    * @param forces the fsyncs of all nodes' journals in all rounds
    * @param snapshots the fsyncs of their snapshot stores
    * @param written the bytes written to both
+   * @param nodeCpu the CPU time of the three nodes
+   * @param ownCpu the CPU time of this JVM: the clients, the proxy and the reader of the traces
    */
-  record Row(int clients, List<Measured> rounds, double forces, double snapshots, double written) {
+  record Row(
+      String load,
+      List<Measured> rounds,
+      double forces,
+      double snapshots,
+      double written,
+      Duration nodeCpu,
+      Duration ownCpu) {
 
     long sagas() {
       return rounds.stream().mapToLong(Measured::count).sum();
@@ -46,12 +58,14 @@ final class ShopRun implements AutoCloseable {
     this.jvms = jvms;
   }
 
-  static ShopRun start(Path folder, List<String> jvmFlags) {
+  static ShopRun start(Path folder, boolean isChoreographed, List<String> jvmFlags) {
     var nodes =
         IntStream.range(0, 3)
             .mapToObj(i -> new NodeSpec("node-" + (i + 1), List.of("orders", SERVICES.get(i))))
             .toList();
-    return new ShopRun(Jvms.start(folder, NodeMain.class, nodes, settings(nodes), jvmFlags));
+    var settings = settings(nodes);
+    settings.put("troupe.orders.choreographed", isChoreographed);
+    return new ShopRun(Jvms.start(folder, NodeMain.class, nodes, settings, jvmFlags));
   }
 
   /** Returns the default settings, plus the items for sale and a carrier that takes no time. */
@@ -74,24 +88,51 @@ final class ShopRun implements AutoCloseable {
    * @param warm the length of the warm-up
    */
   Row measure(int clients, Duration warm, int rounds, Duration round) {
-    var all =
-        IntStream.range(0, clients)
-            .mapToObj(i -> new Buyer(jvms.api("node-" + (1 + i % 3)), "buyer-" + ++buyers))
-            .toList();
-    jvms.during(() -> ClosedLoop.run(all, warm));
+    var all = buyers(clients);
+    String load = clients + (clients == 1 ? " client" : " clients");
+    return measure(load, time -> ClosedLoop.run(all, time), warm, rounds, round);
+  }
+
+  /** Measures at a fixed number of orders per second, however long they take. */
+  Row measureAtRate(int perSecond, Duration warm, int rounds, Duration round) {
+    var all = buyers(3 * perSecond);
+    return measure(
+        perSecond + " a second", time -> OpenLoop.run(all, perSecond, time), warm, rounds, round);
+  }
+
+  private List<Buyer> buyers(int count) {
+    var apis = jvms.world().nodes().stream().map(jvms::api).toList();
+    return IntStream.range(0, count)
+        .mapToObj(i -> new Buyer(apis.get(i % apis.size()), "buyer-" + ++buyers))
+        .toList();
+  }
+
+  private Row measure(
+      String load, Function<Duration, Measured> run, Duration warm, int rounds, Duration round) {
+    jvms.during(() -> run.apply(warm));
     double forces = figure("troupe_disk_forces_total{folder=\"journal\"}");
     double snapshots = figure("troupe_disk_forces_total{folder=\"snapshots\"}");
     double written = figure("troupe_disk_written_bytes_total");
+    Duration nodeCpu = cpu(ProcessHandle.current().descendants());
+    Duration ownCpu = cpu(Stream.of(ProcessHandle.current()));
     List<Measured> measured = new ArrayList<>();
     for (int i = 0; i < rounds; i++) {
-      measured.add(jvms.during(() -> ClosedLoop.run(all, round)));
+      measured.add(jvms.during(() -> run.apply(round)));
     }
     return new Row(
-        clients,
+        load,
         measured,
         figure("troupe_disk_forces_total{folder=\"journal\"}") - forces,
         figure("troupe_disk_forces_total{folder=\"snapshots\"}") - snapshots,
-        figure("troupe_disk_written_bytes_total") - written);
+        figure("troupe_disk_written_bytes_total") - written,
+        cpu(ProcessHandle.current().descendants()).minus(nodeCpu),
+        cpu(Stream.of(ProcessHandle.current())).minus(ownCpu));
+  }
+
+  private static Duration cpu(Stream<ProcessHandle> processes) {
+    return processes
+        .flatMap(it -> it.info().totalCpuDuration().stream())
+        .reduce(Duration.ZERO, Duration::plus);
   }
 
   private double figure(String line) {

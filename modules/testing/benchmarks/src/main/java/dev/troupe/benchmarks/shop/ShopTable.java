@@ -22,36 +22,43 @@ final class ShopTable extends Results {
       sequential steps. Each decision is on disk before its request is sent, and each reply is on disk before the next
       decision.
 
-      - **clients**: each places an order over HTTP, waits for it to finish (`GET /orders/...?await=end`), and places
-        the next. The row with one client shows the latency at low load. Results are medians of %d rounds of %d s,
-        after one warm-up round.
+      - **style**: a choreographed shop runs on new nodes. Its services react to each other's events, which outboxes
+        deliver to all of them.
+      - **load**: each client places an order over HTTP, waits for it to finish (`GET /orders/...?await=end`), and
+        places the next. The row with one client shows the latency at low load. At a fixed rate, an order's latency
+        counts from when it was due. Results are medians of %d rounds of %d s, after one warm-up round.
       - **p50, p99**: from sending the order until the client knows that it has finished, including both HTTP calls.
       - **fsyncs per saga**: the total of all three nodes according to `troupe_disk_forces` in `/metrics`, for the
-        journals and, in parentheses, the snapshots. A saga makes ten journal writes: one for its start, four for the
+        journals and, in parentheses, the snapshots. An orchestrated saga makes ten journal writes: one for its start, four for the
         replies, and five in the services, because a parcel is first accepted and then shipped. Concurrent writes
         share an fsync.
       - **KiB per saga**: written to the journals and snapshots of all nodes.
+      - **CPU ms per saga**: of the three nodes, plus that of the benchmark's JVM, which runs the clients and the proxy
+        and reads the nodes' traces. Two cores have 2,000 ms a second.
       - **failed**: orders that got no response or did not complete.
 
-      | clients | sagas/s | p50 | p99 | fsyncs per saga | KiB per saga | failed |
-      |---|---|---|---|---|---|---|
+      | style | load | sagas/s | p50 | p99 | fsyncs per saga | KiB per saga | CPU ms per saga | failed |
+      |---|---|---|---|---|---|---|---|---|
       """;
 
   ShopTable(int rounds, Duration round) {
     super(HEAD, String.join(" ", Jvms.FLAGS.subList(0, 3)), rounds, round.toSeconds());
   }
 
-  void row(ShopRun.Row row) {
+  void row(String style, ShopRun.Row row) {
     double sagas = Math.max(1, row.sagas());
     line(
-        "| %d | %.0f | %.1f ms | %.1f ms | %.1f (%.2f) | %.1f | %d |",
-        row.clients(),
+        "| %s | %s | %.0f | %.1f ms | %.1f ms | %.1f (%.2f) | %.1f | %.2f + %.2f | %d |",
+        style,
+        row.load(),
         Measured.median(row.rounds(), Measured::perSecond),
         Measured.median(row.rounds(), round -> round.millis(0.5)),
         Measured.median(row.rounds(), round -> round.millis(0.99)),
         row.forces() / sagas,
         row.snapshots() / sagas,
         row.written() / sagas / 1024,
+        row.nodeCpu().toMillis() / sagas,
+        row.ownCpu().toMillis() / sagas,
         row.failed());
   }
 }

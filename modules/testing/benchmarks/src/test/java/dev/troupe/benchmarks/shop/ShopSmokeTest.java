@@ -19,15 +19,18 @@ class ShopSmokeTest {
 
   @Test
   void ordersCompleteAndFsyncsAreCounted() {
-    try (var shop = ShopRun.start(folder.resolve("run"), ClusterSpec.DEFAULT_JVM_FLAGS)) {
+    try (var shop = ShopRun.start(folder.resolve("run"), false, ClusterSpec.DEFAULT_JVM_FLAGS)) {
       var row = shop.measure(3, Duration.ofMillis(300), 2, Duration.ofMillis(500));
       assertThat(row.failed()).isZero();
       assertThat(row.sagas()).isPositive();
       // A saga alone needs nine fsyncs, and fewer when it shares writes with others.
       assertThat(row.forces() / row.sagas()).isBetween(1.0, 12.0);
       var table = new ShopTable(2, Duration.ofMillis(500));
-      table.row(row);
-      assertThat(table.toString()).contains("| 3 | ");
+      table.row("orchestrated", row);
+      assertThat(table.toString()).contains("| 3 clients | ");
+      assertThat(row.nodeCpu()).isPositive();
+      var paced = shop.measureAtRate(20, Duration.ZERO, 1, Duration.ofMillis(500));
+      assertThat(paced.sagas()).isEqualTo(10);
     }
     assertThat(folder.resolve("run")).doesNotExist();
   }
