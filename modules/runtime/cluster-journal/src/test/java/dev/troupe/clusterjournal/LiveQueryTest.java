@@ -18,8 +18,10 @@ import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.stream.javadsl.Source;
+import org.junit.jupiter.api.Tag;
 
 /** How soon live queries on a node without replicas get new events, in simulated time. */
+@Tag("slow")
 class LiveQueryTest {
 
   /** Of different groups. */
@@ -109,7 +111,7 @@ class LiveQueryTest {
   }
 
   /** The second write of a pair often falls between a reader's query and its watch. */
-  @SimulationTest
+  @SimulationTest(seeds = 2)
   void readersAreWokenLongBeforeTheirNextPoll(long seed) {
     try (var sim = start(seed)) {
       var byTag = followTag("fruit");
@@ -127,13 +129,11 @@ class LiveQueryTest {
       assertThat(byTag).hasSize(36).doesNotHaveDuplicates();
       assertThat(byId).hasSize(18).isSubsetOf(byTag);
       assertThat(bySlices).hasSize(18).doesNotContainAnyElementsOf(byId);
-      System.out.println(
-          "DELAYS " + delays.stream().sorted().map(Duration::toMillis).toList() + messages);
       assertThat(delays).allMatch(it -> it.compareTo(PUSHED) < 0);
     }
   }
 
-  @SimulationTest
+  @SimulationTest(seeds = 2)
   void writesSendNothingToIdleReaders(long seed) {
     try (var sim = start(seed)) {
       for (int i = 0; i < 10; i++) {
@@ -152,7 +152,7 @@ class LiveQueryTest {
     }
   }
 
-  @SimulationTest
+  @SimulationTest(seeds = 2)
   void watchSurvivesAChangeOfLeaderAndALostWakeUpCostsOnePoll(long seed) {
     try (var sim = start(seed)) {
       var found = followId(LOW);
