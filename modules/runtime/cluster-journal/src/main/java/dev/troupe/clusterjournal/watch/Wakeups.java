@@ -14,8 +14,7 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +75,7 @@ public final class Wakeups {
   private record Ended(long watch) implements Message {}
 
   /**
-   * @param sentTo never iterated
+   * @param sentTo the replicas that have it
    */
   private record Watch(
       long id, Interest interest, Set<Long> readers, Set<ActorRef<WatchServer.Message>> sentTo) {}
@@ -87,11 +86,10 @@ public final class Wakeups {
   private final TimerScheduler<Message> timers;
   private final ActorRef<Wake> wakes;
 
-  // None of these maps is iterated.
-  private final Map<Integer, Peers<WatchServer.Message>> servers = new HashMap<>();
-  private final Map<Long, Await> readers = new HashMap<>();
-  private final Map<Topic, Watch> watches = new HashMap<>();
-  private final Map<Long, Topic> topics = new HashMap<>();
+  private final Map<Integer, Peers<WatchServer.Message>> servers = new LinkedHashMap<>();
+  private final Map<Long, Await> readers = new LinkedHashMap<>();
+  private final Map<Topic, Watch> watches = new LinkedHashMap<>();
+  private final Map<Long, Topic> topics = new LinkedHashMap<>();
 
   /** Numbers readers and watches, and is the key of their timers. */
   private long lastId;
@@ -146,7 +144,7 @@ public final class Wakeups {
     Watch watch = watches.get(interest.topic());
     if (watch == null || watch.interest().after() > interest.after()) {
       Set<Long> waiting = watch == null ? new LinkedHashSet<>() : remove(watch.id());
-      watch = new Watch(++lastId, interest, waiting, new HashSet<>());
+      watch = new Watch(++lastId, interest, waiting, new LinkedHashSet<>());
       watches.put(interest.topic(), watch);
       topics.put(watch.id(), interest.topic());
       timers.startSingleTimer(watch.id(), new Ended(watch.id()), WatchServer.TTL);

@@ -6,7 +6,6 @@ import dev.troupe.clusterjournal.protocol.Journal.ReadEvents;
 import dev.troupe.clusterjournal.protocol.Journal.ReadOrder;
 import dev.troupe.clusterjournal.protocol.Journal.Wanted;
 import dev.troupe.clusterjournal.state.WriteListener;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,7 +36,7 @@ final class WatchTable implements WriteListener {
   /** By number, oldest first. */
   private final SequencedMap<Long, Entry> entries = new LinkedHashMap<>();
 
-  private final Map<Key, Set<Long>> byKey = new HashMap<>(); // never iterated
+  private final Map<Key, Set<Long>> byKey = new LinkedHashMap<>();
   private long lastNumber;
 
   /**
