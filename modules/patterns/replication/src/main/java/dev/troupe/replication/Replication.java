@@ -33,6 +33,8 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public final class Replication implements Extension {
 
+  private static final String NODES = "troupe.store.nodes";
+
   private static final ExtensionId<Replication> ID =
       new ExtensionId<>() {
         @Override
@@ -49,11 +51,18 @@ public final class Replication implements Extension {
 
   private Replication(ActorSystem<?> system) {
     var troupe = Troupe.get(system);
-    var config = troupe.configWithVoters("troupe.store.nodes");
+    var given = system.settings().config();
+    if (system.address().hasGlobalScope() && given.getStringList(NODES).isEmpty()) {
+      throw SettingsException.of(
+          given,
+          NODES,
+          "list the nodes of the store, the same on all nodes. Unlike troupe.voters, they can never change. If the store has data, list the voters of its first start");
+    }
+    var config = troupe.configWithVoters(NODES);
     if (!config.getString("troupe.store.ring").equals("fixed")) {
       throw SettingsException.of(config, "troupe.store.ring", "this extension needs a fixed ring");
     }
-    if (config.getStringList("troupe.store.nodes").size() == 1) {
+    if (config.getStringList(NODES).size() == 1) {
       config =
           config.withValue("troupe.store.replication-factor", ConfigValueFactory.fromAnyRef(1));
     }

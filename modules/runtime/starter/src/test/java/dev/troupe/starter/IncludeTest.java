@@ -1,7 +1,10 @@
 package dev.troupe.starter;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.troupe.core.settings.SettingsException;
+import dev.troupe.replication.Replication;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.transactions.Transactions;
 import java.time.Duration;
@@ -25,6 +28,19 @@ class IncludeTest {
       sim.eventually(Duration.ofSeconds(15), "the second write", () -> counts.size() == 2);
     }
     assertThat(counts).containsExactly(1, 2);
+  }
+
+  @Test
+  void storeRejectsTheFirstStartWithoutItsOwnNodesBecauseTheVotersMayChange() {
+    var failures = new ArrayList<Throwable>();
+    var world = Simulation.seeded(1).config("include required(classpath(\"troupe.conf\"))");
+    try (var sim = world.nodes(1, node -> Behaviors.empty()).start()) {
+      sim.node("n1").call("start", it -> failures.add(catchThrowable(() -> Replication.get(it))));
+      sim.runFor(Duration.ofSeconds(1));
+    }
+    assertThat(failures.getFirst())
+        .isInstanceOf(SettingsException.class)
+        .hasMessageContaining("troupe.store.nodes");
   }
 
   private Behavior<Void> countStart() {
