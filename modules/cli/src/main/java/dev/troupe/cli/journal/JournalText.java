@@ -129,7 +129,7 @@ final class JournalText {
   }
 
   static String backup(String verb, JsonNode backup) {
-    return "%s %s (%s; events: %s, persistence ids: %s).\n"
+    return "%s %s (%s; events: %s, persistence ids: %s).\nA backup contains only the journal: no locks, keys, jobs, state machines or store.\n"
         .formatted(
             verb,
             text(backup, "file"),

@@ -80,7 +80,7 @@ record ForcedRecovery(ActorSystem<?> system, JournalGroups groups) {
     var fence = new Amend(Layout.of(it.lostDisks()));
     return groups
         .surveyor()
-        .ask(group, it.source().node(), replyTo -> new FoundAnew(0, it.lost(), replyTo))
+        .ask(it.group(), it.source().node(), replyTo -> new FoundAnew(0, it.lost(), replyTo))
         // Without a reply, the fence shows the outcome: only a forced group can commit it.
         .handle((reply, timeout) -> reply)
         .thenCompose(

@@ -131,7 +131,9 @@ public final class JournalAdmin implements Extension {
   /**
    * Moves the replicas so that each group has {@code replicationFactor} voters among these nodes,
    * while actors keep writing. The request is recorded in the journal and survives the crash of any
-   * node. It supersedes one that is still in progress.
+   * node. It supersedes one that is still in progress. If {@code troupe.voters} equals the
+   * journal's {@code nodes}, the Raft groups of the extensions move too, to the voters of the first
+   * group.
    *
    * @param nodes the names of running nodes, each of which lists itself in {@code
    *     troupe.cluster-journal.nodes}. Other nodes lose their replicas, and may be down

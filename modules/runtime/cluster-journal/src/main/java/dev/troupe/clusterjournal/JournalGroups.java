@@ -36,6 +36,7 @@ import dev.troupe.clusterjournal.replica.Registrar;
 import dev.troupe.clusterjournal.replica.Splitter;
 import dev.troupe.clusterjournal.state.EntityKeys;
 import dev.troupe.clusterjournal.watch.Wakeups;
+import dev.troupe.consensus.extension.MovableGroups;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.live.LiveNode;
@@ -136,6 +137,7 @@ public final class JournalGroups implements Extension {
     this.resizer = new Resizer(system, clients, surveyor);
     var backups = BackupSettings.from(config);
     this.restore = new StartupRestore(system, this, backups.restoreFrom());
+    MovableGroups.get(system).use(placement);
     startReplicas();
     restore.start();
     BackupSchedule.start(system, this, backups);

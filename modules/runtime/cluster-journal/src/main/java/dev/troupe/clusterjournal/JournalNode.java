@@ -18,6 +18,7 @@ import dev.troupe.clusterjournal.replica.Splitter;
 import dev.troupe.clusterjournal.state.GroupFiles;
 import dev.troupe.clusterjournal.state.JournalMachine;
 import dev.troupe.clusterjournal.watch.WatchServer;
+import dev.troupe.consensus.extension.MovableGroups;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
@@ -333,7 +334,11 @@ final class JournalNode {
     status.leader().ifPresent(any -> shared.local().hasLeader(splitter.group()));
     Layout applied = machine.layout();
     shared.resizer().observed(splitter.group(), status, applied);
-    Layout known = fence.update(stored.with(applied));
+    Layout known =
+        fence
+            .update(stored.with(applied))
+            .withExtensionsOf(shared.placement().layout())
+            .withExtensions(MovableGroups.get(context.getSystem()).existing());
     if (status.stored() > 0 || status.commit() > 0) {
       known = known.with(splitter.group(), Registrar.voters(status));
     }

@@ -10,7 +10,8 @@ import org.apiguardian.api.API;
  * @param journalId the journal's identity; 0 if it has none yet
  * @param toleratedFailures how many more nodes can fail, in the worst case, before some writes do;
  *     -1 if a group has no leader
- * @param groups the groups that have been bootstrapped
+ * @param groups the groups that have been bootstrapped: the journal's, and then those of the
+ *     extensions that it moves
  * @param nodes the members of all groups, and the other nodes that have replied
  * @param resizing the resizing or replacement that is in progress
  * @param lastBackup the newest scheduled backup on a reachable node
@@ -45,7 +46,8 @@ public record JournalStatus(
    * A member of a group.
    *
    * @param lag the number of log entries that it lacks; -1 if that is not known
-   * @param bytes the size of its table files; 0 if its node is unreachable
+   * @param bytes the size of its table files; 0 if its node is unreachable, or the group is an
+   *     extension's
    */
   public record Replica(String node, State state, long lag, long bytes) {}
 

@@ -25,24 +25,21 @@ import java.util.TreeSet;
 final class StatusReport {
 
   private final Survey survey;
+  private final Placement placement;
   private final List<String> problems = new ArrayList<>();
 
-  private StatusReport(Survey survey) {
+  private StatusReport(Survey survey, Placement placement) {
     this.survey = survey;
+    this.placement = placement;
   }
 
   static JournalStatus of(Survey survey, Placement placement) {
-    return new StatusReport(survey).status(placement);
+    return new StatusReport(survey, placement).status();
   }
 
-  private JournalStatus status(Placement placement) {
-    var groups = survey.existingGroups().stream().map(this::group).toList();
-    for (GroupSurvey group : survey.groups()) {
-      if (!group.exists()) {
-        problems.add(
-            placement.bootstrapObstacle(group.number()).orElse(group.name() + " is starting"));
-      }
-    }
+  private JournalStatus status() {
+    var groups = survey.allGroups().filter(GroupSurvey::exists).map(this::group).toList();
+    survey.allGroups().filter(it -> !it.exists()).map(this::whyAbsent).forEach(problems::add);
     var names = survey.members();
     names.addAll(survey.nodes().keySet());
     var nodes = names.stream().map(name -> node(name, groups)).toList();
@@ -56,12 +53,17 @@ final class StatusReport {
         List.copyOf(problems));
   }
 
+  private String whyAbsent(GroupSurvey group) {
+    return group.isExtension()
+        ? placement
+            .bootstrapObstacle(group.name())
+            .orElse(group.name() + " starts once all troupe.voters run it, with the same list")
+        : placement.bootstrapObstacle(group.number()).orElse(group.name() + " is starting");
+  }
+
   private String progress(Plan plan) {
-    long moved =
-        plan.groups().stream()
-            .filter(it -> it.group() < survey.groups().size())
-            .filter(it -> survey.groups().get(it.group()).voterNames().equals(it.voters()))
-            .count();
+    var targets = survey.targets(plan);
+    long moved = targets.stream().filter(it -> it.group().voterNames().equals(it.voters())).count();
     plan.groups().stream()
         .flatMap(it -> it.voters().stream())
         .distinct()
@@ -72,7 +74,7 @@ final class StatusReport {
                     "the request to %s may be waiting for %s: start that node, or resize without it"
                         .formatted(plan.description(), node)));
     return "%s: %d of %d groups have their new voters"
-        .formatted(plan.description(), moved, plan.groups().size());
+        .formatted(plan.description(), moved, targets.size());
   }
 
   private Optional<ScheduledBackup> lastBackup() {
@@ -95,7 +97,9 @@ final class StatusReport {
     var learning = group.members().map(Members::learners).orElse(List.of());
     var up = voters.stream().filter(it -> it.state() == State.UP).map(Replica::node).toList();
     int spare = up.size() - (voters.size() / 2 + 1);
-    if (group.leader().isEmpty()) {
+    if (group.isExtension() && group.newest().isEmpty()) {
+      problems.add(whyAbsent(group));
+    } else if (group.leader().isEmpty()) {
       problems.add(
           spare >= 0
               ? group.name()

@@ -1,7 +1,5 @@
 package dev.troupe.consensus.extension;
 
-import dev.troupe.consensus.replicatedlog.NoCommands;
-import dev.troupe.consensus.replicatedlog.Replicator;
 import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.core.extension.Troupe;
 import java.util.List;
@@ -67,10 +65,7 @@ public final class Consensus implements Extension {
     var node = troupe.node();
     var group = new RaftGroup(system, node, name);
     if (group.settings().founders().isVoter(node.id())) {
-      var replicator =
-          Replicator.create(node, name, NoCommands::new, group.settings(), RaftGroup.PLUGINS);
-      var member = troupe.spawnEssential(replicator, "group-" + name);
-      tasks.start(LeaderRunner.create(node.monotonic(), member, work));
+      tasks.start(LeaderRunner.create(node.monotonic(), group.startElection(), work));
     }
     kinds.put(name, LeaderLease.class);
   }

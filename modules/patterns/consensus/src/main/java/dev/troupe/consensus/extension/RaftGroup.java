@@ -1,6 +1,8 @@
 package dev.troupe.consensus.extension;
 
+import com.typesafe.config.Config;
 import dev.troupe.consensus.replicatedlog.Members;
+import dev.troupe.consensus.replicatedlog.NoCommands;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Follower;
@@ -8,7 +10,9 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.TransferLeadership;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
+import dev.troupe.consensus.replicatedlog.Replicator;
 import dev.troupe.consensus.replicatedlog.Replicator.Plugins;
+import dev.troupe.consensus.replicatedlog.StateMachine;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Outcome;
 import dev.troupe.consensus.state.StateClient;
@@ -29,6 +33,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
@@ -44,7 +49,7 @@ import org.apiguardian.api.API;
 public final class RaftGroup {
 
   /** A member's log must be on its own disk, whatever the system's default journal is. */
-  static final Plugins PLUGINS = new Plugins("troupe.journal", "troupe.snapshot-store");
+  private static final Plugins PLUGINS = new Plugins("troupe.journal", "troupe.snapshot-store");
 
   private static final String VOTERS = "troupe.replicated-log.voters";
   private static final Duration STATUS_TIMEOUT = Duration.ofMillis(500);
@@ -71,11 +76,13 @@ public final class RaftGroup {
   /** Reads a group's settings. Its voters default to {@code troupe.voters}. */
   public static ReplicatedLogSettings settings(ActorSystem<?> system, String name) {
     var config = system.settings().config();
-    boolean hasVoters =
-        config.hasPath("troupe.replicated-log.groups." + name + ".voters")
-            || !config.getStringList(VOTERS).isEmpty();
     return ReplicatedLogSettings.from(
-        hasVoters ? config : Troupe.get(system).configWithVoters(VOTERS), name);
+        hasOwnVoters(config, name) ? config : Troupe.get(system).configWithVoters(VOTERS), name);
+  }
+
+  static boolean hasOwnVoters(Config config, String name) {
+    return config.hasPath("troupe.replicated-log.groups." + name + ".voters")
+        || !config.getStringList(VOTERS).isEmpty();
   }
 
   public ReplicatedLogSettings settings() {
@@ -85,10 +92,40 @@ public final class RaftGroup {
   /** Starts this node's client of the group, and its member if the node is a voter. */
   public static ActorRef<StateClient.Message> start(ActorSystem<?> system, StateGroup<?> state) {
     var troupe = Troupe.get(system);
-    var settings = settings(system, state.name());
-    boolean isVoter = settings.founders().isVoter(troupe.node().id());
-    var client = state.create(troupe.node(), settings, isVoter, PLUGINS);
-    return troupe.spawnEssential(client, "group-" + state.name());
+    var node = troupe.node();
+    String name = state.name();
+    var settings = settings(system, name);
+    boolean isVoter = settings.founders().isVoter(node.id());
+    var movable = MovableGroups.get(system);
+    var client =
+        movable.includes(node, name)
+            ? state.createStandby(
+                node,
+                settings,
+                movable::candidates,
+                isVoter ? Optional.of(hosting(system, node, name)) : Optional.empty())
+            : state.create(node, settings, isVoter, PLUGINS);
+    return troupe.spawnEssential(client, "group-" + name);
+  }
+
+  /** Starts this node's member of a group that only elects a leader. */
+  ActorRef<Command> startElection() {
+    var hosting = hosting(system, node, name);
+    Supplier<StateMachine> machine = () -> new NoCommands(hosting.allowsBootstrap());
+    var member = Replicator.create(node, name, machine, settings, hosting.plugins());
+    return Troupe.get(system).spawnEssential(member, "group-" + name);
+  }
+
+  /**
+   * Returns how to run this node's member, and reports that to the journal if it moves the group.
+   */
+  private static StateGroup.Hosting hosting(ActorSystem<?> system, NodeContext node, String name) {
+    var movable = MovableGroups.get(system);
+    if (!movable.includes(node, name)) {
+      return new StateGroup.Hosting(PLUGINS, () -> true);
+    }
+    movable.host(node, name);
+    return new StateGroup.Hosting(PLUGINS, () -> movable.isNew(name));
   }
 
   /** Sends a request. After a timeout, finding the cause takes up to half a second more. */
@@ -116,7 +153,9 @@ public final class RaftGroup {
   /** Asks the voters for their status. Requests that fail together share one round. */
   private synchronized CompletionStage<Optional<String>> diagnose() {
     if (diagnosis.isDone()) {
-      var replies = settings.founders().voters().stream().map(this::status).toList();
+      var asked = new TreeSet<>(settings.founders().voters());
+      asked.addAll(MovableGroups.get(system).candidates());
+      var replies = asked.stream().map(this::status).toList();
       diagnosis =
           CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new))
               .thenApply(all -> cause(replies.stream().flatMap(it -> it.join().stream()).toList()));
@@ -129,7 +168,7 @@ public final class RaftGroup {
     Members group = newest.map(Status::members).orElse(settings.founders());
     var responding = new TreeSet<>(replies.stream().map(Status::node).toList());
     String silent =
-        settings.founders().voters().stream()
+        group.voters().stream()
             .filter(voter -> !responding.contains(voter))
             .map(NodeId::name)
             .collect(Collectors.joining(", "));

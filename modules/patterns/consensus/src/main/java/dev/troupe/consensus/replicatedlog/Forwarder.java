@@ -126,6 +126,37 @@ public final class Forwarder {
         });
   }
 
+  /**
+   * Like {@link #createWithFailover}, for a group whose members change.
+   *
+   * @param contacts returns the current members, or only this node while it is one; any thread
+   */
+  @API(status = API.Status.INTERNAL)
+  public static Behavior<Request> createFollowing(
+      NodeContext node,
+      String group,
+      Supplier<List<NodeId>> contacts,
+      ReplicatedLogSettings settings) {
+    return create(
+        node,
+        group,
+        members -> {
+          Supplier<List<ActorRef<Command>>> found =
+              () -> contacts.get().stream().flatMap(it -> members.find(it).stream()).toList();
+          var failover = new Failover(settings.pipeline().resendAfter(), found);
+          var inTurn = members.inTurnOf(contacts);
+          var toLeader =
+              routing(
+                  () -> failover.leader.filter(found.get()::contains).or(inTurn),
+                  members,
+                  settings.waiting().patience(),
+                  Optional.of(failover));
+          return settings.founders().contains(node.id())
+              ? toLeader
+              : nearFirst(node, members, settings, toLeader);
+        });
+  }
+
   private static Routing routing(
       Supplier<Optional<ActorRef<Command>>> firstContact,
       Peers<Command> members,

@@ -1,5 +1,8 @@
 package dev.troupe.consensus.replicatedlog;
 
+import java.util.function.BooleanSupplier;
+import org.apiguardian.api.API;
+
 /**
  * The state machine of a group that only elects a leader: <b>Leader Election</b> (Joshi). Use
  * {@link ReplicatedLog.Subscribe} to learn which member leads.
@@ -7,6 +10,22 @@ package dev.troupe.consensus.replicatedlog;
 public final class NoCommands implements StateMachine {
 
   private static final byte[] NOTHING = {};
+
+  private final BooleanSupplier allowsBootstrap;
+
+  public NoCommands() {
+    this(() -> true);
+  }
+
+  @API(status = API.Status.INTERNAL)
+  public NoCommands(BooleanSupplier allowsBootstrap) {
+    this.allowsBootstrap = allowsBootstrap;
+  }
+
+  @Override
+  public boolean allowsBootstrap() {
+    return allowsBootstrap.getAsBoolean();
+  }
 
   @Override
   public byte[] apply(long index, byte[] command) {

@@ -36,7 +36,7 @@ final class Standby {
 
   private final NodeContext node;
   private final Peers<Command> members;
-  private final List<NodeId> candidates;
+  private final Supplier<List<NodeId>> candidates;
   private volatile List<NodeId> known;
   private volatile boolean isMember;
   private long term;
@@ -46,7 +46,11 @@ final class Standby {
    * @param initial the group's initial members
    * @param candidates the other nodes that may have become members
    */
-  Standby(NodeContext node, String group, Collection<NodeId> initial, List<NodeId> candidates) {
+  Standby(
+      NodeContext node,
+      String group,
+      Collection<NodeId> initial,
+      Supplier<List<NodeId>> candidates) {
     this.node = node;
     this.members = node.discovery().peers(ReplicatedLog.key(group));
     this.candidates = candidates;
@@ -55,34 +59,9 @@ final class Standby {
     this.leaderSeenAt = node.monotonic().nanos();
   }
 
-  private List<NodeId> contactNodes() {
+  /** Returns the nodes to send requests to. Any thread. */
+  List<NodeId> contacts() {
     return isMember ? List.of(node.id()) : known;
-  }
-
-  /** Returns a supplier that cycles through the actors to contact. Use it in one actor only. */
-  <M> Supplier<Optional<ActorRef<M>>> contacts(Peers<M> peers) {
-    known.forEach(peers::find); // Start the lookups before the first request.
-    return new Supplier<>() {
-      private int turn;
-
-      @Override
-      public Optional<ActorRef<M>> get() {
-        var found = contactNodes().stream().flatMap(id -> peers.find(id).stream()).toList();
-        return found.isEmpty()
-            ? Optional.empty()
-            : Optional.of(found.get(Math.floorMod(turn++, found.size())));
-      }
-    };
-  }
-
-  /** Creates an actor that passes each command to a contact, or else to this node's member. */
-  Behavior<Command> router(ActorRef<Command> own) {
-    var contacts = contacts(members);
-    return Behaviors.receiveMessage(
-        command -> {
-          contacts.get().orElse(own).tell(command);
-          return Behaviors.same();
-        });
   }
 
   /**
@@ -90,9 +69,9 @@ final class Standby {
    *
    * @param onLoss runs when a node is no longer a contact
    */
-  Behavior<?> poller(ActorRef<Command> own, Runnable onLoss) {
-    var contacts = contacts(members);
-    var others = members.inTurn(candidates);
+  Behavior<?> poller(Optional<ActorRef<Command>> own, Runnable onLoss) {
+    var contacts = members.inTurnOf(this::contacts);
+    var others = members.inTurnOf(candidates);
     return Behaviors.<Message>setup(
         context ->
             Behaviors.withTimers(
@@ -102,13 +81,13 @@ final class Standby {
                   return Behaviors.receiveMessage(
                       message -> {
                         if (message instanceof Replied(Status status)) {
-                          List<NodeId> before = contactNodes();
+                          List<NodeId> before = contacts();
                           learn(status);
-                          if (!contactNodes().containsAll(before)) {
+                          if (!contacts().containsAll(before)) {
                             onLoss.run();
                           }
                         } else if (message instanceof Poll) {
-                          own.tell(request);
+                          own.ifPresent(member -> member.tell(request));
                           if (!isMember) {
                             contacts.get().ifPresent(member -> member.tell(request));
                             others.get().ifPresent(member -> member.tell(request));

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -35,6 +36,15 @@ import org.apiguardian.api.API;
 public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, StateForm<S> form) {
 
   private static final Replicator.Plugins DEFAULT_PLUGINS = new Replicator.Plugins("", "");
+
+  /**
+   * How this node runs its member.
+   *
+   * @param allowsBootstrap see {@link
+   *     dev.troupe.consensus.replicatedlog.StateMachine#allowsBootstrap}
+   */
+  @API(status = API.Status.INTERNAL)
+  public record Hosting(Replicator.Plugins plugins, BooleanSupplier allowsBootstrap) {}
 
   /** Returns the key under which a node discovers its own client of the group. */
   public static ProtocolKey<StateClient.Message> key(String name) {
@@ -72,7 +82,8 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
                       node,
                       settings,
                       hasMember
-                          ? Optional.of(member(context, node, settings, plugins))
+                          ? Optional.of(
+                              member(context, node, settings, new Hosting(plugins, () -> true)))
                           : Optional.empty()),
                   keepers(node, settings, hasMember),
                   settings);
@@ -90,33 +101,40 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
   @API(status = API.Status.INTERNAL)
   public Behavior<StateClient.Message> createStandby(
       NodeContext node, ReplicatedLogSettings settings, List<NodeId> candidates) {
+    var hosting = new Hosting(DEFAULT_PLUGINS, () -> true);
+    return createStandby(node, settings, () -> candidates, Optional.of(hosting));
+  }
+
+  /**
+   * Creates a client that follows changes of the group's members.
+   *
+   * @param hosting empty if this node runs no member
+   */
+  @API(status = API.Status.INTERNAL)
+  public Behavior<StateClient.Message> createStandby(
+      NodeContext node,
+      ReplicatedLogSettings settings,
+      Supplier<List<NodeId>> candidates,
+      Optional<Hosting> hosting) {
     return Behaviors.setup(
         context -> {
           var standby = new Standby(node, name, settings.founders().all(), candidates);
-          var member = member(context, node, settings, DEFAULT_PLUGINS);
+          var member = hosting.map(it -> member(context, node, settings, it));
           ActorRef<StateClient.Message> client = context.getSelf();
           spawn(
               context,
               standby.poller(member, () -> client.tell(new StateClient.ContactLost())),
               "poller");
-          var router = spawn(context, standby.router(member), "router");
-          var keepers = standby.contacts(node.discovery().peers(StateKeeper.key(name)));
+          var forwarder = Forwarder.createFollowing(node, name, standby::contacts, settings);
+          var keepers = node.discovery().peers(StateKeeper.key(name)).inTurnOf(standby::contacts);
           node.discovery().announce(key(name), context.getSelf());
           return StateClient.create(
-              node,
-              name,
-              form,
-              forwarder(context, node, settings, Optional.of(router)),
-              keepers,
-              settings);
+              node, name, form, spawn(context, forwarder, "forwarder"), keepers, settings);
         });
   }
 
   private ActorRef<Command> member(
-      ActorContext<?> context,
-      NodeContext node,
-      ReplicatedLogSettings settings,
-      Replicator.Plugins plugins) {
+      ActorContext<?> context, NodeContext node, ReplicatedLogSettings settings, Hosting hosting) {
     var keeper = spawn(context, StateKeeper.create(node, name, empty, form), "waiting");
     Consumer<Changed<S>> observer = changed -> keeper.tell(StateKeeper.news(changed));
     var limits = empty.foundingLimits();
@@ -125,9 +143,15 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
         Replicator.create(
             node,
             name,
-            () -> new TypedMachine<>(this, node.trace(), observer),
+            () ->
+                new TypedMachine<>(this, node.trace(), observer) {
+                  @Override
+                  public boolean allowsBootstrap() {
+                    return hosting.allowsBootstrap().getAsBoolean();
+                  }
+                },
             limits.isEmpty() ? settings : settings.withLimits(limits),
-            plugins),
+            hosting.plugins()),
         "member");
   }
 

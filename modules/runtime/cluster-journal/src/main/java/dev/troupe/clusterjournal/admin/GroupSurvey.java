@@ -1,5 +1,6 @@
 package dev.troupe.clusterjournal.admin;
 
+import dev.troupe.clusterjournal.protocol.Admin.Layout;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.consensus.replicatedlog.Members;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Role;
@@ -9,24 +10,38 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
  * What the reachable members of one group have reported.
  *
+ * @param number {@link #EXTENSION} unless it is a group of the journal
  * @param recorded the voters that the journal's layout has for it; empty if it does not know the
  *     group
  */
 @API(status = API.Status.INTERNAL)
 public record GroupSurvey(
-    int number, SortedMap<NodeId, Status> replies, Optional<List<String>> recorded) {
+    int number, String name, SortedMap<NodeId, Status> replies, Optional<List<String>> recorded) {
+
+  private static final int EXTENSION = -1;
 
   /** Raft's order of logs: the last is the most up to date. */
   static final Comparator<Status> BY_LOG =
       Comparator.comparingLong(Status::lastTerm).thenComparingLong(Status::last);
 
-  public String name() {
-    return ClusterJournalSettings.group(number);
+  static GroupSurvey ofJournal(int number, Layout layout) {
+    String name = ClusterJournalSettings.group(number);
+    return new GroupSurvey(number, name, new TreeMap<>(), layout.voters(number));
+  }
+
+  static GroupSurvey ofExtension(String name, Layout layout) {
+    var recorded = Optional.of(List.<String>of()).filter(any -> layout.hasExtension(name));
+    return new GroupSurvey(EXTENSION, name, new TreeMap<>(), recorded);
+  }
+
+  public boolean isExtension() {
+    return number == EXTENSION;
   }
 
   /** Returns whether the group has been bootstrapped. */

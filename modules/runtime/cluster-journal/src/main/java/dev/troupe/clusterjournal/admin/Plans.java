@@ -97,12 +97,20 @@ public record Plans(Survey survey, Optional<Plan> last) {
 
   /** Returns why this node cannot take replicas now. */
   public static Optional<String> absent(Survey survey, String node) {
-    return survey.existingGroups().stream()
+    return survey
+        .allGroups()
+        .filter(GroupSurvey::exists)
         .filter(group -> !group.replies().containsKey(new NodeId(node)))
         .map(
             group ->
-                "%s has not answered yet for %s: check the name, and start that node with its name in troupe.cluster-journal.nodes and the same number of groups. These nodes have answered: %s"
-                    .formatted(node, group.name(), group.replies().keySet()))
+                "%s has not answered yet for %s: check the name, and start that node with its name in %s. These nodes have answered: %s"
+                    .formatted(
+                        node,
+                        group.name(),
+                        group.isExtension()
+                            ? "troupe.voters, and let it start that group"
+                            : "troupe.cluster-journal.nodes and the same number of groups",
+                        group.replies().keySet()))
         .findFirst();
   }
 

@@ -3,7 +3,6 @@ package dev.troupe.clusterjournal.admin;
 import dev.troupe.clusterjournal.protocol.Admin.Amend;
 import dev.troupe.clusterjournal.protocol.Admin.Catalog;
 import dev.troupe.clusterjournal.protocol.Admin.Layout;
-import dev.troupe.clusterjournal.protocol.Admin.Membership;
 import dev.troupe.clusterjournal.protocol.Admin.Plan;
 import dev.troupe.clusterjournal.protocol.Admin.ReadCatalog;
 import dev.troupe.clusterjournal.protocol.Failures;
@@ -188,7 +187,8 @@ public final class Resizer {
     return step(plan, survey)
         .thenCompose(
             remaining -> {
-              if (remaining.isEmpty()) {
+              // Only the nodes' reports reveal the groups of the extensions.
+              if (remaining.isEmpty() && !survey.nodes().isEmpty()) {
                 system.log().info("Completed the request to {}", plan.description());
                 return groups.change(0, new Amend(Layout.of(plan.completed())));
               }
@@ -204,13 +204,12 @@ public final class Resizer {
   /** Takes one step in each group, and returns what the incomplete ones are waiting for. */
   private CompletionStage<List<String>> step(Plan plan, Survey survey) {
     var steps =
-        plan.groups().stream()
+        survey.targets(plan).stream()
             .map(
                 target ->
-                    step(target, survey)
+                    step(target.group(), target.voters())
                         .exceptionally(failure -> Optional.of(Failures.cause(failure).getMessage()))
-                        .thenApply(
-                            it -> it.map(reason -> "group " + target.group() + ": " + reason))
+                        .thenApply(it -> it.map(reason -> target.group().name() + ": " + reason))
                         .toCompletableFuture())
             .toList();
     return CompletableFuture.allOf(steps.toArray(CompletableFuture<?>[]::new))
@@ -218,24 +217,20 @@ public final class Resizer {
   }
 
   /** Adds the new nodes as learners, and once they have caught up, swaps the voters at once. */
-  private CompletionStage<Optional<String>> step(Membership target, Survey survey) {
-    Optional<Status> leader =
-        survey.groups().stream()
-            .filter(it -> it.number() == target.group())
-            .findFirst()
-            .flatMap(GroupSurvey::leader);
+  private CompletionStage<Optional<String>> step(GroupSurvey group, List<String> target) {
+    Optional<Status> leader = group.leader();
     if (leader.isEmpty()) {
       return CompletableFuture.completedStage(Optional.of("it has no leader"));
     }
     Members now = leader.get().members();
-    var wanted = target.voters().stream().map(NodeId::new).toList();
+    var wanted = target.stream().map(NodeId::new).toList();
     var joining = wanted.stream().filter(it -> !now.voters().contains(it)).toList();
     boolean isLast = now.learners().equals(joining);
     var voters = isLast ? wanted : now.voters();
     var learners = isLast ? List.<NodeId>of() : joining;
     return surveyor
         .ask(
-            target.group(),
+            group,
             leader.get().node(),
             replyTo -> new ChangeMembers(0, voters, learners, Optional.of(now), replyTo))
         .thenApply(

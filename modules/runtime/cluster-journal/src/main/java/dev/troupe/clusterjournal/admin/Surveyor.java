@@ -17,6 +17,8 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -68,13 +70,13 @@ public final class Surveyor {
     this.placement = placement;
   }
 
-  private Peers<ReplicatedLog.Command> members(int group) {
-    return node.discovery().peers(ReplicatedLog.key(ClusterJournalSettings.group(group)));
+  private Peers<ReplicatedLog.Command> members(GroupSurvey group) {
+    return node.discovery().peers(ReplicatedLog.key(group.name()));
   }
 
   /** Sends a request once to a member that has replied to a survey. */
   public CompletionStage<Reply> ask(
-      int group, NodeId member, Function<ActorRef<Reply>, ReplicatedLog.Command> request) {
+      GroupSurvey group, NodeId member, Function<ActorRef<Reply>, ReplicatedLog.Command> request) {
     return members(group)
         .find(member)
         .map(actor -> Asks.get(system).ask(actor, request, settings.retryInterval()))
@@ -106,14 +108,14 @@ public final class Surveyor {
     private final Layout layout = placement.layout();
     private final SortedSet<NodeId> asked = new TreeSet<>(settings.nodes());
     private final SortedMap<String, NodeInfo> nodes = new TreeMap<>();
-    private final List<GroupSurvey> groups;
+
+    /** The journal's groups, and then those that nodes report. A request's id is an index here. */
+    private final List<GroupSurvey> groups = new ArrayList<>();
 
     Round() {
       int recorded = layout.groups().stream().mapToInt(Membership::group).max().orElse(0) + 1;
-      this.groups =
-          IntStream.range(0, Math.max(settings.groups(), recorded))
-              .mapToObj(group -> new GroupSurvey(group, new TreeMap<>(), layout.voters(group)))
-              .toList();
+      IntStream.range(0, Math.max(settings.groups(), recorded))
+          .forEach(group -> groups.add(GroupSurvey.ofJournal(group, layout)));
       asked.add(node.id());
       placement.nodes().forEach(name -> asked.add(new NodeId(name)));
       groups.forEach(group -> asked.addAll(placement.voters(group.number())));
@@ -130,7 +132,7 @@ public final class Surveyor {
                     return Behaviors.receive(Object.class)
                         .onMessageEquals(Timer.RESEND, () -> ask(context.getSelf()))
                         .onMessageEquals(Timer.TIMEOUT, Behaviors::stopped)
-                        .onMessage(NodeInfo.class, this::received)
+                        .onMessage(NodeInfo.class, info -> received(info, context.getSelf()))
                         .onMessage(Status.class, this::received)
                         .onSignal(PostStop.class, stop -> complete())
                         .build();
@@ -144,23 +146,33 @@ public final class Surveyor {
               .agent(other.name())
               .ifPresent(it -> it.tell(new NodeAgent.Inspect(self.narrow())));
         }
-        for (GroupSurvey group : groups) {
-          if (isAwaited(other, group)) {
-            members(group.number()).tell(other, new GetStatus(group.number(), self.narrow()));
-          }
-        }
+        groups.forEach(group -> ask(other, group, self));
       }
       return Behaviors.same();
+    }
+
+    private void ask(NodeId other, GroupSurvey group, ActorRef<Object> self) {
+      if (isAwaited(other, group)) {
+        members(group).tell(other, new GetStatus(groups.indexOf(group), self.narrow()));
+      }
     }
 
     private boolean isAwaited(NodeId other, GroupSurvey group) {
       NodeInfo info = nodes.get(other.name());
       return !group.replies().containsKey(other)
-          && (info == null || info.replica(group.number()).isPresent());
+          && (group.isExtension()
+              ? info != null && info.extensions().contains(group.name())
+              : info == null || info.replica(group.number()).isPresent());
     }
 
-    private Behavior<Object> received(NodeInfo info) {
+    private Behavior<Object> received(NodeInfo info, ActorRef<Object> self) {
       nodes.put(info.node(), info);
+      info.extensions().stream()
+          .filter(name -> groups.stream().noneMatch(it -> it.name().equals(name)))
+          .forEach(name -> groups.add(GroupSurvey.ofExtension(name, layout)));
+      groups.stream()
+          .filter(GroupSurvey::isExtension)
+          .forEach(group -> ask(new NodeId(info.node()), group, self));
       return stopIfComplete();
     }
 
@@ -181,7 +193,13 @@ public final class Surveyor {
     }
 
     private Behavior<Object> complete() {
-      result.complete(new Survey(layout, nodes, groups));
+      var own = groups.stream().filter(it -> !it.isExtension()).toList();
+      var extensions =
+          groups.stream()
+              .filter(GroupSurvey::isExtension)
+              .sorted(Comparator.comparing(GroupSurvey::name))
+              .toList();
+      result.complete(new Survey(layout, nodes, own, extensions));
       return Behaviors.same();
     }
   }

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -71,25 +72,28 @@ public final class Admin {
    *
    * @param journal the journal's random identity; 0 if it is not recorded yet
    * @param plan the newest one. Only that in the log of group 0 is carried out
+   * @param extensions the groups of the extensions that have existed, sorted. They spread through
+   *     the nodes' reports and files, and are in no log, so a restored journal has none
    */
   @JsonInclude(JsonInclude.Include.NON_ABSENT)
   public record Layout(
       long journal,
       List<Membership> groups,
       Optional<Plan> plan,
-      Optional<List<LostDisk>> lostDisks) {
+      Optional<List<LostDisk>> lostDisks,
+      Optional<List<String>> extensions) {
     public static final Layout NONE = new Layout(0, List.of());
 
     public Layout(long journal, List<Membership> groups) {
-      this(journal, groups, Optional.empty(), Optional.empty());
+      this(journal, groups, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     public static Layout of(Plan plan) {
-      return new Layout(0, List.of(), Optional.of(plan), Optional.empty());
+      return new Layout(0, List.of(), Optional.of(plan), Optional.empty(), Optional.empty());
     }
 
     public static Layout of(List<LostDisk> lost) {
-      return new Layout(0, List.of(), Optional.empty(), Optional.of(lost));
+      return new Layout(0, List.of(), Optional.empty(), Optional.of(lost), Optional.empty());
     }
 
     /** Merges two layouts. The newer plan wins, and for each group the newer membership. */
@@ -111,7 +115,23 @@ public final class Admin {
               .reduce(
                   BinaryOperator.maxBy(
                       Comparator.comparingLong(Plan::number).thenComparing(Plan::done))),
-          Optional.of(lost).filter(it -> !it.isEmpty()));
+          Optional.of(lost).filter(it -> !it.isEmpty()),
+          withExtensionsOf(other).extensions);
+    }
+
+    public Layout withExtensionsOf(Layout other) {
+      return withExtensions(other.extensions.orElse(List.of()));
+    }
+
+    public Layout withExtensions(List<String> names) {
+      var all = new TreeSet<>(names);
+      extensions.ifPresent(all::addAll);
+      var sorted = Optional.of(List.copyOf(all)).filter(it -> !it.isEmpty());
+      return new Layout(journal, groups, plan, lostDisks, sorted);
+    }
+
+    public boolean hasExtension(String name) {
+      return extensions.isPresent() && extensions.get().contains(name);
     }
 
     public boolean isLost(LostDisk disk) {

@@ -1,6 +1,7 @@
 package dev.troupe.clusterjournal.replica;
 
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
+import dev.troupe.consensus.extension.MovableGroups;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.journal.JournalStorageSetup;
@@ -109,6 +110,7 @@ public final class LocalNode {
     return new NodeInfo(
         node.id().name(),
         replicas,
+        MovableGroups.get(system).hosted(),
         used,
         replicas.isEmpty() ? 0 : free,
         listed,

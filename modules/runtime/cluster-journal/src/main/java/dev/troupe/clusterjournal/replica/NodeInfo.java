@@ -9,6 +9,7 @@ import org.apiguardian.api.API;
  * What a node reports about itself.
  *
  * @param replicas the groups of which it runs a member, if only an idle one
+ * @param extensions the groups of the extensions of which it runs a member, if only an idle one
  * @param usedBytes the size of its table files and Raft logs
  * @param freeBytes the least free space of their folders
  * @param listed its setting {@code nodes}
@@ -20,6 +21,7 @@ import org.apiguardian.api.API;
 public record NodeInfo(
     String node,
     List<Replica> replicas,
+    List<String> extensions,
     long usedBytes,
     long freeBytes,
     List<String> listed,
@@ -27,6 +29,10 @@ public record NodeInfo(
     Optional<Backups> backups,
     Optional<Restore> restore)
     implements Wire {
+
+  public NodeInfo {
+    extensions = extensions == null ? List.of() : extensions; // absent from an older build
+  }
 
   /**
    * @param lastContact when it last had a leader, in epoch milliseconds; 0 if not since its start

@@ -2,6 +2,7 @@ package dev.troupe.clusterjournal.replica;
 
 import dev.troupe.clusterjournal.protocol.Admin.Layout;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
+import dev.troupe.consensus.extension.MovableGroups;
 import dev.troupe.core.node.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import org.apiguardian.api.API;
  * empty. {@link NodeAgent} keeps this up to date. Thread-safe.
  */
 @API(status = API.Status.INTERNAL)
-public final class Placement {
+public final class Placement implements MovableGroups.Directory {
 
   /**
    * @param layout everything that any node has reported since this node started
@@ -65,13 +66,36 @@ public final class Placement {
               .formatted(
                   name, voters.get().isEmpty() ? "the nodes that held it before" : voters.get()));
     }
+    return unconfirmed(now, name, settings.membersOf(group));
+  }
+
+  /** Returns why this group of an extension must not be bootstrapped now, and what to do. */
+  public Optional<String> bootstrapObstacle(String extension) {
+    View now = view;
+    if (now.layout().hasExtension(extension)) {
+      return Optional.of(
+          "%s has existed, and is never started again empty. Run it on its former voters, with their folders, and resize the journal. If those are lost, use another name for it, or restore a backup of the journal"
+              .formatted(extension));
+    }
+    return unconfirmed(now, extension, settings.nodes());
+  }
+
+  @Override
+  public boolean isNew(String extension) {
+    return bootstrapObstacle(extension).isEmpty();
+  }
+
+  @Override
+  public List<NodeId> candidates() {
+    return voters(0);
+  }
+
+  private Optional<String> unconfirmed(View now, String name, List<NodeId> initialVoters) {
     var silent =
         settings.nodes().stream().filter(it -> !now.agents().containsKey(it.name())).toList();
     // Fewer nodes than a group has replicas cannot be the only ones that know it.
     boolean mayKnowIt = silent.size() >= settings.copies();
-    if (mayKnowIt
-        || settings.membersOf(group).stream().anyMatch(silent::contains)
-        || !now.isComplete()) {
+    if (mayKnowIt || initialVoters.stream().anyMatch(silent::contains) || !now.isComplete()) {
       return Optional.of(
           "%s cannot start until %s have confirmed that it is new. Start them, with this version of Troupe"
               .formatted(name, silent.isEmpty() ? "all nodes" : silent));

@@ -2,9 +2,12 @@ package dev.troupe.core.node;
 
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apiguardian.api.API;
 
 /** The actors of one protocol, by node id. */
 public interface Peers<M> {
@@ -28,6 +31,19 @@ public interface Peers<M> {
         }
       }
       return found;
+    };
+  }
+
+  /** Like {@link #inTurn}, for a list of nodes that changes. */
+  @API(status = API.Status.INTERNAL)
+  default Supplier<Optional<ActorRef<M>>> inTurnOf(Supplier<List<NodeId>> nodes) {
+    nodes.get().forEach(this::find);
+    var turn = new AtomicInteger();
+    return () -> {
+      var found = nodes.get().stream().flatMap(node -> find(node).stream()).toList();
+      return found.isEmpty()
+          ? Optional.empty()
+          : Optional.of(found.get(Math.floorMod(turn.getAndIncrement(), found.size())));
     };
   }
 

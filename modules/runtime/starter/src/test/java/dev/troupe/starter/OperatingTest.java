@@ -1,0 +1,129 @@
+package dev.troupe.starter;
+
+import static dev.troupe.starter.OperatedApplication.TIMEOUT;
+import static dev.troupe.starter.OperatedApplication.settings;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.clusterjournal.JournalStatus;
+import dev.troupe.clusterjournal.JournalStatus.Group;
+import dev.troupe.clusterjournal.JournalStatus.Replica;
+import dev.troupe.simulation.junit.SimulationTest;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+
+/** The journal's procedures, applied to an application that also uses the extensions. */
+@Tag("slow")
+class OperatingTest {
+
+  private static void assertVoters(JournalStatus status, String... voters) {
+    assertThat(status.groups())
+        .extracting(Group::name)
+        .containsExactly("cluster-journal-0", "coordination", "job");
+    assertThat(status.groups())
+        .allSatisfy(
+            it -> assertThat(it.voters()).extracting(Replica::node).containsExactly(voters));
+  }
+
+  private static void assertKeptItsState(OperatedApplication app, String node) {
+    assertThat(app.keys(node, it -> it.get("key")).value()).contains("value");
+    assertThat(app.tokens).isSorted().doesNotHaveDuplicates();
+  }
+
+  @SimulationTest(seeds = 1)
+  void keysAndFencingTokensSurviveTheReplacementOfEveryNode(long seed) {
+    try (var app = new OperatedApplication(seed, "n1", "n2", "n3")) {
+      app.add("client", ""); // Its settings are never updated.
+      app.keys("client", it -> it.put("key", "value"));
+      for (int old = 1; old <= 3; old++) {
+        String gone = "n" + old;
+        String[] voters = {"n" + (old + 1), "n" + (old + 2), "n" + (old + 3)};
+        app.add(voters[2], settings(gone, voters[0], voters[1], voters[2]));
+        app.admin(it -> it.replace(gone, voters[2], TIMEOUT));
+        app.stop(gone);
+        app.sim.node(gone).remove();
+      }
+      for (String node : List.of("n4", "n5", "n6")) {
+        app.sim.node(node).configure(settings("n4", "n5", "n6"));
+        app.restart(node);
+      }
+
+      JournalStatus status = app.awaitHealth();
+      assertKeptItsState(app, "n6");
+      assertKeptItsState(app, "client");
+      assertThat(app.tokens).hasSizeGreaterThan(1);
+      assertVoters(status, "n4", "n5", "n6");
+      assertThat(status.toleratedFailures()).isOne();
+    }
+  }
+
+  @SimulationTest(seeds = 1)
+  void firstNodeMayRestartAtAnyStepOfGrowingToThree(long seed) {
+    try (var app = new OperatedApplication(seed, "n1")) {
+      app.keys("n1", it -> it.put("key", "value"));
+      String three = settings("n1", "n2", "n3");
+      app.sim.node("n1").configure(three);
+      app.sim.addNode("n2", app::guardian, three);
+      app.add("n3", three);
+      assertKeptItsState(app, "n3");
+
+      app.restart("n1");
+      app.awaitStatus(it -> it.toleratedFailures() == 0);
+      assertVoters(
+          app.admin(it -> it.resize(List.of("n1", "n2", "n3"), 3, TIMEOUT)), "n1", "n2", "n3");
+      app.sim.node("n1").crash();
+      app.sim.runFor(Duration.ofSeconds(5));
+      assertKeptItsState(app, "n2");
+
+      app.sim.node("n1").restart();
+      app.awaitCluster();
+      assertThat(app.awaitHealth().toleratedFailures()).isOne();
+    }
+  }
+
+  @SimulationTest(seeds = 1)
+  void eachLostVolumeHealsOnceItsNodeRunsEveryGroup(long seed) {
+    try (var app = new OperatedApplication(seed, "n1", "n2", "n3")) {
+      app.keys("n1", it -> it.put("key", "value"));
+      for (String node : List.of("n1", "n2", "n3")) {
+        app.sim.node(node).crash();
+        app.sim.node(node).disk().replace();
+        app.sim.node(node).restart();
+        app.awaitCluster();
+        assertThat(app.awaitHealth().toleratedFailures()).isOne();
+      }
+      assertKeptItsState(app, "n3");
+
+      app.hasJob = false;
+      app.restart("n3");
+      JournalStatus status = app.awaitStatus(it -> it.groups().getFirst().toleratedFailures() == 1);
+      assertThat(status.toleratedFailures()).isZero();
+      assertThat(status.problems()).singleElement().asString().contains("n3", "[job]");
+    }
+  }
+
+  @SimulationTest(seeds = 1)
+  void groupThatWasLeftBehindIsNotStartedAgainEmpty(long seed) {
+    try (var app = new OperatedApplication(seed, "n1")) {
+      app.sim.eventually(TIMEOUT, "the job runs", () -> !app.tokens.isEmpty());
+      app.sim.runFor(Duration.ofSeconds(3));
+      app.hasJob = false;
+      app.restart("n1");
+      app.add("n2", settings("n1", "n2") + ", troupe.cluster-journal.replication-factor = 1");
+      app.admin(it -> it.replace("n1", "n2", TIMEOUT));
+      app.stop("n1");
+      app.sim.node("n1").remove();
+
+      app.hasJob = true;
+      app.sim.node("n2").configure(settings("n2"));
+      app.restart("n2");
+      app.sim.runFor(Duration.ofSeconds(10));
+
+      assertThat(app.tokens).hasSize(1);
+      assertThat(app.awaitStatus(it -> it.toleratedFailures() < 0).problems())
+          .singleElement()
+          .asString()
+          .contains("job", "never started again empty");
+    }
+  }
+}
