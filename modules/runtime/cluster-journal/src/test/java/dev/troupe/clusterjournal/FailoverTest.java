@@ -129,6 +129,42 @@ class FailoverTest {
     }
   }
 
+  /** Downing the member with the most broken links would leave one voter that can vote. */
+  @SimulationTest(seeds = 1)
+  void voterWithoutAVoteDoesNotCountTowardsTheRemainingMajority(long seed) {
+    String oneGroupWithAShortLog =
+        """
+        troupe.cluster-journal.groups = 1
+        troupe.replicated-log.groups.cluster-journal-0.trailing-entries = 5
+        """;
+    try (var sim = start(carts.withFailover(seed, 5, 3).config(oneGroupWithAShortLog))) {
+      var journal = new SimulatedJournal(sim);
+      journal.awaitHealth("n1", 1, ofSeconds(5));
+      var healthy = others(sim, journal.leader()).get(0);
+      var emptied = others(sim, journal.leader()).get(1);
+      emptied.crash();
+      carts.fill(sim, ofSeconds(10));
+      sim.runFor(ofSeconds(10));
+      sim.network()
+          .observe(
+              (from, to, what) -> {
+                if (to.equals(emptied.id()) && what.endsWith("Piece")) {
+                  emptied.disk().slow(1e6); // so that it keeps copying the group's files
+                }
+                return () -> {};
+              });
+      emptied.disk().replace();
+      emptied.restart();
+      sim.eventually(ofSeconds(30), "the cluster is whole", sim.cluster()::isWhole);
+      sim.runFor(ofSeconds(5));
+
+      sim.network().partition(List.of(healthy.id()), ids("n4", "n5"));
+      sim.runFor(ofSeconds(15));
+      assertThat(exited).containsExactlyInAnyOrder("n4", "n5");
+      carts.timeUntilAllAccept(sim, healthy);
+    }
+  }
+
   private static void pause(Simulation sim, List<SimulatedNode> nodes, Duration time) {
     nodes.forEach(SimulatedNode::pause);
     sim.runFor(time);
