@@ -4,6 +4,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Applied;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.ChangeMembers;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.ChangeRules;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.ForceNewCluster;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.FoundAnew;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.NotLeader;
@@ -238,6 +239,8 @@ final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.Step> {
           new ChangeMembers(id, voters, learners, basedOn, answers);
       case ChangeRules(long id, var rules, var to) -> new ChangeRules(id, rules, answers);
       case FoundAnew(long id, var gone, var to) -> new FoundAnew(id, gone, answers);
+      case ForceNewCluster(long id, var gone, var command, int level, var to) ->
+          new ForceNewCluster(id, gone, command, level, answers);
       case TransferLeadership(long id, var target, var to) ->
           new TransferLeadership(id, target, answers);
       case GetStatus(long id, var to) -> new GetStatus(id, answers);
@@ -248,6 +251,7 @@ final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.Step> {
     return switch (request) {
       case Propose propose -> propose.command().length();
       case Read read -> read.query().length();
+      case ForceNewCluster force -> force.command().length();
       default -> 0;
     };
   }

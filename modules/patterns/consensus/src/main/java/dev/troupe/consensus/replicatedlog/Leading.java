@@ -14,6 +14,7 @@ import dev.troupe.consensus.replicatedlog.ReadPolicy.Level;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.ChangeMembers;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.ChangeRules;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Follower;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.ForceNewCluster;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.FoundAnew;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Missing;
@@ -313,6 +314,9 @@ final class Leading implements Role {
       case FoundAnew force ->
           throw new IllegalArgumentException(
               "FoundAnew must be handled before it reaches the leader role");
+      case ForceNewCluster force ->
+          throw new IllegalArgumentException(
+              "ForceNewCluster must be handled before it reaches the leader role");
     }
     return this;
   }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apiguardian.api.API;
 
 /** The client protocol of a replicated log. Members exchange {@link Letter}s among themselves. */
 public final class ReplicatedLog {
@@ -101,6 +102,18 @@ public final class ReplicatedLog {
    * @param gone the voters whose disks will never return. If one does, there are two groups
    */
   public record FoundAnew(long id, List<NodeId> gone, ActorRef<Reply> replyTo) implements Request {}
+
+  /**
+   * As {@link FoundAnew}, and appends a command together with the survivors' configuration. The
+   * forced group therefore applies that command before any new one, whatever happens to the sender.
+   *
+   * @param featureLevel the level that the command needs. The group is raised to it, regardless of
+   *     {@code max-feature-level}, so every survivor's build must support it
+   */
+  @API(status = API.Status.INTERNAL)
+  public record ForceNewCluster(
+      long id, List<NodeId> gone, Bytes command, int featureLevel, ActorRef<Reply> replyTo)
+      implements Request {}
 
   /** Asks the leader to transfer its leadership to a voter. */
   public record TransferLeadership(long id, NodeId to, ActorRef<Reply> replyTo)

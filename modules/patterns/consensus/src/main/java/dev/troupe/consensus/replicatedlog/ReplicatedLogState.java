@@ -9,8 +9,10 @@ import dev.troupe.consensus.replicatedlog.Letter.PreVote;
 import dev.troupe.consensus.replicatedlog.Letter.PreVoteAnswer;
 import dev.troupe.consensus.replicatedlog.Letter.RequestVote;
 import dev.troupe.consensus.replicatedlog.Letter.Vote;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.ForceNewCluster;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.FoundAnew;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Refused;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Request;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
@@ -92,7 +94,9 @@ final class ReplicatedLogState {
     if (request instanceof GetStatus) {
       server.answer(request.replyTo(), status(request.id(), now));
     } else if (request instanceof FoundAnew force) {
-      foundAnew(force, now);
+      force(force, force.gone(), now);
+    } else if (request instanceof ForceNewCluster force) {
+      force(force, force.gone(), now);
     } else {
       become(role.request(request, now), now);
     }
@@ -101,22 +105,47 @@ final class ReplicatedLogState {
   /**
    * The survivors' configuration takes effect when it is appended, and they then elect this member.
    */
-  private void foundAnew(FoundAnew request, long now) {
+  private void force(Request request, List<NodeId> gone, long now) {
     Members survivors;
+    Optional<Entry.Command> first = Optional.empty();
     try {
-      survivors = server.bootstrap().survivors(request.gone(), role.leader());
+      survivors = server.bootstrap().survivors(gone, role.leader());
       survivors.committing(server.settings.quorum());
+      if (request instanceof ForceNewCluster it) {
+        first = Optional.of(new Entry.Command(Propose.NO_SESSION, it.id(), it.command()));
+        survivors = readyFor(first.get(), it.featureLevel(), survivors);
+      }
     } catch (IllegalArgumentException e) {
       server.answer(request.replyTo(), new Refused(request.id(), e.getMessage(), true));
       return;
     }
     server.startTerm(server.term() + 1);
-    server.append(
-        new Entry(server.log.lastIndex() + 1, server.term(), new Entry.NewMembers(survivors)));
+    // In this order, every log that has the configuration also has the command.
+    first.ifPresent(this::appendForced);
+    appendForced(new Entry.NewMembers(survivors));
     server.submitEntries();
     server.carried.keepForcedChange(request);
     server.report("founded-anew", "members", survivors.toString(), "generation", server.term());
     become(Candidacy.campaign(server, now, false), now);
+  }
+
+  /** Returns the configuration at the level of a command, or throws if it could not be applied. */
+  private Members readyFor(Entry.Command command, int level, Members survivors) {
+    Optional<String> fault =
+        level > FeatureLevel.NEWEST
+            ? Optional.of(
+                "this build does not support feature level %d: upgrade it".formatted(level))
+            : server.machine.fault(command, Math.max(level, survivors.featureLevel()));
+    if (fault.isPresent()) {
+      throw new IllegalArgumentException(fault.get());
+    }
+    return level > survivors.featureLevel()
+        ? survivors.raisedTo(level, server.settings)
+        : survivors;
+  }
+
+  private void appendForced(Entry.Payload payload) {
+    server.append(new Entry(server.log.lastIndex() + 1, server.term(), payload));
   }
 
   void receive(Letter letter, long now) {
