@@ -22,7 +22,9 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
@@ -99,6 +101,30 @@ class BackupFileTest {
       byte[] stored = HexFormat.of().parseHex(line);
       assertThat(Journal.CODEC.bytes(Journal.CODEC.message(stored))).isEqualTo(stored);
     }
+  }
+
+  @Test
+  void secondBackupToTheSameFileIsRejectedAndLeavesTheFirstIntact(@TempDir Path folder)
+      throws Exception {
+    Path file = folder.resolve("backup.gz");
+    var hasStarted = new CompletableFuture<Void>();
+    var records = new CompletableFuture<Source<Object, NotUsed>>();
+    Source<Object, NotUsed> slow =
+        Source.completionStageSource(records)
+            .mapMaterializedValue(
+                any -> {
+                  hasStarted.complete(null);
+                  return NotUsed.getInstance();
+                });
+    var first = new BackupFile(file, KIT.system()).write(slow, 0).toCompletableFuture();
+    hasStarted.get(30, TimeUnit.SECONDS);
+
+    assertThatThrownBy(() -> write(file, RECORDS.subList(0, 1)))
+        .hasStackTraceContaining("another backup is writing " + file);
+
+    records.complete(Source.from(RECORDS));
+    first.get(30, TimeUnit.SECONDS);
+    assertThat(read(file)).hasSize(4);
   }
 
   @Test

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -57,27 +58,38 @@ public record BackupFile(Path path, ActorSystem<?> system) {
    */
   public CompletionStage<Done> write(Source<Object, NotUsed> records, long reserve) {
     Path folder = path.toAbsolutePath().getParent();
+    Path part = path.resolveSibling(path.getFileName() + INCOMPLETE);
+    return Blocking.call(system, () -> create(part, folder))
+        .thenCompose(created -> write(records, part, folder, reserve));
+  }
+
+  /** Creating the temporary file excludes a second backup to the same path. */
+  private Path create(Path part, Path folder) throws IOException {
     if (Files.exists(path)) {
-      return CompletableFuture.failedStage(
-          new IllegalArgumentException(path + " already exists: choose a new file name"));
+      throw new IllegalArgumentException(path + " already exists: choose a new file name");
     }
     if (!Files.isDirectory(folder)) {
-      return CompletableFuture.failedStage(
-          new IllegalArgumentException("the folder " + folder + " does not exist: create it"));
+      throw new IllegalArgumentException("the folder " + folder + " does not exist: create it");
     }
-    Path part = path.resolveSibling(path.getFileName() + INCOMPLETE);
-    var options =
-        EnumSet.of(
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE);
+    try {
+      return Files.createFile(part);
+    } catch (FileAlreadyExistsException e) {
+      throw new IllegalArgumentException(
+          "another backup is writing %s: wait for it, or choose a new file name. If its node has crashed, delete %s"
+              .formatted(path, part),
+          e);
+    }
+  }
+
+  private CompletionStage<Done> write(
+      Source<Object, NotUsed> records, Path part, Path folder, long reserve) {
     return records
         .map(BackupFile::framed)
         .via(Compression.gzip(FAST, false))
         .groupedWeighted(BYTES_PER_SPACE_CHECK, piece -> (long) piece.size())
         .mapAsync(1, pieces -> Blocking.call(system, () -> ifRoom(pieces, folder, reserve)))
         .mapConcat(pieces -> pieces)
-        .toMat(FileIO.toPath(part, options), Keep.right())
+        .toMat(FileIO.toPath(part, EnumSet.of(StandardOpenOption.WRITE)), Keep.right())
         .run(system)
         .thenCompose(written -> Blocking.call(system, () -> finish(part, folder)))
         .exceptionallyCompose(failure -> discard(part, failure));
