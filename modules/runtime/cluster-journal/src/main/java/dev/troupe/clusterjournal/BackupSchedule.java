@@ -4,6 +4,7 @@ import dev.troupe.clusterjournal.admin.Plans;
 import dev.troupe.clusterjournal.admin.SingleRunner;
 import dev.troupe.clusterjournal.admin.Survey;
 import dev.troupe.clusterjournal.backup.BackupFolder;
+import dev.troupe.clusterjournal.backup.BackupReport;
 import dev.troupe.clusterjournal.backup.BackupSettings;
 import dev.troupe.clusterjournal.backup.Blocking;
 import dev.troupe.clusterjournal.replica.NodeInfo.Backups;
@@ -54,13 +55,25 @@ final class BackupSchedule {
   }
 
   private void start() {
-    groups.local().reportBackups(() -> new Backups(runner.state(), newest()));
+    var report =
+        new BackupReport(
+            system,
+            groups.node().monotonic(),
+            runner::state,
+            () -> Blocking.call(system, this::newest));
+    groups.local().reportBackups(report::get);
     Duration tenth = settings.interval().dividedBy(10);
     Duration pace = tenth.compareTo(MAX_CHECK_INTERVAL) < 0 ? tenth : MAX_CHECK_INTERVAL;
     Runnable checking =
         () ->
             Source.tick(Duration.ZERO, pace, Done.getInstance())
-                .mapAsync(1, tick -> groups.surveyor().survey(List.of()).thenCompose(this::check))
+                .mapAsync(
+                    1,
+                    tick ->
+                        report
+                            .refresh()
+                            .thenCompose(listed -> groups.surveyor().survey(List.of()))
+                            .thenCompose(this::check))
                 .run(system);
     system.scheduler().scheduleOnce(pace, checking, system.executionContext());
   }

@@ -52,7 +52,7 @@ final class ChunkClient {
   /**
    * Replicates the chunks.
    *
-   * @param writer the fencing token. For a state, any number but {@code Journal.NO_WRITER}, which
+   * @param writer that of the claim. For a state, any number but {@code Journal.NO_WRITER}, which
    *     marks the chunks of a restore
    */
   CompletionStage<Object> write(Upload upload, long writer) {

@@ -4,38 +4,32 @@ import dev.troupe.clusterjournal.JournalAdmin.RecoveredGroup;
 import dev.troupe.clusterjournal.JournalAdmin.Recovery;
 import dev.troupe.clusterjournal.admin.ForcedGroup;
 import dev.troupe.clusterjournal.admin.Survey;
-import dev.troupe.clusterjournal.protocol.Admin.Amend;
-import dev.troupe.clusterjournal.protocol.Admin.Layout;
+import dev.troupe.clusterjournal.protocol.Admin.Catalog;
+import dev.troupe.clusterjournal.protocol.Admin.Forced;
+import dev.troupe.clusterjournal.protocol.Admin.ReadCatalog;
 import dev.troupe.clusterjournal.protocol.Failures;
-import dev.troupe.clusterjournal.replica.NodeAgent;
+import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.Changes;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
-import dev.troupe.consensus.replicatedlog.ReplicatedLog.FoundAnew;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.ForceNewCluster;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Refused;
-import dev.troupe.core.ask.Asks;
+import dev.troupe.core.Bytes;
 import dev.troupe.core.extension.OutcomeUnknownException;
-import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.node.NodeId;
-import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.pattern.Patterns;
 
 /**
- * Forces a new cluster, in three steps.
- *
- * <ol>
- *   <li>Every reachable node revokes the claims of its actors. An actor may remember events that
- *       are about to be lost, and its next event would leave a gap.
- *   <li>Each group without a quorum continues with its surviving voters.
- *   <li>Each such group records the lost disks, which fences them.
- * </ol>
+ * Forces a new cluster. One request per group makes it continue with its surviving voters and apply
+ * {@link Forced}, so a group is forced completely or not at all. After an interruption, a second
+ * run forces the remaining groups.
  */
 record ForcedRecovery(ActorSystem<?> system, JournalGroups groups) {
-
-  private static final int ATTEMPTS = 3;
 
   CompletionStage<Recovery> run(List<String> lostNodes, boolean dryRun) {
     return groups
@@ -44,71 +38,71 @@ record ForcedRecovery(ActorSystem<?> system, JournalGroups groups) {
         .thenCompose(
             survey -> {
               var forced = ForcedGroup.all(survey, lostNodes);
-              return dryRun
-                  ? CompletableFuture.completedStage(result(survey, forced, false))
-                  : all(survey.nodes().keySet().stream().map(this::revokeClaims))
-                      .thenCompose(any -> groups.surveyor().survey(lostNodes))
-                      .thenCompose(again -> force(again, lostNodes));
+              var result =
+                  new Recovery(!dryRun, forced.stream().map(it -> result(survey, it)).toList());
+              if (dryRun) {
+                return CompletableFuture.completedStage(result);
+              }
+              system.log().warn("Forcing a new cluster without {}: {}", lostNodes, result.groups());
+              return all(forced).thenApply(any -> result);
             });
   }
 
-  /** The node replies once the requests of its actors have timed out. */
-  private CompletionStage<?> revokeClaims(String node) {
-    return Asks.get(system)
-        .<NodeAgent.Message, NodeAgent.Progress>ask(
-            groups.placement().agent(node).orElseThrow(),
-            NodeAgent.RevokeClaims::new,
-            groups.timeout().multipliedBy(4))
-        .exceptionally(
-            failure -> {
-              throw new UnavailableException(
-                  "nothing was forced, because %s did not stop its actors' writes: stop that node, or try again"
-                      .formatted(node));
+  /** Reports a rejection as such only if it is the outcome for every group. */
+  private CompletionStage<Void> all(List<ForcedGroup> forced) {
+    var failures = forced.stream().map(it -> force(it).toCompletableFuture()).toList();
+    return CompletableFuture.allOf(failures.toArray(CompletableFuture<?>[]::new))
+        .thenRun(
+            () -> {
+              var failed = failures.stream().flatMap(it -> it.join().stream()).toList();
+              String reasons =
+                  failed.stream().map(Failure::reason).collect(Collectors.joining("; "));
+              if (failed.stream().filter(Failure::wasRejected).count() == forced.size()) {
+                throw new RejectedException(reasons);
+              }
+              if (!failed.isEmpty()) {
+                throw new OutcomeUnknownException(
+                    "not every group is known to be forced. See the journal's status, and repeat this if a group has no quorum. "
+                        + reasons);
+              }
             });
   }
 
-  /** Checks the guards again, because a quorum may have returned meanwhile. */
-  private CompletionStage<Recovery> force(Survey survey, List<String> lostNodes) {
-    var forced = ForcedGroup.all(survey, lostNodes);
-    var result = result(survey, forced, true);
-    system.log().warn("Forcing a new cluster without {}: {}", lostNodes, result.groups());
-    return all(forced.stream().map(this::force)).thenApply(any -> result);
-  }
+  private record Failure(boolean wasRejected, String reason) {}
 
-  private CompletionStage<?> force(ForcedGroup it) {
-    int group = it.group().number();
-    var fence = new Amend(Layout.of(it.lostDisks()));
+  private CompletionStage<Optional<Failure>> force(ForcedGroup it) {
+    String name = it.group().name();
+    var changes = new Changes(List.of(Journal.CODEC.bytes(new Forced(it.lostDisks()))));
+    var command = new Bytes(Journal.CODEC.bytes(changes));
     return groups
         .surveyor()
-        .ask(it.group(), it.source().node(), replyTo -> new FoundAnew(0, it.lost(), replyTo))
-        // Without a reply, the fence shows the outcome: only a forced group can commit it.
+        .ask(
+            it.group(),
+            it.source().node(),
+            replyTo -> new ForceNewCluster(0, it.lost(), command, FeatureLevel.LEVEL_2, replyTo))
         .handle((reply, timeout) -> reply)
         .thenCompose(
-            reply -> {
-              if (reply instanceof Refused refused) {
-                throw new IllegalStateException(refused.reason());
+            reply ->
+                reply instanceof Refused no && no.lasting()
+                    ? CompletableFuture.completedStage(
+                        Optional.of(new Failure(true, name + " was not forced: " + no.reason())))
+                    : confirm(it));
+  }
+
+  /** The survivors' election can take longer than the request waits, so the log decides. */
+  private CompletionStage<Optional<Failure>> confirm(ForcedGroup it) {
+    return groups
+        .read(it.group().number(), new ReadCatalog())
+        .handle(
+            (reply, failure) -> {
+              if (reply instanceof Catalog now
+                  && it.lostDisks().stream().allMatch(now.layout()::isLost)) {
+                return Optional.empty();
               }
-              return it.source().members().featureLevel() < FeatureLevel.LEVEL_2
-                  ? CompletableFuture.completedStage(reply)
-                  : Patterns.<Object>retry(
-                      () -> groups.change(group, fence), ATTEMPTS, Duration.ofSeconds(1), system);
-            })
-        .exceptionally(
-            failure -> {
-              throw new OutcomeUnknownException(
-                  "%s may not have been forced, and the disks of %s may not be fenced, so never start them again. See the journal's status, and repeat this if a group has no quorum. Cause: %s"
-                      .formatted(
-                          it.group().name(), it.lost(), Failures.cause(failure).getMessage()));
+              String cause =
+                  failure == null ? "its former quorum has returned" : Failures.message(failure);
+              return Optional.of(new Failure(false, it.group().name() + ": " + cause));
             });
-  }
-
-  private static CompletionStage<Void> all(Stream<CompletionStage<?>> stages) {
-    return CompletableFuture.allOf(
-        stages.map(CompletionStage::toCompletableFuture).toArray(CompletableFuture<?>[]::new));
-  }
-
-  private static Recovery result(Survey survey, List<ForcedGroup> forced, boolean applied) {
-    return new Recovery(applied, forced.stream().map(it -> result(survey, it)).toList());
   }
 
   private static RecoveredGroup result(Survey survey, ForcedGroup it) {

@@ -168,9 +168,9 @@ public final class JournalAdmin implements Extension {
 
   /**
    * Makes the groups that have permanently lost their quorum continue on their surviving replicas.
-   * <b>Acknowledged writes that no survivor has are lost.</b> Every actor has to recover again
-   * before it can write, and the lost disks are rejected if they return. Call {@link #resize}
-   * afterwards to restore the redundancy.
+   * <b>Acknowledged writes that no survivor has are lost.</b> Every actor of those groups has to
+   * recover again before it can write, and the lost disks are rejected if they return. Call {@link
+   * #resize} afterwards to restore the redundancy. If this is interrupted, call it again.
    *
    * <p>It is rejected while the reachable nodes have a quorum. It cannot tell a lost node from one
    * behind a partition, so make sure that every unreachable node is stopped.

@@ -256,7 +256,10 @@ public final class JournalBackup {
     return done;
   }
 
-  /** The positions that the old journal issued after the backup become a gap. */
+  /**
+   * The positions that the old journal issued after the backup become a gap. Its later fencing
+   * tokens are skipped too.
+   */
   private CompletionStage<Object> restoreGaps(long backup, Catalog catalog, long position) {
     var restored =
         groups
@@ -265,7 +268,8 @@ public final class JournalBackup {
                 id -> {
                   var gaps = new ArrayList<>(catalog.gaps());
                   gaps.add(Gap.afterRestore(position, id));
-                  return each(group -> groups.change(group, new RestoreGaps(backup, gaps)));
+                  var change = new RestoreGaps(backup, gaps, catalog.tokenAfterRestore());
+                  return each(group -> groups.change(group, change));
                 });
     return Failures.orIfOlder(restored, new Journal.Done());
   }

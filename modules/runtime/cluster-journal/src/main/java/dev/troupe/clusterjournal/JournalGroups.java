@@ -21,8 +21,6 @@ import dev.troupe.clusterjournal.protocol.GroupRequests;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Change;
 import dev.troupe.clusterjournal.protocol.Journal.Claim;
-import dev.troupe.clusterjournal.protocol.Journal.Claimed;
-import dev.troupe.clusterjournal.protocol.Journal.Found;
 import dev.troupe.clusterjournal.protocol.Journal.GroupsBegun;
 import dev.troupe.clusterjournal.protocol.Journal.Question;
 import dev.troupe.clusterjournal.protocol.Journal.ReadGroups;
@@ -133,7 +131,7 @@ public final class JournalGroups implements Extension {
     this.random = node.random("writers");
     this.claims = new Claims(system, this::claim);
     this.count = new GroupCount(settings.groups(), new Counted());
-    this.local = new LocalNode(system, node, settings, claims::revokeAll);
+    this.local = new LocalNode(system, node, settings);
     this.resizer = new Resizer(system, clients, surveyor);
     var backups = BackupSettings.from(config);
     this.restore = new StartupRestore(system, this, backups.restoreFrom());
@@ -300,20 +298,14 @@ public final class JournalGroups implements Extension {
     return random.nextLong(1, Long.MAX_VALUE);
   }
 
-  /** A withdrawn claim succeeds with an empty result: only its stopped actor would receive it. */
   private CompletionStage<ActorClaim.Grant> claim(String id, BooleanSupplier isWithdrawn) {
     long writer = uniqueNumber();
     return initialGroups()
-        .thenApply(groups -> new Claim(id, writer, groups))
-        .thenCompose(claim -> ask(id, group -> clients.change(group, claim, isWithdrawn)))
-        .thenApply(
-            it ->
-                new ActorClaim.Grant(
-                    writer,
-                    it.share().group(),
-                    it.answer() instanceof Claimed claimed
-                        ? claimed
-                        : new Claimed(0, Found.NONE, 0)));
+        .thenApply(groups -> new Claim(id, writer, groups, true))
+        .thenCompose(
+            claim ->
+                ask(id, group -> clients.change(group, claim, isWithdrawn))
+                    .thenApply(it -> ActorClaim.Grant.of(claim, it)));
   }
 
   /**
@@ -326,14 +318,14 @@ public final class JournalGroups implements Extension {
     return ask(id, group -> change(group, change)).thenApply(Answered::answer);
   }
 
-  /** Replicates a change that carries a fencing token, and fails if the writer is fenced. */
+  /** Replicates a change of a claim's writer, and fails if the writer is fenced. */
   CompletionStage<Object> write(String id, Change change) {
     return change(id, change)
         .thenApply(
             answer -> {
               if (answer instanceof Journal.Fenced) {
                 throw new IllegalStateException(
-                    "another actor, on this node or another, has recovered %s since this one did, so this one can no longer write"
+                    "another actor, on this node or another, has recovered %s since this one did, or a new cluster was forced, so this one can no longer write"
                         .formatted(id));
               }
               return answer;

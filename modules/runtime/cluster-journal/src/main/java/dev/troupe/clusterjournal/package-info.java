@@ -50,9 +50,9 @@
  *
  * <p><b>Operation.</b> {@link dev.troupe.clusterjournal.JournalAdmin} reports the status, resizes
  * the journal and recovers it. A resizing is a plan in the log of group 0, which that group's
- * leader carries out. A forced new cluster records the lost disks, which {@code DiskFence} keeps
- * out. {@code BackupSchedule} takes backups, and {@code StartupRestore} implements {@code
- * restore-from}.
+ * leader carries out. The first command of a forced new cluster voids all claims, skips positions
+ * and fencing tokens, and records the lost disks, which {@code DiskFence} keeps out. {@code
+ * BackupSchedule} takes backups, and {@code StartupRestore} implements {@code restore-from}.
  *
  * <p><b>Stored data.</b> The Raft logs are in each node's {@code troupe.journal}, and contain the
  * records of {@code Journal}, {@code Split} and {@code Admin} under stable names. Each group has a

@@ -63,7 +63,7 @@ class BackupSourceTest {
   private static final ActorTestKit KIT = ActorTestKit.create();
   private static final int PARTS = 3;
   private static final Admin.Catalog CATALOG =
-      new Admin.Catalog(new Admin.Layout(1, List.of()), List.of(), List.of());
+      new Admin.Catalog(new Admin.Layout(1, List.of()), List.of(), List.of(), 0);
 
   @TempDir private Path folder;
 

@@ -5,14 +5,24 @@ import static dev.troupe.clusterjournal.OperatedJournal.names;
 import static dev.troupe.clusterjournal.OperatedJournal.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.clusterjournal.JournalAdmin.Recovery;
+import dev.troupe.clusterjournal.protocol.Failures;
+import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.node.NodeId;
 import dev.troupe.simulation.junit.SimulationTest;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class ForcedRecoveryTest {
@@ -70,10 +80,10 @@ class ForcedRecoveryTest {
   }
 
   /**
-   * Leaves n1 without the last writes, and forces it while the actors, which remember those writes,
-   * are idle. Returns the offset of a consumer that has seen them.
+   * Leaves n1 as the only replica, without the last writes. The actors remember those, and are
+   * idle. Returns the offset of a consumer that has seen them.
    */
-  private static Offset forceLaggingSurvivor(OperatedJournal cluster) {
+  private static Offset loseWrites(OperatedJournal cluster, Runnable whileN1IsDown) {
     cluster.audit();
     cluster.pauseLoad();
     var replicated = cluster.acknowledged();
@@ -81,48 +91,134 @@ class ForcedRecoveryTest {
     cluster.resumeLoad();
     cluster.awaitWrites();
     cluster.sim.runFor(Duration.ofSeconds(5));
+    whileN1IsDown.run();
     cluster.pauseLoad();
     Offset seen = cluster.journal.await("app", on -> SwarmWorkload.queries(on).newest());
     cluster.crash("n2", "n3");
     cluster.sim.node("n1").restart();
     cluster.awaitRunning("n1");
-    var recovery = cluster.admin(it -> it.forceNewCluster(names("n2", "n3"), false));
-    assertThat(recovery.groups())
-        .allMatch(it -> it.mayBeLost().contains("no leader since it started"));
     cluster.rewindTo(replicated);
-    cluster.resumeLoad();
     return seen;
   }
 
+  private static Offset loseWrites(OperatedJournal cluster) {
+    return loseWrites(cluster, () -> {});
+  }
+
+  private static CompletionStage<Recovery> force(ActorSystem<?> caller) {
+    return JournalAdmin.get(caller).forceNewCluster(names("n2", "n3"), false);
+  }
+
+  private static long events(OperatedJournal cluster) {
+    return cluster.acknowledged().values().stream().mapToLong(it -> it).sum();
+  }
+
+  private static void assertNoGapAndNoMissedEvent(OperatedJournal cluster, Offset seen) {
+    long kept = events(cluster);
+    cluster.resumeLoad();
+    cluster.audit();
+    cluster.pauseLoad();
+    var later =
+        cluster.journal.await(
+            "app",
+            on ->
+                SwarmWorkload.queries(on)
+                    .currentEventsByTag("number", seen)
+                    .runWith(Sink.seq(), on));
+    assertThat(later).hasSize((int) (events(cluster) - kept));
+  }
+
+  private static void assertOldDisksAreStopped(OperatedJournal cluster) {
+    cluster.exits.clear();
+    List.of("n2", "n3").forEach(node -> cluster.sim.node(node).restart());
+    cluster.sim.eventually(TIMEOUT, "both old disks stop", () -> cluster.exits.size() >= 2);
+    assertThat(cluster.exits).containsOnlyKeys("n2", "n3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {FeatureLevel.INITIAL, FeatureLevel.NEWEST})
+  void lostWritesLeaveNoGapAndConsumersMissNoLaterEvent(int level) {
+    String maxLevel = "troupe.replicated-log.max-feature-level = " + level;
+    try (var cluster = new OperatedJournal(1, maxLevel)) {
+      Offset seen = loseWrites(cluster);
+      assertThat(cluster.journal.await("app", ForcedRecoveryTest::force).groups())
+          .allMatch(it -> it.mayBeLost().contains("no leader since it started"))
+          .allMatch(it -> it.mayBeLost().contains("rollback") == (level < FeatureLevel.LEVEL_2));
+      assertNoGapAndNoMissedEvent(cluster, seen);
+    }
+  }
+
   @Test
-  void lostWritesLeaveNoGapAndConsumersMissNoLaterEvent() {
+  void crashOfTheCallerLeavesNoGroupHalfForced() {
     try (var cluster = new OperatedJournal(1, "")) {
-      Offset seen = forceLaggingSurvivor(cluster);
-      var kept = cluster.acknowledged().values().stream().mapToLong(it -> it).sum();
+      Offset seen = loseWrites(cluster);
+      var hasArrived = new AtomicBoolean();
+      cluster
+          .sim
+          .network()
+          .observe(
+              (from, to, what) ->
+                  () -> hasArrived.compareAndSet(false, what.endsWith("ForceNewCluster")));
+      cluster.sim.node("n4").call("force", ForcedRecoveryTest::force);
+      cluster.sim.eventually(TIMEOUT, "the survivor gets the request", hasArrived::get);
+      cluster.crash("n4");
+
+      assertNoGapAndNoMissedEvent(cluster, seen);
+      assertOldDisksAreStopped(cluster);
+    }
+  }
+
+  @Test
+  void actorsOfANodeThatIsPausedDuringTheForceLeaveNoGap() {
+    try (var cluster = new OperatedJournal(1, "")) {
+      Offset seen = loseWrites(cluster);
+      cluster.sim.node("app").pause();
+      cluster.journal.await("n1", ForcedRecoveryTest::force);
+      cluster.sim.node("app").resume();
+      assertNoGapAndNoMissedEvent(cluster, seen);
+    }
+  }
+
+  @Test
+  void fencingTokensRiseAboveTheLostOnes() {
+    try (var cluster = new OperatedJournal(1, "")) {
+      var lost = new AtomicLong();
+      loseWrites(cluster, () -> lost.set(new TokenHolder(cluster, "app").token()));
+      cluster.journal.await("app", ForcedRecoveryTest::force);
+      assertThat(new TokenHolder(cluster, "app").token()).isGreaterThan(lost.get());
+    }
+  }
+
+  /** The caller's survey misses the quorum, so only the survivor can tell that there is one. */
+  @Test
+  void rejectedForceStopsNoActor() {
+    try (var cluster = new OperatedJournal(1, "")) {
       cluster.audit();
-      cluster.pauseLoad();
-      var later =
-          cluster.journal.await(
-              "app",
-              on ->
-                  SwarmWorkload.queries(on)
-                      .currentEventsByTag("number", seen)
-                      .runWith(Sink.seq(), on));
-      var all = cluster.acknowledged().values().stream().mapToLong(it -> it).sum();
-      assertThat(later).hasSize((int) (all - kept));
+      cluster.journal.awaitHealth(1, TIMEOUT);
+      cluster.journal.transferLeadership("n2");
+      var actor = new TokenHolder(cluster, "app");
+      assertThat(actor.writes()).isTrue();
+      var others = List.of(new NodeId("n2"), new NodeId("n3"));
+      cluster.sim.network().partition(List.of(new NodeId("n4")), others);
+
+      Throwable failure =
+          cluster.journal.await("n4", on -> force(on).handle((any, it) -> Failures.cause(it)));
+      assertThat(failure)
+          .isInstanceOf(RejectedException.class)
+          .hasMessageContaining("node-n2 leads");
+      assertThat(actor.writes()).isTrue();
     }
   }
 
   @SimulationTest(seeds = 1)
   void oldQuorumThatReturnsIsStoppedAndDisturbsNothing(long seed) {
     try (var cluster = new OperatedJournal(seed, TWO_GROUPS)) {
-      forceLaggingSurvivor(cluster);
+      loseWrites(cluster);
+      cluster.journal.await("app", ForcedRecoveryTest::force);
+      cluster.resumeLoad();
       cluster.audit();
       for (int restarts = 0; restarts < 2; restarts++) {
-        cluster.exits.clear();
-        List.of("n2", "n3").forEach(node -> cluster.sim.node(node).restart());
-        cluster.sim.eventually(TIMEOUT, "both old disks stop", () -> cluster.exits.size() >= 2);
-        assertThat(cluster.exits).containsOnlyKeys("n2", "n3");
+        assertOldDisksAreStopped(cluster);
         cluster.audit();
       }
       assertThat(voters(cluster.status())).containsExactly("node-n1");

@@ -20,8 +20,8 @@ class OlderLeaderTest {
     var kit = ActorTestKit.create();
     try {
       var actor = Adapter.toClassic(kit.createTestProbe().ref());
-      var older = new Claimed(2, null, 0);
-      var newer = new Claimed(2, new Found(new Snapshot(0, 0), 0), 7);
+      var older = new Claimed(2, null, 0, 0);
+      var newer = new Claimed(2, new Found(new Snapshot(0, 0), 0), 7, 0);
       var claims =
           new Claims(
               kit.system(),

@@ -3,8 +3,11 @@ package dev.troupe.clusterjournal;
 import static dev.troupe.clusterjournal.OperatedJournal.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.clusterjournal.backup.BackupReport;
 import dev.troupe.clusterjournal.protocol.Admin.ReadUse;
 import dev.troupe.clusterjournal.protocol.Admin.Use;
+import dev.troupe.clusterjournal.replica.NodeInfo.StoredBackup;
+import dev.troupe.clusterjournal.replica.NodeInfo.Task;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.simulation.junit.SimulationTest;
 import java.io.IOException;
@@ -12,8 +15,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,6 +88,43 @@ class ScheduledBackupTest {
       assertThat(cluster.status().problems()).anyMatch(it -> it.contains("is full"));
       assertThat(files(own)).hasSize(2).isEqualTo(good);
       cluster.audit();
+    }
+  }
+
+  /** A real folder that hangs would block the simulation, so n1 gets a listing that does. */
+  @Test
+  void hungFolderOccupiesOneThreadIsReportedAndAnotherNodeTakesOver() throws IOException {
+    Path folder = Files.createDirectory(folders.resolve("hung"));
+    var listings = new ArrayList<CompletableFuture<Optional<StoredBackup>>>();
+    try (var cluster = new OperatedJournal(1, "")) {
+      cluster.awaitWrites();
+      cluster.pauseLoad();
+      var stuck = new Task(true, 0, Optional.empty());
+      Supplier<CompletionStage<Optional<StoredBackup>>> hanging =
+          () -> {
+            listings.add(new CompletableFuture<>());
+            return listings.getLast();
+          };
+      cluster
+          .sim
+          .node("n1")
+          .call(
+              "hang",
+              on -> {
+                var groups = JournalGroups.in(on);
+                var report = new BackupReport(on, groups.node().monotonic(), () -> stuck, hanging);
+                groups.local().reportBackups(report::get);
+              });
+      cluster.journal.restart("n2", schedule(folder));
+
+      assertThat(awaitBackup(cluster, 1).node()).isEqualTo("node-n2");
+      assertThat(listings).hasSize(1);
+      assertThat(cluster.status().problems())
+          .singleElement()
+          .asString()
+          .contains("node-n1", "check its mount");
+      listings.getFirst().complete(Optional.empty());
+      assertThat(cluster.status().problems()).isEmpty();
     }
   }
 

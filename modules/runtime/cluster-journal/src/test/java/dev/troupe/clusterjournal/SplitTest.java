@@ -32,6 +32,7 @@ import dev.troupe.clusterjournal.protocol.Journal.Wanted;
 import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.protocol.Split.Moved;
 import dev.troupe.clusterjournal.replica.Splitter;
+import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,7 +73,7 @@ class SplitTest {
     Object expected = whole.answer(asked);
     Object answer = split.ask(asked);
     if (answer instanceof Claimed it) {
-      answer = new Claimed(it.highest(), it.newest(), ((Claimed) expected).index());
+      answer = new Claimed(it.highest(), it.newest(), ((Claimed) expected).index(), it.token());
     }
     assertThat(Journal.CODEC.bytes(answer))
         .as("%s: %s", asked, answer)
@@ -160,6 +161,22 @@ class SplitTest {
           .extracting(it -> it.share().group())
           .containsExactly(0, 0, 0, 0, 2, 2, 2, 2, 1, 1, 1, 1, 3, 3, 3, 3);
     }
+  }
+
+  @Test
+  void claimsAndTheirTokensContinueInTheNewGroup() throws IOException {
+    split = new Splitting(folder, new Random(1));
+    split.groups.forEach(it -> it.featureLevelIs(FeatureLevel.NEWEST));
+    String id = IDS.getLast();
+    var claim = new Claim(id, 7, 1, true);
+    long token = ((Claimed) split.ask(claim)).token();
+    while (!split.hasEnded()) {
+      split.step();
+    }
+
+    assertThat(((Claimed) split.ask(claim)).token()).as("a retry").isEqualTo(token);
+    assertThat(split.ask(new DeleteEvents(id, claim.writerWith(token), 0))).isEqualTo(new Done());
+    assertThat(((Claimed) split.ask(new Claim(id, 8, 1, true))).token()).isGreaterThan(token);
   }
 
   @Test

@@ -80,13 +80,14 @@ class StoredFormTest {
       new Layout(42, List.of(new Membership(1, 9, List.of("a", "b"))));
   private static final ChunkId CHUNK = new ChunkId(false, 1, 8, 0);
   private static final Admin.Catalog CATALOG =
-      new Admin.Catalog(LAYOUT, List.of(new Gap(0, 4096)), List.of(new ConsumerOffset("view", 5)));
+      new Admin.Catalog(
+          LAYOUT, List.of(new Gap(0, 4096)), List.of(new ConsumerOffset("view", 5)), 0);
 
   private static final List<Object> CHANGES_OF_LEVEL_2 =
       List.of(
           new Admin.Register(LAYOUT.journal(), LAYOUT.groups()),
           new Admin.StartAfter(new Gap(0, 4096)),
-          new Admin.RestoreGaps(9, List.of(new Gap(1, 2))),
+          new Admin.RestoreGaps(9, List.of(new Gap(1, 2)), 0),
           new SetConsumer("view", Optional.of(5L), Slices.ALL),
           new SaveChunk("Cart|a", 0, CHUNK, BYTES),
           new Append(
@@ -206,7 +207,7 @@ class StoredFormTest {
     var keys = new EntityKeys(id);
     var pieces =
         List.of(
-            new Piece(keys.head(), 0, Optional.of(new Head(0, 0, 7).bytes())),
+            new Piece(keys.head(), 0, Optional.of(new Head(0, 0, 7, 0).bytes())),
             new Piece(keys.state(), 0, Optional.empty()));
     List<Object> changes =
         List.of(
@@ -249,6 +250,39 @@ class StoredFormTest {
       assertThat(((Admin.ErasureStep) ask(read, new Admin.PlanErasure(id, 0))).unindexed())
           .isEmpty();
     }
+  }
+
+  @Test
+  void fencingTokensKeepTheirStoredForm(@TempDir Path folder) throws IOException {
+    long token = Journal.FIRST_TOKEN + 9;
+    List<Object> changes =
+        List.of(
+            new Journal.BeginRestore(9),
+            new Admin.RestoreGaps(9, List.of(new Gap(1, 2)), token),
+            new Journal.EndRestore(9, 5000),
+            new Claim("Cart|voided", 7, 1, true),
+            new Admin.Forced(List.of(new Admin.LostDisk(0, "b", 3))),
+            new Claim("Cart|older-client", 7, 1),
+            new Claim("Cart|new", 7, 1, true));
+    var catalog = new Admin.Catalog(LAYOUT, List.of(), List.of(), token);
+    assertForms(Stream.concat(changes.stream(), Stream.of(catalog)), "tokens-1.txt");
+    var read =
+        written(FeatureLevel.LEVEL_2, changes, "tokens-table-1.txt", "tokens-table-1.txt", folder);
+
+    long last = ((Admin.Catalog) ask(read, new Admin.ReadCatalog())).lastToken();
+    assertThat(last).isEqualTo(token + 2 + (1L << 32));
+    var writes =
+        Stream.of(
+            new DeleteEvents("Cart|voided", 7 ^ (token + 1), 0),
+            new DeleteEvents("Cart|older-client", 7, 0),
+            new DeleteEvents("Cart|new", 7 ^ last, 0),
+            new DeleteEvents("Cart|unclaimed", Journal.NO_WRITER, 0));
+    var entry = new Changes(writes.map(Journal.CODEC::bytes).toList());
+    var replies =
+        (Journal.Answers) Journal.CODEC.message(read.apply(6, Journal.CODEC.bytes(entry)));
+    var done = new Journal.Done();
+    assertThat(replies.all().stream().map(Journal.CODEC::message))
+        .containsExactly(new Journal.Fenced(), done, done, done);
   }
 
   private static Object ask(JournalMachine machine, Journal.Question query) {

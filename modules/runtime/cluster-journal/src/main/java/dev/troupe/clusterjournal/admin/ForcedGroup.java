@@ -2,6 +2,7 @@ package dev.troupe.clusterjournal.admin;
 
 import dev.troupe.clusterjournal.protocol.Admin.LostDisk;
 import dev.troupe.clusterjournal.replica.NodeInfo;
+import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.replicatedlog.Members;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
 import dev.troupe.core.extension.RejectedException;
@@ -37,8 +38,10 @@ public record ForcedGroup(
               ? "no reachable node has any of the journal's data: start one that does, or restore a backup"
               : "every group has a quorum, so nothing must be forced: replace the lost nodes instead");
     }
+    var fenced = survey.layout().lostDisks().orElse(List.of()); // by an interrupted earlier run
     for (String node : lostNodes) {
-      if (!survey.members().contains(node)) {
+      if (!survey.members().contains(node)
+          && fenced.stream().noneMatch(it -> it.node().equals(node))) {
         throw new RejectedException(
             "'%s' holds no replica: check the name. The journal is on %s"
                 .formatted(node, survey.members()));
@@ -76,6 +79,12 @@ public record ForcedGroup(
       }
     }
     for (Status other : group.replies().values()) {
+      if (members.featureLevel() < FeatureLevel.LEVEL_2
+          && !survey.nodes().containsKey(other.node().name())) {
+        throw new RejectedException(
+            "%s may run an older version of Troupe, which cannot follow a forced new cluster: upgrade it, and try again"
+                .formatted(other.node()));
+      }
       if (GroupSurvey.BY_LOG.compare(other, source) > 0) {
         throw new RejectedException(
             "%s has a newer log of %s than any voter, but no vote, so it could not follow them: stop it, and empty its folders"
@@ -116,7 +125,11 @@ public record ForcedGroup(
             .findFirst()
             .orElse(
                 "It has had no leader since it started, so check its logs for how long it was down");
-    return "Writes that %s acknowledged but %s had not received are lost: any after log index %d. %s. It may have lagged even then."
-        .formatted(lost, source.node(), source.last(), contact);
+    String upgrade =
+        source.members().featureLevel() < FeatureLevel.LEVEL_2
+            ? " The group is raised to feature level 2, which rules out a rollback to an older version."
+            : "";
+    return "Writes that %s acknowledged but %s had not received are lost: any after log index %d. %s. It may have lagged even then.%s"
+        .formatted(lost, source.node(), source.last(), contact, upgrade);
   }
 }

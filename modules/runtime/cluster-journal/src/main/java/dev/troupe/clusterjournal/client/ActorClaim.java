@@ -1,6 +1,8 @@
 package dev.troupe.clusterjournal.client;
 
+import dev.troupe.clusterjournal.client.Routes.Answered;
 import dev.troupe.clusterjournal.protocol.Journal.Change;
+import dev.troupe.clusterjournal.protocol.Journal.Claim;
 import dev.troupe.clusterjournal.protocol.Journal.Claimed;
 import dev.troupe.clusterjournal.protocol.Journal.DeleteEvents;
 import dev.troupe.clusterjournal.protocol.Journal.DeleteSnapshots;
@@ -33,14 +35,30 @@ public final class ActorClaim {
   }
 
   /**
-   * @param writer the fencing token of this claim
+   * @param writer identifies this claim in the actor's changes
    * @param group the group that granted it
    */
-  public record Grant(long writer, int group, Claimed claimed) {}
+  public record Grant(long writer, int group, Claimed claimed) {
+
+    /** A withdrawn claim gets an empty grant: only its stopped actor would receive it. */
+    public static Grant of(Claim claim, Answered reply) {
+      var claimed = reply.answer() instanceof Claimed it ? it : new Claimed(0, Found.NONE, 0, 0);
+      return new Grant(claim.writerWith(claimed.token()), reply.share().group(), claimed);
+    }
+
+    /**
+     * Below feature level 2, the log index is the token. An id moves only to groups with higher
+     * numbers, whose logs start again.
+     */
+    long token() {
+      return claimed.token() != 0 ? claimed.token() : (long) group << INDEX_BITS | claimed.index();
+    }
+  }
 
   private static final CompletableFuture<Void> NOTHING = CompletableFuture.completedFuture(null);
 
-  private static final int INDEX_BITS = 52;
+  /** Keeps the tokens of 1,024 groups below {@code Journal.FIRST_TOKEN}. */
+  private static final int INDEX_BITS = 40;
 
   private final String id;
   private final Groups groups;
@@ -94,7 +112,7 @@ public final class ActorClaim {
   }
 
   /**
-   * Sends events up to this sequence number, with the fencing token. A restarted classic actor can
+   * Sends events up to this sequence number, as the claim's writer. A restarted classic actor can
    * have two batches in flight, since it mistakes a reply to its predecessor for its own. The
    * second then waits for the first and fails with it, which keeps replies in order and leaves no
    * gap.
@@ -110,7 +128,7 @@ public final class ActorClaim {
     return result;
   }
 
-  /** Sends the snapshot of this sequence number, with the fencing token. */
+  /** Sends the snapshot of this sequence number, as the claim's writer. */
   public synchronized <R> CompletionStage<R> save(
       long number, LongFunction<CompletionStage<R>> request) {
     highestSnapshot = Math.max(highestSnapshot, number);
@@ -163,29 +181,20 @@ public final class ActorClaim {
     return allCompleted;
   }
 
-  /** Makes all further requests fail until the actor recovers again. */
-  synchronized CompletableFuture<Void> revoke(String reason) {
-    if (!grant.isDone()) {
-      return NOTHING; // the actor has read nothing yet
-    }
-    grant = CompletableFuture.failedFuture(new IllegalStateException(reason));
-    return allCompleted;
-  }
-
   void actorStopped() {
     hasActorStopped = true;
   }
 
   /**
    * Returns a number that is higher than that of every earlier claim of the id, once this one is
-   * granted. An id moves only to groups with higher numbers, whose logs start again.
+   * granted.
    */
   public Optional<Long> fencingToken() {
     return Optional.of(grant)
         .filter(it -> it.isDone() && !it.isCompletedExceptionally())
         .map(CompletableFuture::join)
         .filter(it -> it.claimed().index() > 0)
-        .map(it -> (long) it.group() << INDEX_BITS | it.claimed().index());
+        .map(Grant::token);
   }
 
   /** Returns the log index at which this group granted the claim, or 0 if that is not known. */

@@ -116,18 +116,6 @@ public final class Claims {
     byActor.remove(actor);
   }
 
-  /** Revokes the claims of all actors. Completes once their earlier requests have an outcome. */
-  public CompletionStage<Void> revokeAll() {
-    List<ActorClaim> all;
-    synchronized (this) {
-      all = byId.values().stream().flatMap(List::stream).toList();
-    }
-    String reason =
-        "a new cluster was forced after this actor recovered, so its state may include lost events. It must recover again";
-    return CompletableFuture.allOf(
-        all.stream().map(claim -> claim.revoke(reason)).toArray(CompletableFuture<?>[]::new));
-  }
-
   public CompletionStage<Claimed> beforeSnapshot(String id, ActorRef actor) {
     return recovering(id, actor).beforeSnapshot();
   }

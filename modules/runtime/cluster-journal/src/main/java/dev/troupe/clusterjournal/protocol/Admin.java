@@ -62,8 +62,14 @@ public final class Admin {
   public record LostDisk(int group, String node, long identity) {}
 
   /**
-   * Merges a plan or lost disks into the group's layout, and replies with that {@link Layout}. New
-   * lost disks also make the group skip the positions that their writes may have had.
+   * The first command of a forced new cluster. It records the lost disks, voids all claims, and
+   * skips the positions and fencing tokens that the lost entries may have issued.
+   */
+  public record Forced(List<LostDisk> lost) implements Operation {}
+
+  /**
+   * Merges a plan into the group's layout, and replies with that {@link Layout}. In logs that
+   * predate {@link Forced} it can also have lost disks, which make the group skip positions.
    */
   public record Amend(Layout layout) implements Operation {}
 
@@ -177,8 +183,14 @@ public final class Admin {
   /** Makes a group that was never used start its positions after this gap. */
   public record StartAfter(Gap gap) implements Operation {}
 
-  /** Replaces the gaps of a group while this backup is being restored into it. */
-  public record RestoreGaps(long backup, List<Gap> gaps) implements Operation {}
+  /**
+   * Replaces the gaps of a group while this backup is being restored into it.
+   *
+   * @param lastToken later claims get higher fencing tokens; 0 in older logs
+   */
+  public record RestoreGaps(
+      long backup, List<Gap> gaps, @JsonInclude(JsonInclude.Include.NON_DEFAULT) long lastToken)
+      implements Operation {}
 
   public record ReadUse() implements Inquiry {}
 
@@ -189,9 +201,25 @@ public final class Admin {
 
   public record ReadCatalog() implements Inquiry {}
 
-  /** What a group knows about the whole journal. It is also the second record of a backup. */
-  public record Catalog(Layout layout, List<Gap> gaps, List<ConsumerOffset> consumers) {
-    public static final Catalog NONE = new Catalog(Layout.NONE, List.of(), List.of());
+  /**
+   * What a group knows about the whole journal. It is also the second record of a backup.
+   *
+   * @param lastToken the group's highest fencing token; 0 if it has issued none
+   */
+  public record Catalog(
+      Layout layout,
+      List<Gap> gaps,
+      List<ConsumerOffset> consumers,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long lastToken) {
+    public static final Catalog NONE = new Catalog(Layout.NONE, List.of(), List.of(), 0);
+
+    /**
+     * Returns a token above all that any group has issued, also since this was read. That allows
+     * for 2^32 claims and 255 forced new clusters per group.
+     */
+    public long tokenAfterRestore() {
+      return Math.max(lastToken, Journal.FIRST_TOKEN) + (1L << 40);
+    }
   }
 
   /**
@@ -228,7 +256,7 @@ public final class Admin {
   /**
    * Removes the events in this range. The last step removes everything else of the id too.
    *
-   * @param writer the token of the eraser's claim, so that a retry cannot erase a new entity
+   * @param writer that of the eraser's claim, so that a retry cannot erase a new entity
    * @param listed the entries that the caller has searched for
    */
   public record Erase(String id, long writer, long after, long upTo, List<OrderEntry> listed)

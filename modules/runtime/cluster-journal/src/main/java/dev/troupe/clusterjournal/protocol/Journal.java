@@ -1,5 +1,6 @@
 package dev.troupe.clusterjournal.protocol;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.consensus.state.CborRecords;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +25,11 @@ public final class Journal {
   /** The reason of a refusal because the consumer was evicted. */
   public static final String EVICTED = "the consumer was evicted";
 
-  /** The fencing token of an id that was never claimed. */
+  /** The writer of an id that was never claimed. */
   public static final long NO_WRITER = 0;
+
+  /** Groups issue the fencing tokens after this one. Lower ones predate feature level 2. */
+  public static final long FIRST_TOKEN = 1L << 50;
 
   private Journal() {}
 
@@ -79,10 +83,27 @@ public final class Journal {
   /**
    * Makes this writer the only one for the id.
    *
-   * @param writer the fencing token: any number but 0, new for each recovery
+   * @param writer any number but 0, new for each recovery
    * @param groups the initial number of groups, by which the sender routed this
+   * @param wantsToken whether the sender writes as {@link #writerWith}. Ignored below feature level
+   *     2
    */
-  public record Claim(String id, long writer, int groups) implements Change, OfId {}
+  public record Claim(
+      String id,
+      long writer,
+      int groups,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean wantsToken)
+      implements Change, OfId {
+
+    public Claim(String id, long writer, int groups) {
+      this(id, writer, groups, false);
+    }
+
+    /** Returns the writer of the changes that follow this claim, given {@link Claimed#token}. */
+    public long writerWith(long token) {
+      return writer ^ token;
+    }
+  }
 
   /**
    * @param number the sequence number
@@ -108,7 +129,7 @@ public final class Journal {
   /**
    * Appends events atomically.
    *
-   * @param writer the token of the latest claim, or 0 if the id was never claimed
+   * @param writer that of the latest claim, or 0 if the id was never claimed
    */
   public record Append(String id, long writer, List<Event> events) implements Change, OfId {}
 
@@ -376,8 +397,9 @@ public final class Journal {
    * @param newest its newest snapshot; null from an older leader
    * @param index the log index of the claim, after which no earlier writer changes the id; 0 from
    *     an older leader
+   * @param token the fencing token; 0 unless it was requested and the group has feature level 2
    */
-  public record Claimed(long highest, Found newest, long index) {}
+  public record Claimed(long highest, Found newest, long index, long token) {}
 
   public record Done() {}
 

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -33,16 +34,10 @@ public final class LocalNode {
   private final Map<Integer, Storage> folders = new ConcurrentSkipListMap<>();
   private final Map<Integer, Long> lastContacts = new ConcurrentSkipListMap<>();
   private final AtomicReference<String> failure = new AtomicReference<>();
-  private final Supplier<CompletionStage<Void>> revokeClaims;
-  private volatile Optional<Supplier<NodeInfo.Backups>> backups = Optional.empty();
+  private volatile Optional<Supplier<CompletionStage<NodeInfo.Backups>>> backups = Optional.empty();
   private volatile Optional<Supplier<NodeInfo.Restore>> restore = Optional.empty();
 
-  public LocalNode(
-      ActorSystem<?> system,
-      NodeContext node,
-      ClusterJournalSettings settings,
-      Supplier<CompletionStage<Void>> revokeClaims) {
-    this.revokeClaims = revokeClaims;
+  public LocalNode(ActorSystem<?> system, NodeContext node, ClusterJournalSettings settings) {
     this.system = system;
     this.node = node;
     this.settings = settings;
@@ -67,8 +62,8 @@ public final class LocalNode {
     return Optional.ofNullable(failure.get());
   }
 
-  /** Sets the source of {@link NodeInfo#backups}, which may block. */
-  public void reportBackups(Supplier<NodeInfo.Backups> source) {
+  /** Sets the source of {@link NodeInfo#backups}. */
+  public void reportBackups(Supplier<CompletionStage<NodeInfo.Backups>> source) {
     backups = Optional.of(source);
   }
 
@@ -76,16 +71,16 @@ public final class LocalNode {
     restore = Optional.of(source);
   }
 
-  CompletionStage<Void> revokeClaims() {
-    return revokeClaims.get();
-  }
-
   /** Replies from another thread, because measuring the folders blocks. */
   void inspect(ActorRef<NodeInfo> replyTo) {
-    system.dispatchers().lookup(DispatcherSelector.blocking()).execute(() -> replyTo.tell(info()));
+    var blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
+    backups
+        .map(source -> source.get().thenApply(Optional::of))
+        .orElse(CompletableFuture.completedStage(Optional.empty()))
+        .thenAccept(report -> blocking.execute(() -> replyTo.tell(info(report))));
   }
 
-  private NodeInfo info() {
+  private NodeInfo info(Optional<NodeInfo.Backups> backupReport) {
     var replicas = new ArrayList<NodeInfo.Replica>();
     long used = 0;
     long free = Long.MAX_VALUE;
@@ -115,7 +110,7 @@ public final class LocalNode {
         replicas.isEmpty() ? 0 : free,
         listed,
         problem,
-        backups.map(Supplier::get),
+        backupReport,
         restore.map(Supplier::get));
   }
 

@@ -56,9 +56,6 @@ public final class NodeAgent {
 
   public record Inspect(ActorRef<NodeInfo> replyTo) implements Message, Wire {}
 
-  /** Makes the node's actors recover again before they write. Replies when none is writing. */
-  public record RevokeClaims(ActorRef<Progress> replyTo) implements Message, Wire {}
-
   private record Discovered(Set<ActorRef<Message>> agents) implements Message {}
 
   private record Tick() implements Message {}
@@ -140,8 +137,6 @@ public final class NodeAgent {
       case Discovered(var agents) -> discovered(new TreeSet<>(agents));
       case Compact it -> it.replyTo().tell(compaction.poll(it.request(), it.groups()));
       case Inspect(var replyTo) -> local.inspect(replyTo);
-      case RevokeClaims(var replyTo) ->
-          local.revokeClaims().thenRun(() -> replyTo.tell(new Progress(true, Optional.empty())));
       case Tick tick -> tick();
     }
     boolean isComplete =

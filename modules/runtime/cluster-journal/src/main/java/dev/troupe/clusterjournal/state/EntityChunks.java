@@ -23,11 +23,13 @@ final class EntityChunks {
   private final LsmTree tree;
   private final EntityEvents events;
   private final EntityStates states;
+  private final Writers writers;
 
-  EntityChunks(LsmTree tree, EntityEvents events, EntityStates states) {
+  EntityChunks(LsmTree tree, EntityEvents events, EntityStates states, Writers writers) {
     this.tree = tree;
     this.events = events;
     this.states = states;
+    this.writers = writers;
   }
 
   /** Stores a chunk, unless the write that it belongs to would be rejected. Idempotent. */
@@ -42,7 +44,7 @@ final class EntityChunks {
       if (chunk.number() != revision + 1) {
         return EntityStates.conflict(change.id(), chunk.number(), revision);
       }
-    } else if (!isRestoring && events.head(keys).writer() != change.writer()) {
+    } else if (!isRestoring && !writers.allows(events.head(keys), change.writer())) {
       return new Fenced();
     }
     tree.put(keys.chunk(chunk), change.bytes());

@@ -175,7 +175,8 @@ final class EntityCopies {
         new Head(
             Math.max(head.highest(), entity.highest()),
             Math.max(head.deletedTo(), entity.deletedTo()),
-            Journal.NO_WRITER);
+            Journal.NO_WRITER,
+            0);
     tree.put(keys.head(), now.bytes());
     if (entity.state().isPresent()) {
       states.put(id, entity.state().get());

@@ -22,18 +22,33 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class EntityKeys {
 
-  /** An id's highest sequence number, its deletion mark, and the token of its latest claim. */
-  public record Head(long highest, long deletedTo, long writer) {
+  /**
+   * An id's highest sequence number, its deletion mark, and its latest claim.
+   *
+   * @param token see {@link Writers}; not stored if it is 0
+   */
+  public record Head(long highest, long deletedTo, long writer, long token) {
 
-    public static final Head NONE = new Head(0, 0, 0);
+    public static final Head NONE = new Head(0, 0, 0, 0);
+
+    Head with(long newHighest, long newDeletedTo) {
+      return new Head(newHighest, newDeletedTo, writer, token);
+    }
+
+    Head claimedBy(long newWriter, long newToken) {
+      return new Head(highest, deletedTo, newWriter, newToken);
+    }
 
     public byte[] bytes() {
-      return ByteBuffer.allocate(24).putLong(highest).putLong(deletedTo).putLong(writer).array();
+      var to = ByteBuffer.allocate((token == 0 ? 3 : 4) * Long.BYTES);
+      to.putLong(highest).putLong(deletedTo).putLong(writer);
+      return (token == 0 ? to : to.putLong(token)).array();
     }
 
     public static Head of(byte[] bytes) {
       var from = ByteBuffer.wrap(bytes);
-      return new Head(from.getLong(), from.getLong(), from.getLong());
+      return new Head(
+          from.getLong(), from.getLong(), from.getLong(), from.hasRemaining() ? from.getLong() : 0);
     }
   }
 

@@ -31,18 +31,21 @@ public final class Erasure {
   private final EntityEvents events;
   private final EntitySnapshots snapshots;
   private final EntityStates states;
+  private final Writers writers;
 
   Erasure(
       LsmTree tree,
       Order order,
       EntityEvents events,
       EntitySnapshots snapshots,
-      EntityStates states) {
+      EntityStates states,
+      Writers writers) {
     this.tree = tree;
     this.order = order;
     this.events = events;
     this.snapshots = snapshots;
     this.states = states;
+    this.writers = writers;
   }
 
   ErasureStep plan(PlanErasure query) throws IOException {
@@ -66,13 +69,13 @@ public final class Erasure {
   public Object apply(Erase step) throws IOException {
     var keys = new EntityKeys(step.id());
     Head head = events.head(keys);
-    if (head.writer() != step.writer()) {
+    if (!writers.allows(head, step.writer())) {
       return head.equals(Head.NONE) ? new Done() : new Fenced(); // NONE: a retry of the last step
     }
     removeEvents(keys, step);
     if (step.upTo() < Long.MAX_VALUE) {
       // Hide the rest, so that neither a recovery nor a backup finds a part of the history.
-      tree.put(keys.head(), new Head(head.highest(), head.highest(), head.writer()).bytes());
+      tree.put(keys.head(), head.with(head.highest(), head.highest()).bytes());
       snapshots.delete(keys, Range.ANY);
       return new Done();
     }

@@ -76,6 +76,7 @@ public final class JournalMachine implements StateMachine {
 
   private final LsmTree tree;
   private final Order order;
+  private final Writers writers;
   private final EntityEvents events;
   private final EntitySnapshots snapshots;
   private final EntityStates states;
@@ -97,18 +98,19 @@ public final class JournalMachine implements StateMachine {
 
     this.tree = new LsmTree(storage, () -> new Compaction(helper::warn), EntityKeys::family);
     this.order = new Order(tree);
+    this.writers = new Writers(tree);
     this.events = new EntityEvents(tree);
     this.snapshots = new EntitySnapshots(tree);
     this.states = new EntityStates(tree, order);
-    this.chunks = new EntityChunks(tree, events, states);
+    this.chunks = new EntityChunks(tree, events, states, writers);
     this.copies = new EntityCopies(tree, order, events, snapshots, states);
     this.consumers = new Consumers(tree);
     this.layout = new StoredLayout(tree);
-    this.erasure = new Erasure(tree, order, events, snapshots, states);
+    this.erasure = new Erasure(tree, order, events, snapshots, states, writers);
     this.downed = new DownedMembers(tree);
     this.helper = helper;
     this.shares = new Shares(tree, order, () -> applied);
-    this.restoring = new Restoring(tree, order, copies, shares);
+    this.restoring = new Restoring(tree, order, copies, shares, writers);
     this.files = new GroupFiles(storage, tree, helper);
     this.spareLag = spareLag;
   }
@@ -215,11 +217,11 @@ public final class JournalMachine implements StateMachine {
       case DeleteEvents(var id, long writer, long upTo) -> {
         var keys = new EntityKeys(id);
         Head head = events.head(keys);
-        if (head.writer() != writer) {
+        if (!writers.allows(head, writer)) {
           yield new Fenced();
         }
         long deletedTo = Math.max(head.deletedTo(), Math.min(upTo, head.highest()));
-        tree.put(keys.head(), new Head(head.highest(), deletedTo, writer).bytes());
+        tree.put(keys.head(), head.with(head.highest(), deletedTo).bytes());
         yield new Done();
       }
       case SaveState state when chunks.wereErased(state) ->
@@ -235,7 +237,7 @@ public final class JournalMachine implements StateMachine {
       case SaveChunk chunk -> chunks.save(chunk, restoring.isInProgress());
       case SavePart part -> {
         var keys = new EntityKeys(part.id());
-        if (events.head(keys).writer() != part.writer() && !restoring.isInProgress()) {
+        if (!writers.allows(events.head(keys), part.writer()) && !restoring.isInProgress()) {
           yield new Fenced();
         }
         snapshots.save(keys, part);
@@ -243,7 +245,7 @@ public final class JournalMachine implements StateMachine {
       }
       case DeleteSnapshots(var id, long writer, var range) -> {
         var keys = new EntityKeys(id);
-        if (events.head(keys).writer() != writer) {
+        if (!writers.allows(events.head(keys), writer)) {
           yield new Fenced();
         }
         snapshots.delete(keys, range);
@@ -255,7 +257,11 @@ public final class JournalMachine implements StateMachine {
         Optional<Refused> other = layout.begin(first.groups());
         yield other.isPresent() ? other.get() : shares.apply(first);
       }
-      case Split.Step step -> shares.apply(step);
+      case Split.Step step -> {
+        Object standing = shares.apply(step);
+        writers.reload();
+        yield standing;
+      }
       case Admin.Operation operation -> administer(operation);
     };
   }
@@ -264,6 +270,12 @@ public final class JournalMachine implements StateMachine {
     return switch (operation) {
       case Admin.Down it -> downed.apply(it);
       case Register it -> layout.apply(it);
+      case Admin.Forced(var lost) -> {
+        layout.apply(new Admin.Amend(Layout.of(lost)));
+        order.skipLostPositions();
+        writers.voidClaims();
+        yield new Done();
+      }
       case Admin.Amend it -> {
         if (layout.apply(it)) {
           order.skipLostPositions();
@@ -296,14 +308,14 @@ public final class JournalMachine implements StateMachine {
     }
     var keys = new EntityKeys(claim.id());
     Head head = events.head(keys);
-    tree.put(keys.head(), new Head(head.highest(), head.deletedTo(), claim.writer()).bytes());
-    return new Claimed(head.highest(), snapshots.newest(keys, Range.ANY), applied);
+    long token = writers.grant(claim, keys, head, featureLevel);
+    return new Claimed(head.highest(), snapshots.newest(keys, Range.ANY), applied, token);
   }
 
   private Object append(Append append) throws IOException {
     var keys = new EntityKeys(append.id());
     Head head = events.head(keys);
-    if (head.writer() != append.writer()) {
+    if (!writers.allows(head, append.writer())) {
       return new Fenced();
     }
     Event first = append.events().getFirst();
@@ -324,7 +336,7 @@ public final class JournalMachine implements StateMachine {
       order.put(Kind.EVENTS, position, append.id(), event.number(), event.tags());
     }
     long highest = append.events().getLast().number();
-    tree.put(keys.head(), new Head(highest, head.deletedTo(), head.writer()).bytes());
+    tree.put(keys.head(), head.with(highest, head.deletedTo()).bytes());
     return new Done();
   }
 
@@ -356,7 +368,8 @@ public final class JournalMachine implements StateMachine {
       case Split.Look it -> shares.answer(it);
       case ReadFiles any -> new Files(files.offer());
       case ReadGroups any -> new GroupsBegun(layout.initialGroups());
-      case ReadCatalog any -> new Catalog(layout(), order.gaps(), consumers.all());
+      case ReadCatalog any ->
+          new Catalog(layout(), order.gaps(), consumers.all(), writers.lastToken());
       case Admin.ReadDowned any -> downed.read();
       case PlanErasure it -> erasure.plan(it);
       case ReadEntities it -> copies.read(it, consumers.releasedTo());
@@ -422,6 +435,7 @@ public final class JournalMachine implements StateMachine {
     try {
       applied = files.restore(snapshot);
       shares.reload();
+      writers.reload();
       layout.reload();
     } catch (IOException e) {
       throw files.failure(e);

@@ -47,7 +47,7 @@ final class Order {
 
   private static final int MAX_SKIPPED = 5000;
 
-  private static final long MAX_LOST_WRITES = 1L << 32;
+  static final long MAX_LOST_WRITES = 1L << 32;
 
   private final LsmTree tree;
   private boolean indexesIds;

@@ -105,7 +105,7 @@ final class Parcels {
       next = new Cursor(Arrays.copyOf(key, key.length + 1), 0);
     }
     // These belong to no slice, and apply to the new group too.
-    for (byte[] key : List.of(Consumers.KEY, Order.GAPS)) {
+    for (byte[] key : List.of(Consumers.KEY, Order.GAPS, Writers.KEY)) {
       tree.get(key).ifPresent(it -> pieces.add(new Piece(key, 0, Optional.of(it))));
     }
     return new Parcel(pieces, next, !hasMore, !hasMore && isSealed, order.newest());

@@ -53,15 +53,17 @@ final class Restoring {
   private final Order order;
   private final EntityCopies copies;
   private final Shares shares;
+  private final Writers writers;
 
   /** A cache; null until it is read. */
   private Backup last;
 
-  Restoring(LsmTree tree, Order order, EntityCopies copies, Shares shares) {
+  Restoring(LsmTree tree, Order order, EntityCopies copies, Shares shares, Writers writers) {
     this.tree = tree;
     this.order = order;
     this.copies = copies;
     this.shares = shares;
+    this.writers = writers;
   }
 
   /** Clears the cache after the tree was replaced. */
@@ -120,6 +122,7 @@ final class Restoring {
             || change instanceof RestoreGaps
             || change instanceof Register
             || change instanceof Admin.Amend
+            || change instanceof Admin.Forced
             || change instanceof Admin.Down
             || change instanceof SetConsumer
             || change instanceof SavePart part && part.writer() == Journal.NO_WRITER
@@ -151,6 +154,7 @@ final class Restoring {
   Done apply(RestoreGaps change) throws IOException {
     if (isComing(change.backup())) {
       order.gaps(change.gaps());
+      writers.continueAfter(change.lastToken());
     }
     return new Done();
   }

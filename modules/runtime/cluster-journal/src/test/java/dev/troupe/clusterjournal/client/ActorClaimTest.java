@@ -20,7 +20,7 @@ class ActorClaimTest {
           "a",
           (id, isWithdrawn) ->
               CompletableFuture.completedStage(
-                  new ActorClaim.Grant(7, 0, new Claimed(0, Found.NONE, 1))),
+                  new ActorClaim.Grant(7, 0, new Claimed(0, Found.NONE, 1, 0))),
           CompletableFuture.completedFuture(null));
 
   @BeforeEach

@@ -91,13 +91,15 @@ class BatchesTest {
         new Batches(
             this::send, ClusterJournalSettings.from(config).maxBytes(config), () -> now, TIMEOUT);
     for (int i = 0; i < 5000; i++) {
-      many.change(Journal.CODEC.bytes(new Claim("cart|" + i, Long.MAX_VALUE - i, 1)), () -> false);
+      many.change(
+          Journal.CODEC.bytes(new Claim("cart|" + i, Long.MAX_VALUE - i, 1, true)), () -> false);
     }
     answers.get(0).complete(new Answers(List.of(Journal.CODEC.bytes(new Done()))));
     assertThat(Journal.CODEC.bytes(sent.get(1)).length)
         .isLessThanOrEqualTo(config.getInt("troupe.replicated-log.max-command-bytes"));
     var snapshot = new Found(new Snapshot(1 << 20, Long.MAX_VALUE), 1);
-    int answer = Journal.CODEC.bytes(new Claimed(1 << 20, snapshot, 1 << 20)).length;
+    int answer =
+        Journal.CODEC.bytes(new Claimed(1 << 20, snapshot, 1 << 20, Journal.FIRST_TOKEN)).length;
     assertThat((long) answer * sent.get(1).all().size())
         .isLessThan(config.getBytes("pekko.remote.artery.advanced.maximum-frame-size"));
   }
