@@ -180,7 +180,7 @@ public final class JournalAdmin implements Extension {
    * @param dryRun whether to report what would be done, and change nothing
    */
   public CompletionStage<Recovery> forceNewCluster(List<String> lostNodes, boolean dryRun) {
-    return new ForcedRecovery(system, groups).run(List.copyOf(lostNodes), dryRun);
+    return new ForcedExtensions(system, groups).run(List.copyOf(lostNodes), dryRun);
   }
 
   /**

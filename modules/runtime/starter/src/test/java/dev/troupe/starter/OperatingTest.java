@@ -4,6 +4,8 @@ import static dev.troupe.starter.OperatedApplication.TIMEOUT;
 import static dev.troupe.starter.OperatedApplication.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.clusterjournal.JournalAdmin;
+import dev.troupe.clusterjournal.JournalAdmin.RecoveredGroup;
 import dev.troupe.clusterjournal.JournalStatus;
 import dev.troupe.clusterjournal.JournalStatus.Group;
 import dev.troupe.clusterjournal.JournalStatus.Replica;
@@ -99,6 +101,30 @@ class OperatingTest {
       JournalStatus status = app.awaitStatus(it -> it.groups().getFirst().toleratedFailures() == 1);
       assertThat(status.toleratedFailures()).isZero();
       assertThat(status.problems()).singleElement().asString().contains("n3", "[job]");
+    }
+  }
+
+  @SimulationTest(seeds = 1)
+  void everyGroupContinuesFromTheLastDiskAndRegainsItsRedundancy(long seed) {
+    try (var app = new OperatedApplication(seed, "n1", "n2", "n3")) {
+      app.keys("n1", it -> it.put("key", "value"));
+      app.sim.runFor(Duration.ofSeconds(2));
+      app.sim.nodes().forEach(node -> node.crash());
+      List<String> lost = List.of("n2", "n3");
+      lost.forEach(node -> app.sim.node(node).disk().replace());
+      app.sim.nodes().forEach(node -> node.restart());
+      app.awaitCluster();
+
+      for (boolean dryRun : List.of(true, false)) {
+        assertThat(app.admin(JournalAdmin::status).groups()).allMatch(it -> it.leader().isEmpty());
+        assertThat(app.admin(it -> it.forceNewCluster(lost, dryRun)).groups())
+            .extracting(RecoveredGroup::name)
+            .containsExactly("cluster-journal-0", "coordination", "job");
+      }
+      assertVoters(
+          app.admin(it -> it.resize(List.of("n1", "n2", "n3"), 3, TIMEOUT)), "n1", "n2", "n3");
+      assertThat(app.awaitHealth().toleratedFailures()).isOne();
+      assertThat(app.keys("n3", it -> it.get("key")).value()).contains("value");
     }
   }
 
