@@ -148,21 +148,25 @@ class ForcedRecoveryTest {
     }
   }
 
+  /** The caller crashes when the first of its two requests arrives. */
   @Test
-  void crashOfTheCallerLeavesNoGroupHalfForced() {
-    try (var cluster = new OperatedJournal(1, "")) {
+  void interruptedForceLeavesNoGroupHalfForcedAndCanBeRepeated() {
+    try (var cluster = new OperatedJournal(1, TWO_GROUPS)) {
       Offset seen = loseWrites(cluster);
+      var network = cluster.sim.network();
       var hasArrived = new AtomicBoolean();
-      cluster
-          .sim
-          .network()
-          .observe(
-              (from, to, what) ->
-                  () -> hasArrived.compareAndSet(false, what.endsWith("ForceNewCluster")));
+      network.observe(
+          (from, to, what) ->
+              () -> {
+                if (what.endsWith("ForceNewCluster") && !hasArrived.getAndSet(true)) {
+                  network.cut(from, to);
+                }
+              });
       cluster.sim.node("n4").call("force", ForcedRecoveryTest::force);
-      cluster.sim.eventually(TIMEOUT, "the survivor gets the request", hasArrived::get);
+      cluster.sim.eventually(TIMEOUT, "the survivor gets a request", hasArrived::get);
       cluster.crash("n4");
 
+      assertThat(cluster.journal.await("app", ForcedRecoveryTest::force).groups()).hasSize(1);
       assertNoGapAndNoMissedEvent(cluster, seen);
       assertOldDisksAreStopped(cluster);
     }
