@@ -149,7 +149,7 @@ class FailoverTest {
           .observe(
               (from, to, what) -> {
                 if (to.equals(emptied.id()) && what.endsWith("Piece")) {
-                  emptied.disk().slow(1e6); // so that it keeps copying the group's files
+                  emptied.disk().full(true); // so that it never finishes copying the files
                 }
                 return () -> {};
               });
@@ -157,6 +157,7 @@ class FailoverTest {
       emptied.restart();
       sim.eventually(ofSeconds(30), "the cluster is whole", sim.cluster()::isWhole);
       sim.runFor(ofSeconds(5));
+      assertThat(sim.cluster().isWhole()).isTrue();
 
       sim.network().partition(List.of(healthy.id()), ids("n4", "n5"));
       sim.runFor(ofSeconds(15));
