@@ -7,10 +7,13 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.ConnectionContext;
 import org.apache.pekko.http.javadsl.Http;
-import org.apache.pekko.http.javadsl.server.Route;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.japi.function.Function;
 
 /** The socket on which a node serves its API, with or without TLS. */
 record ApiServer(InetSocketAddress address, boolean tls) {
@@ -19,12 +22,15 @@ record ApiServer(InetSocketAddress address, boolean tls) {
   private static final Duration LAST_ANSWERS = Duration.ofSeconds(3);
 
   /**
-   * Serves the routes. The API stops before the node leaves its cluster, and requests in flight are
+   * Serves the API. It stops before the node leaves its cluster, and requests in flight are
    * completed.
    *
    * @throws SettingsException if the address cannot be bound
    */
-  static ApiServer bind(ActorSystem<?> system, NodeSettings settings, Route routes) {
+  static ApiServer bind(
+      ActorSystem<?> system,
+      NodeSettings settings,
+      Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
     var plain =
         Http.get(system)
             .newServerAt(settings.httpHost(), settings.httpPort())
@@ -32,7 +38,7 @@ record ApiServer(InetSocketAddress address, boolean tls) {
     var server =
         settings.tls().map(ConnectionContext::httpsServer).map(plain::enableHttps).orElse(plain);
     try {
-      var binding = server.bind(routes).toCompletableFuture().join();
+      var binding = server.bind(handler).toCompletableFuture().join();
       binding.addToCoordinatedShutdown(LAST_ANSWERS, system);
       warning(settings, binding.localAddress().getAddress()).ifPresent(system.log()::warn);
       return new ApiServer(binding.localAddress(), settings.tls().isPresent());

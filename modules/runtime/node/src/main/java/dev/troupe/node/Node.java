@@ -107,8 +107,8 @@ public final class Node {
             });
     try {
       member.await(JOINING_FIRST.toMillis(), TimeUnit.MILLISECONDS);
-      var routes = Api.routes(system, context.join(), endpoints, metrics, settings.tokens());
-      return new Node(system, ApiServer.bind(system, settings, routes));
+      var api = Api.handler(system, context.join(), endpoints, metrics, settings.tokens());
+      return new Node(system, ApiServer.bind(system, settings, api));
     } catch (SettingsException e) {
       system.terminate();
       throw e;

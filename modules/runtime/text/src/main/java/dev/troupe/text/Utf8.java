@@ -48,6 +48,9 @@ public final class Utf8 {
    * @throws NotUtf8Exception with the position of the error and the probable encoding
    */
   public static String decode(byte[] bytes) throws NotUtf8Exception {
+    if (isPrintableAscii(bytes)) {
+      return new String(bytes, StandardCharsets.US_ASCII); // without the reader's buffers
+    }
     var text = new StringWriter(bytes.length);
     try {
       reader(new ByteArrayInputStream(bytes)).transferTo(text);
@@ -57,6 +60,15 @@ public final class Utf8 {
       throw new UncheckedIOException("reading from memory cannot fail", e);
     }
     return text.toString();
+  }
+
+  private static boolean isPrintableAscii(byte[] bytes) {
+    for (byte next : bytes) {
+      if (next < ' ') {
+        return false;
+      }
+    }
+    return true;
   }
 
   /**

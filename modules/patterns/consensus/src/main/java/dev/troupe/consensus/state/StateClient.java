@@ -5,6 +5,7 @@ import dev.troupe.consensus.replicatedlog.GroupErrors;
 import dev.troupe.consensus.replicatedlog.ReadPolicy;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Applied;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.NotLeader;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.OpenSession;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -42,6 +44,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apiguardian.api.API;
 
 /**
  * Sends the requests of one node to a group. Each change has a sequence number in a session, so the
@@ -66,6 +69,26 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
   public record Asked<R>(Ask<R> ask, Duration patience, ActorRef<Outcome<R>> replyTo)
       implements Message {}
 
+  /**
+   * Like {@link Asked}, for a caller that is not an actor. It saves an actor and a timer per
+   * request.
+   *
+   * @param callback receives exactly one outcome. It runs in this actor, so it must neither block
+   *     nor throw
+   */
+  @API(status = API.Status.INTERNAL)
+  public record Call<R>(Ask<R> ask, Duration timeout, Consumer<Outcome<R>> callback)
+      implements Message {
+    private Call(Asked<R> asked) {
+      this(asked.ask(), asked.patience(), asked.replyTo()::tell);
+    }
+
+    @SuppressWarnings("unchecked") // the state replies with the request's reply type
+    private void complete(Outcome<?> outcome) {
+      callback.accept((Outcome<R>) outcome);
+    }
+  }
+
   private record Replied(ReplicatedLog.Reply reply) implements Message {}
 
   private record WaiterReplied(StateKeeper.Reply reply) implements Message {}
@@ -79,38 +102,13 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
   /** A member may have left the group. Its state would never answer the queries that it holds. */
   record ContactLost() implements Message {}
 
-  /** A request that has no outcome yet. */
-  private static final class Pending {
-    final Asked<?> asked;
-    final Bytes bytes;
-
-    /** The deadline, on the monotonic clock. */
-    final long until;
-
-    /** The session in which a change was sent; 0 until it is sent. */
-    long session;
-
-    /** Whether an earlier attempt may have been applied. */
-    boolean mayBeApplied;
-
-    /** Whether a waiting query was last sent to another node. */
-    boolean isRemote;
-
-    String lastFailure = "no leader of the group has answered";
-
-    Pending(Asked<?> asked, Bytes bytes, long now) {
-      this.asked = asked;
-      this.bytes = bytes;
-      this.until = now + asked.patience().toNanos();
-    }
-  }
-
   private final NodeContext node;
   private final String name;
   private final StateForm<?> form;
   private final FrameLimit frame;
   private final TimerScheduler<Message> timers;
   private final ActorRef<Request> group;
+  private final Optional<ActorRef<Command>> member;
   private final Supplier<Optional<ActorRef<StateKeeper.Message>>> waiters;
 
   /**
@@ -139,6 +137,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
 
   /**
    * @param group the forwarder, which replies to each request once
+   * @param member this node's member, if it has one
    * @param waiters finds an actor that holds waiting queries; round-robin if this node has none
    */
   static Behavior<Message> create(
@@ -146,13 +145,15 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       String name,
       StateForm<?> form,
       ActorRef<Request> group,
+      Optional<ActorRef<Command>> member,
       Supplier<Optional<ActorRef<StateKeeper.Message>>> waiters,
       ReplicatedLogSettings settings) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers ->
-                    new StateClient(context, timers, node, name, form, group, waiters, settings)));
+                    new StateClient(
+                        context, timers, node, name, form, group, member, waiters, settings)));
   }
 
   private StateClient(
@@ -162,6 +163,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       String name,
       StateForm<?> form,
       ActorRef<Request> group,
+      Optional<ActorRef<Command>> member,
       Supplier<Optional<ActorRef<StateKeeper.Message>>> waiters,
       ReplicatedLogSettings settings) {
     super(context);
@@ -171,6 +173,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
     this.frame = FrameLimit.of(context.getSystem().settings().config());
     this.timers = timers;
     this.group = group;
+    this.member = member;
     this.waiters = waiters;
     this.window = Math.max(1, settings.clients().answersEach() / 2);
     this.attemptTimeout = settings.waiting().patience();
@@ -194,7 +197,8 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
 
   private Behavior<Message> receive(Message message) {
     switch (message) {
-      case Asked<?> asked -> ask(asked);
+      case Asked<?> asked -> ask(new Call<>(asked));
+      case Call<?> call -> ask(call);
       case Replied(var reply) -> replied(reply);
       case WaiterReplied(Arrived(long id, Bytes answer)) -> answered(id, answer);
       case WaiterReplied(NotYet(long id)) -> notYet(id);
@@ -209,31 +213,31 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
     return this;
   }
 
-  private void ask(Asked<?> asked) {
+  private void ask(Call<?> call) {
     Bytes bytes;
     try {
-      bytes = new Bytes(form.bytes(asked.ask()));
+      bytes = new Bytes(form.bytes(call.ask()));
     } catch (IllegalArgumentException e) {
-      tell(asked, new Refused<>(e.getMessage()));
+      call.complete(new Refused<>(e.getMessage()));
       return;
     }
     Optional<String> tooLarge = frame.checkRequest(bytes.length());
     if (tooLarge.isPresent()) {
-      tell(asked, new Refused<>(tooLarge.get()));
+      call.complete(new Refused<>(tooLarge.get()));
       return;
     }
-    var pending = new Pending(asked, bytes, node.monotonic().nanos());
-    if (!(asked.ask() instanceof Change<?> change)) {
+    var pending = new Pending(call, bytes, node.monotonic().nanos());
+    if (!(call.ask() instanceof Change<?> change)) {
       lastOther += 2;
       questions.put(lastOther, pending);
-      timers.startSingleTimer(new TimedOut(lastOther), new TimedOut(lastOther), asked.patience());
+      timers.startSingleTimer(new TimedOut(lastOther), new TimedOut(lastOther), call.timeout());
       again(lastOther);
     } else if (hasFreeSlot()) {
-      admit(pending, asked.patience());
+      admit(pending, call.timeout());
       send();
     } else if (backlog.offer(lastOther + 2, change.queueClass(), pending)) {
       lastOther += 2;
-      timers.startSingleTimer(new TimedOut(lastOther), new TimedOut(lastOther), asked.patience());
+      timers.startSingleTimer(new TimedOut(lastOther), new TimedOut(lastOther), call.timeout());
     } else {
       String reason = Backlog.CAPACITY + " changes are already pending on this node: retry later";
       finish(pending, new NotDone<>(reason));
@@ -283,12 +287,26 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       group.tell(new OpenSession(id, replies));
     } else if (pending == null) {
       return; // it has timed out or been answered
-    } else if (pending.asked.ask() instanceof Change<?>) {
-      group.tell(new Propose(pending.session, id, pending.bytes, replies));
-    } else if (pending.asked.ask() instanceof Awaited<?>) {
+    } else if (pending.call.ask() instanceof Change<?>) {
+      submit(pending, new Propose(pending.session, id, pending.bytes, replies));
+    } else if (pending.call.ask() instanceof Awaited<?>) {
       waiters.get().ifPresentOrElse(waiter -> await(id, pending, waiter), () -> later(id, PAUSE));
     } else {
-      group.tell(new Read(id, ReadPolicy.LINEARIZABLE, pending.bytes, replies));
+      submit(pending, new Read(id, ReadPolicy.LINEARIZABLE, pending.bytes, replies));
+    }
+  }
+
+  /**
+   * The first attempt skips the forwarder, which starts an actor per request. A member replies
+   * within the same timeout.
+   */
+  private void submit(Pending pending, Request request) {
+    pending.skippedForwarder = member.isPresent() && !pending.wasSubmitted;
+    pending.wasSubmitted = true;
+    if (pending.skippedForwarder) {
+      member.get().tell(request);
+    } else {
+      group.tell(request);
     }
   }
 
@@ -347,6 +365,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
         }
         send();
       }
+      case NotLeader redirect when pending != null && pending.skippedForwarder -> again(id);
       case ReplicatedLog.Refused refused when refused.lasting() ->
           end(id, new Refused<>(refused.why()));
       case NotLeader none when pending != null && !pending.mayBeApplied && isLastTry(pending) ->
@@ -394,24 +413,18 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
 
   /** Measures the request, and replies. If the group has no quorum, the reason names the voters. */
   private void finish(Pending request, Outcome<?> outcome) {
-    long start = request.until - request.asked.patience().toNanos();
+    long start = request.until - request.call.timeout().toNanos();
     double took = (node.monotonic().nanos() - start) / 1e9;
-    String type = request.asked.ask().getClass().getSimpleName();
+    String type = request.call.ask().getClass().getSimpleName();
     String end = outcome.getClass().getSimpleName();
     node.trace()
         .measure("group-request", "group", name, "request", type, "outcome", end, "seconds", took);
     var errors = GroupErrors.get(getContext().getSystem());
-    tell(
-        request.asked,
+    request.call.complete(
         switch (outcome) {
           case NotDone<?>(String reason) -> new NotDone<>(errors.explain(name, reason));
           case Unknown<?>(String reason) -> new Unknown<>(errors.explain(name, reason));
           default -> outcome;
         });
-  }
-
-  @SuppressWarnings("unchecked") // the state replies with the request's reply type
-  private static <R> void tell(Asked<R> asked, Outcome<?> outcome) {
-    asked.replyTo().tell((Outcome<R>) outcome);
   }
 }

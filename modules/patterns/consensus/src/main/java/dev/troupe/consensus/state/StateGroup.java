@@ -72,19 +72,17 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
       Replicator.Plugins plugins) {
     return Behaviors.setup(
         context -> {
+          Optional<ActorRef<Command>> member =
+              hasMember ? Optional.of(member(context, node, settings, new Hosting(plugins, () -> true))) : Optional.empty();
           var client =
               StateClient.create(
                   node,
                   name,
                   form,
-                  forwarder(
-                      context,
-                      node,
-                      settings,
-                      hasMember
-                          ? Optional.of(
-                              member(context, node, settings, new Hosting(plugins, () -> true)))
-                          : Optional.empty()),
+
+                  forwarder(context, node, settings, member),
+                  member,
+
                   keepers(node, settings, hasMember),
                   settings);
           node.discovery().announce(key(name), context.getSelf());
@@ -129,7 +127,8 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
           var keepers = node.discovery().peers(StateKeeper.key(name)).inTurnOf(standby::contacts);
           node.discovery().announce(key(name), context.getSelf());
           return StateClient.create(
-              node, name, form, spawn(context, forwarder, "forwarder"), keepers, settings);
+node, name, form, spawn(context, forwarder, "forwarder"), Optional.empty(), // its member may not be in the group
+ keepers, settings);
         });
   }
 

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.InputCoercionException;
-import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
@@ -23,10 +23,10 @@ import dev.troupe.text.Texts;
 import dev.troupe.text.Utf8;
 import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -56,12 +56,27 @@ public final class Json {
   /** The maximum length of a value that an error quotes. */
   private static final int MOST_SHOWN = 60;
 
+  private static final JavaType OBJECT =
+      SNAKES.getTypeFactory().constructMapType(LinkedHashMap.class, String.class, Object.class);
+
+  /** The types of a record's fields, by their names in JSON. Reflection costs more than parsing. */
+  private static final ClassValue<Map<String, Class<?>>> FIELDS =
+      new ClassValue<>() {
+        @Override
+        protected Map<String, Class<?>> computeValue(Class<?> type) {
+          var fields = new LinkedHashMap<String, Class<?>>();
+          for (RecordComponent component : type.getRecordComponents()) {
+            fields.put(name(component), component.getType());
+          }
+          return fields;
+        }
+      };
+
   private Json() {}
 
   /** Returns a record's fields in snake case, followed by alternating names and values. */
   public static Map<String, Object> object(Object record, Object... more) {
-    Map<String, Object> fields =
-        SNAKES.convertValue(record, new TypeReference<LinkedHashMap<String, Object>>() {});
+    Map<String, Object> fields = SNAKES.convertValue(record, OBJECT);
     fields.putAll(Response.object(more));
     return fields;
   }
@@ -87,8 +102,8 @@ public final class Json {
         .collect(Collectors.joining(", ", "{", "}"));
   }
 
-  private static List<String> names(Class<?> type) {
-    return Arrays.stream(type.getRecordComponents()).map(Json::name).toList();
+  private static Set<String> names(Class<?> type) {
+    return FIELDS.get(type).keySet();
   }
 
   static String name(RecordComponent component) {
@@ -193,9 +208,9 @@ public final class Json {
 
   /** Rejects null lists and null elements, the only nulls in a record that would go unnoticed. */
   private static void checkLists(JsonNode object, Class<?> type) {
-    for (var component : type.getRecordComponents()) {
-      if (List.class.isAssignableFrom(component.getType())) {
-        String name = name(component);
+    for (var field : FIELDS.get(type).entrySet()) {
+      if (List.class.isAssignableFrom(field.getValue())) {
+        String name = field.getKey();
         JsonNode list = object.get(name);
         if (list.isNull()) {
           throw new BadRequest(name + ": a list, not null");

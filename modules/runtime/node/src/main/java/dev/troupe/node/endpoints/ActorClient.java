@@ -88,11 +88,7 @@ public record ActorClient(ActorSystem<?> system, NodeContext node, Duration time
       Response onTimeout) {
     var found = node.discovery().peers(key).find(host);
     if (found.isEmpty()) {
-      return CompletableFuture.failedFuture(
-          new RequestFailed(
-              Response.error(
-                  503,
-                  "%s on %s is not found: nothing was done, try again".formatted(what, host))));
+      return CompletableFuture.failedFuture(notFound(what, host));
     }
     CompletionStage<R> reply = Asks.get(system).ask(found.get(), request, timeout);
     return reply.handle(
@@ -102,6 +98,12 @@ public record ActorClient(ActorSystem<?> system, NodeContext node, Duration time
           }
           return response;
         });
+  }
+
+  static RequestFailed notFound(String what, NodeId host) {
+    return new RequestFailed(
+        Response.error(
+            503, "%s on %s is not found: nothing was done, try again".formatted(what, host)));
   }
 
   private static Response failed(String what, Throwable cause, Response onTimeout) {

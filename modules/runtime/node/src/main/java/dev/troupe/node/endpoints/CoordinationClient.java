@@ -15,14 +15,18 @@ import dev.troupe.coordination.config.Key;
 import dev.troupe.coordination.jobs.Job;
 import dev.troupe.coordination.lock.Lock;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.core.node.Peers;
 import dev.troupe.core.node.ProtocolKey;
 import dev.troupe.node.api.Json;
 import dev.troupe.node.api.RequestParams;
 import dev.troupe.node.api.Response;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.actor.typed.ActorRef;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Sends requests to the coordination group, and turns their outcomes into HTTP responses. */
@@ -30,28 +34,37 @@ final class CoordinationClient {
 
   private static final ProtocolKey<StateClient.Message> GROUP = StateGroup.key(Coordination.GROUP);
 
-  private final NodeContext node;
+  private final Executor dispatcher;
+  private final NodeId self;
+  private final Peers<StateClient.Message> clients;
   private final Duration timeout;
-  private final ActorClient actors;
 
   CoordinationClient(ActorSystem<?> system, NodeContext node, Duration timeout) {
-    this.node = node;
+    this.dispatcher = system.executionContext();
+    this.self = node.id();
+    this.clients = node.discovery().peers(GROUP);
     this.timeout = timeout;
-    // One second longer, because the group's client reports a timeout with a better reason.
-    this.actors = new ActorClient(system, node, timeout.plusSeconds(1)).discover(GROUP, node.id());
+    clients.find(self); // start discovery now
   }
 
   Duration timeout() {
     return timeout;
   }
 
-  /** Returns the outcome of a request. The stage may fail; see {@link ActorClient#told}. */
+  /**
+   * Returns the outcome of a request. The group's client enforces the timeout. The stage may fail;
+   * see {@link ActorClient#respond}.
+   */
   <R> CompletionStage<Outcome<R>> outcome(Ask<R> request, Duration within) {
-    return actors.ask(
-        GROUP,
-        node.id(),
-        "the coordination group",
-        (ActorRef<Outcome<R>> replyTo) -> new StateClient.Asked<>(request, within, replyTo));
+    var client = clients.find(self);
+    if (client.isEmpty()) {
+      return CompletableFuture.failedFuture(ActorClient.notFound("the coordination group", self));
+    }
+    var result = new CompletableFuture<Outcome<R>>();
+    // The response is built outside the group's client, which all requests share.
+    Consumer<Outcome<R>> complete = outcome -> dispatcher.execute(() -> result.complete(outcome));
+    client.get().tell(new StateClient.Call<>(request, within, complete));
+    return result;
   }
 
   CompletionStage<Response> ask(Ask<?> request) {

@@ -16,7 +16,6 @@ import dev.troupe.node.endpoints.NodeEndpoints;
 import dev.troupe.node.metrics.Metrics;
 import dev.troupe.resilience.Guard;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,15 +23,15 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
-import org.apache.pekko.http.javadsl.server.Directives;
-import org.apache.pekko.http.javadsl.server.Route;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
 import org.apache.pekko.http.javadsl.unmarshalling.Unmarshaller;
 import org.apache.pekko.http.scaladsl.model.EntityStreamSizeException;
+import org.apache.pekko.japi.function.Function;
 
 /** Serves a node's endpoints over HTTP. */
 public final class Api {
@@ -51,10 +50,12 @@ public final class Api {
   private final Endpoints endpoints;
   private final Tokens tokens;
   private final LongPolls longPolls;
+  private final RequestTimeout timeout;
 
   private Api(ActorSystem<?> system, Endpoints endpoints, Tokens tokens) {
     this.system = system;
     this.tokens = tokens;
+    this.timeout = new RequestTimeout(system);
     this.endpoints = endpoints;
     this.longPolls = new LongPolls(system.settings().config());
   }
@@ -67,7 +68,7 @@ public final class Api {
   }
 
   /** Returns the node's API. */
-  public static Route routes(
+  public static Function<HttpRequest, CompletionStage<HttpResponse>> handler(
       ActorSystem<?> system,
       NodeContext node,
       EndpointSettings settings,
@@ -77,7 +78,7 @@ public final class Api {
         NodeEndpoints.of(system, node, settings)
             .with(ClusterEndpoints.ENDPOINTS, new ClusterEndpoints(system, node, settings, metrics))
             .with(INDEX, node.id());
-    return route(system, endpoints, tokens);
+    return handler(system, endpoints, tokens);
   }
 
   /** Returns the endpoints of all roles. */
@@ -96,12 +97,17 @@ public final class Api {
     return new Response(200, OpenApi.of(declared(), Node.VERSION));
   }
 
-  static Route route(ActorSystem<?> system, Endpoints endpoints, Tokens tokens) {
-    Route all = Directives.handle(new Api(system, endpoints, tokens)::answer);
-    return RequestTimeout.told(ClientDeadline.heeded(system, all));
+  /** A plain function, because {@link Endpoints} routes, and Pekko's directives only add cost. */
+  static Function<HttpRequest, CompletionStage<HttpResponse>> handler(
+      ActorSystem<?> system, Endpoints endpoints, Tokens tokens) {
+    return new Api(system, endpoints, tokens)::answer;
   }
 
   private CompletionStage<HttpResponse> answer(HttpRequest request) {
+    var invalidDeadline = timeout.start(request);
+    if (invalidDeadline.isPresent()) {
+      return reject(request, response(invalidDeadline.get()));
+    }
     String target =
         request
             .getHeader("Raw-Request-URI")
@@ -150,26 +156,36 @@ public final class Api {
 
   private CompletionStage<HttpResponse> serve(HttpRequest request, Call call, String target) {
     String method = request.method().name();
-    return Unmarshaller.entityToByteArray()
-        .unmarshal(request.entity().withSizeLimit(call.limit().bytes()), system)
+    return body(request.entity().withSizeLimit(call.limit().bytes()))
         .thenCompose(body -> call.with(body, idempotencyKey(request)))
         .exceptionally(failure -> failed(call, method, target, failure))
         .thenApply(Api::response);
   }
 
+  /** A body that arrived with its headers is handled on this thread, without a stream. */
+  private CompletionStage<byte[]> body(HttpEntity entity) {
+    return entity instanceof HttpEntity.Strict whole
+        ? CompletableFuture.completedFuture(whole.getData().toArray())
+        : Unmarshaller.entityToByteArray().unmarshal(entity, system);
+  }
+
   /** Returns the origin of a cross-origin request. Only browsers send that header. */
   private static Optional<String> otherOrigin(HttpRequest request) {
-    String host = request.getHeader("Host").map(HttpHeader::value).orElse("");
+
     return request
         .getHeader("Origin")
         .map(HttpHeader::value)
-        .filter(origin -> !origin.replaceFirst("^https?://", "").equals(host));
+        .filter(
+            origin ->
+                !origin
+                    .replaceFirst("^https?://", "")
+                    .equals(request.getHeader("Host").map(HttpHeader::value).orElse("")));
   }
 
   /** Repeated headers are joined, which makes the key invalid. */
   private static Optional<String> idempotencyKey(HttpRequest request) {
     return StreamSupport.stream(request.getHeaders().spliterator(), false)
-        .filter(header -> header.is(Endpoints.IDEMPOTENCY_KEY.toLowerCase(Locale.ROOT)))
+        .filter(header -> header.name().equalsIgnoreCase(Endpoints.IDEMPOTENCY_KEY))
         .map(HttpHeader::value)
         .reduce((one, other) -> one + ", " + other);
   }

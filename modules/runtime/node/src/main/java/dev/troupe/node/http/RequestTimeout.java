@@ -4,11 +4,15 @@ import com.typesafe.config.Config;
 import dev.troupe.core.settings.Keys;
 import dev.troupe.node.api.Response;
 import dev.troupe.node.endpoints.GroupEndpoints;
+import dev.troupe.resilience.deadline.Deadline;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.Connection;
-import org.apache.pekko.http.javadsl.server.Directives;
-import org.apache.pekko.http.javadsl.server.Route;
+import org.apache.pekko.http.javadsl.model.headers.TimeoutAccess;
 
 /**
  * The server's request timeout. The handlers' own timeouts must be shorter, because a handler can
@@ -16,12 +20,16 @@ import org.apache.pekko.http.javadsl.server.Route;
  */
 public final class RequestTimeout {
 
-  static final String KEY = "pekko.http.server.request-timeout";
+  private static final String KEY = "pekko.http.server.request-timeout";
 
   /** A handler waits one second longer than its backend, and the response may take another. */
   private static final Duration GRACE = Duration.ofSeconds(2);
 
-  private RequestTimeout() {}
+  private final ActorSystem<?> system;
+
+  RequestTimeout(ActorSystem<?> system) {
+    this.system = system;
+  }
 
   /**
    * Checks that the node's own handlers time out before the server does.
@@ -48,11 +56,38 @@ public final class RequestTimeout {
     }
   }
 
-  /** Responds to a timeout with 504. Pekko's default of 503 would claim that nothing was done. */
-  static Route told(Route route) {
-    var late = Response.unknown("this node did not answer in time");
+  /**
+   * Sets the response to a timeout, and applies the deadline that a client sends as {@code
+   * grpc-timeout: 1500m} if it is the earlier one.
+   *
+   * @return the rejection if that deadline is malformed or has passed
+   */
+  Optional<Response> start(HttpRequest request) {
+    var timer = request.getHeader(TimeoutAccess.class).map(TimeoutAccess::timeoutAccess);
+    timer.ifPresent(it -> it.updateHandler(late -> timedOut()));
+    var header = request.getHeader(Deadline.HEADER);
+    if (header.isEmpty()) {
+      return Optional.empty();
+    }
+    Duration left;
+    try {
+      left = Deadline.parse(system, header.get().value()).left();
+    } catch (IllegalArgumentException e) {
+      return Optional.of(Response.error(400, e.getMessage()));
+    }
+    if (left.isZero()) {
+      return Optional.of(
+          Response.error(503, "%s has passed: nothing was done".formatted(Deadline.HEADER)));
+    }
+    timer
+        .filter(it -> left.compareTo(Duration.ofNanos(it.getTimeout().toNanos())) < 0)
+        .ifPresent(it -> it.updateTimeout(left));
+    return Optional.empty();
+  }
+
+  /** Pekko's default of 503 would claim that nothing was done. */
+  private static HttpResponse timedOut() {
     var close = Connection.create("close"); // Pekko closes it without saying so
-    return Directives.withRequestTimeoutResponse(
-        request -> Api.response(late).addHeader(close), () -> route);
+    return Api.response(Response.unknown("this node did not answer in time")).addHeader(close);
   }
 }

@@ -93,7 +93,8 @@ class ApiTest {
         Http.get(kit.system())
             .newServerAt("127.0.0.1", 0)
             .withSettings(Api.settings(kit.system()))
-            .bind(Api.route(kit.system(), Endpoints.none().with(ROWS, "desk", limit), Tokens.NONE))
+            .bind(
+                Api.handler(kit.system(), Endpoints.none().with(ROWS, "desk", limit), Tokens.NONE))
             .toCompletableFuture()
             .get();
     client = HttpClient.newHttpClient();

@@ -79,7 +79,7 @@ class AuthorizationTest {
         Http.get(kit.system())
             .newServerAt("127.0.0.1", 0)
             .withSettings(Api.settings(kit.system()))
-            .bind(Api.route(kit.system(), Endpoints.none().with(ROWS, HANDLED), tokens))
+            .bind(Api.handler(kit.system(), Endpoints.none().with(ROWS, HANDLED), tokens))
             .toCompletableFuture()
             .get();
     client = HttpClient.newHttpClient();

@@ -81,7 +81,7 @@ class ChangeStreamTest {
         Http.get(kit.system())
             .newServerAt("127.0.0.1", 0)
             .withSettings(Api.settings(kit.system()))
-            .bind(Api.route(kit.system(), Endpoints.none().with(rows, "desk"), Tokens.NONE))
+            .bind(Api.handler(kit.system(), Endpoints.none().with(rows, "desk"), Tokens.NONE))
             .toCompletableFuture()
             .get();
     client = HttpClient.newHttpClient();

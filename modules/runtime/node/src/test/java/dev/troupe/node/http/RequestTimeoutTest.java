@@ -3,14 +3,17 @@ package dev.troupe.node.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.core.access.Tokens;
+import dev.troupe.node.api.Endpoint;
+import dev.troupe.node.api.Endpoints;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.http.javadsl.Http;
-import org.apache.pekko.http.javadsl.server.Directives;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -33,12 +36,15 @@ class RequestTimeoutTest {
 
   @Test
   void timedOutRequestHasAnUnknownOutcome() throws Exception {
-    var silent =
-        RequestTimeout.told(
-            Directives.extractRequest(
-                request -> Directives.completeWithFuture(new CompletableFuture<>())));
+    List<Endpoint<String>> silent =
+        List.of(Endpoint.get("/", (unused, params) -> new CompletableFuture<>()));
     var server =
-        Http.get(kit.system()).newServerAt("127.0.0.1", 0).bind(silent).toCompletableFuture().get();
+        Http.get(kit.system())
+            .newServerAt("127.0.0.1", 0)
+            .withSettings(Api.settings(kit.system()))
+            .bind(Api.handler(kit.system(), Endpoints.none().with(silent, ""), Tokens.NONE))
+            .toCompletableFuture()
+            .get();
     var url = URI.create("http://127.0.0.1:" + server.localAddress().getPort() + "/");
     try (var client = HttpClient.newHttpClient()) {
       var answer =

@@ -1,0 +1,35 @@
+package dev.troupe.consensus.state;
+
+import dev.troupe.core.Bytes;
+
+/** A request of a {@link StateClient} that has no outcome yet. */
+final class Pending {
+
+  final StateClient.Call<?> call;
+  final Bytes bytes;
+
+  /** The deadline, on the monotonic clock. */
+  final long until;
+
+  /** The session in which a change was sent; 0 until it is sent. */
+  long session;
+
+  boolean wasSubmitted;
+
+  /** Whether the latest attempt went straight to this node's member. */
+  boolean skippedForwarder;
+
+  /** Whether an earlier attempt may have been applied. */
+  boolean mayBeApplied;
+
+  /** Whether a waiting query was last sent to another node. */
+  boolean isRemote;
+
+  String lastFailure = "no leader of the group has answered";
+
+  Pending(StateClient.Call<?> call, Bytes bytes, long now) {
+    this.call = call;
+    this.bytes = bytes;
+    this.until = now + call.timeout().toNanos();
+  }
+}
