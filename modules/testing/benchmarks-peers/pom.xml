@@ -23,6 +23,11 @@
     <failsafe.version>3.3.2</failsafe.version>
     <leveldbjni.version>1.8</leveldbjni.version>
     <postgresql.version>42.7.7</postgresql.version>
+    <jetcd.version>0.8.7</jetcd.version>
+    <netty.version>4.2.15.Final</netty.version>
+    <protobuf.version>3.25.8</protobuf.version>
+    <curator.version>5.9.0</curator.version>
+    <snappy.version>1.1.10.5</snappy.version>
     <jfr-converter.version>4.5</jfr-converter.version>
   </properties>
 
@@ -33,6 +38,19 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>2.0.17</version>
+      </dependency>
+      <!-- What jetcd needs; SOFAJRaft and ZooKeeper ask for older ones. -->
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-java</artifactId>
+        <version>${protobuf.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -52,6 +70,13 @@
       <groupId>com.alipay.sofa</groupId>
       <artifactId>jraft-core</artifactId>
       <version>${jraft.version}</version>
+      <exclusions>
+        <exclusion>
+          <!-- The parts that it uses come with jetcd and ZooKeeper. -->
+          <groupId>io.netty</groupId>
+          <artifactId>netty-all</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>
@@ -100,6 +125,23 @@
       <groupId>org.fusesource.leveldbjni</groupId>
       <artifactId>leveldbjni-all</artifactId>
       <version>${leveldbjni.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.etcd</groupId>
+      <artifactId>jetcd-core</artifactId>
+      <version>${jetcd.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.curator</groupId>
+      <artifactId>curator-recipes</artifactId>
+      <version>${curator.version}</version>
+    </dependency>
+    <dependency>
+      <!-- ZooKeeper's server needs it. -->
+      <groupId>org.xerial.snappy</groupId>
+      <artifactId>snappy-java</artifactId>
+      <version>${snappy.version}</version>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <!-- Draws a flame graph from a flight recording. -->
