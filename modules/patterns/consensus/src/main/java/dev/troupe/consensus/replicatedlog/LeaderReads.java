@@ -51,9 +51,12 @@ final class LeaderReads {
     waiting.addLast(new Waiting(reader, cameAt, index.orElse(NOT_YET), deadline));
   }
 
-  /** Whether a read has arrived since the given heartbeat round began. */
-  boolean cameSince(long roundBegan) {
-    return !waiting.isEmpty() && waiting.getLast().cameAt() > roundBegan;
+  /**
+   * Whether the oldest read arrived after the given heartbeat round began. While a round is in
+   * flight for earlier reads, later ones wait and share the next.
+   */
+  boolean needRoundAfter(long roundBegan) {
+    return !waiting.isEmpty() && waiting.getFirst().cameAt() > roundBegan;
   }
 
   /** Gives the reads that arrived before this term's first commit their read index. */

@@ -183,7 +183,7 @@ final class Leading implements Role {
   public Role flush(long now) {
     server.submitEntries();
     boolean quiet = server.log.lastIndex() == server.commit();
-    if (reads.cameSince(roundBegan) || news && quiet) {
+    if (reads.needRoundAfter(roundBegan) || news && quiet) {
       beginRound(now);
     } else {
       replication.replicate(now, sureUntil(now));
@@ -196,7 +196,7 @@ final class Leading implements Role {
   public boolean wantsFlush() {
     // The leader's disk sets the pace: entries that arrive during a write form the next batch.
     boolean entries = server.log.lastIndex() > server.disk.submitted() && server.disk.isIdle();
-    return entries || news || reads.cameSince(roundBegan);
+    return entries || news || reads.needRoundAfter(roundBegan);
   }
 
   // Messages

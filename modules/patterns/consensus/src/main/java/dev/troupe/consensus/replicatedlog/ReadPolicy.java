@@ -13,7 +13,7 @@ public record ReadPolicy(Level level, Duration bound) {
   public enum Level {
     /**
      * Sees every write acknowledged before the read began. Costs a round trip to a quorum (thesis
-     * §6.4).
+     * §6.4). A read that arrives during the round trip for earlier reads waits for the next.
      */
     LINEARIZABLE,
     /**

@@ -44,6 +44,24 @@ class LeaderReadsTest {
     assertThat(leader.answers).containsExactly(new Value(4, 1, Bytes.of("0")));
   }
 
+  @Test
+  void readsDuringARoundShareTheNextRound() {
+    var leader = established("");
+    leader.now += MS;
+    leader.request(read(ReadPolicy.LINEARIZABLE)).flush();
+    var first = leader.sentTo("n2", Append.class).getLast();
+    leader.request(read(ReadPolicy.LINEARIZABLE)).flush();
+    leader.request(read(ReadPolicy.LINEARIZABLE)).flush();
+    assertThat(leader.sentTo("n2", Append.class)).isEmpty();
+
+    leader.hear("n2", 1, new AppendAnswer(true, 1, 1, 0, first.sentAt(), 0));
+    assertThat(leader.answers).as("the later reads came after that round began").hasSize(1);
+    assertThat(leader.protocol.wantsFlush()).isTrue();
+    long sentAt = leader.flush().sentTo("n2", Append.class).getLast().sentAt();
+    leader.hear("n2", 1, new AppendAnswer(true, 1, 1, 0, sentAt, 0));
+    assertThat(leader.answers).hasSize(3);
+  }
+
   /** Before, it cannot know how far its predecessors had committed (thesis §6.4). */
   @Test
   void noReadIsAnsweredBeforeAnEntryOfTheLeadersOwnTermIsCommitted() {
