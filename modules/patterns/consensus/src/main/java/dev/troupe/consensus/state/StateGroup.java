@@ -73,16 +73,16 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
     return Behaviors.setup(
         context -> {
           Optional<ActorRef<Command>> member =
-              hasMember ? Optional.of(member(context, node, settings, new Hosting(plugins, () -> true))) : Optional.empty();
+              hasMember
+                  ? Optional.of(member(context, node, settings, new Hosting(plugins, () -> true)))
+                  : Optional.empty();
           var client =
               StateClient.create(
                   node,
                   name,
                   form,
-
                   forwarder(context, node, settings, member),
                   member,
-
                   keepers(node, settings, hasMember),
                   settings);
           node.discovery().announce(key(name), context.getSelf());
@@ -127,8 +127,13 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
           var keepers = node.discovery().peers(StateKeeper.key(name)).inTurnOf(standby::contacts);
           node.discovery().announce(key(name), context.getSelf());
           return StateClient.create(
-node, name, form, spawn(context, forwarder, "forwarder"), Optional.empty(), // its member may not be in the group
- keepers, settings);
+              node,
+              name,
+              form,
+              spawn(context, forwarder, "forwarder"),
+              Optional.empty(), // its member may not be in the group
+              keepers,
+              settings);
         });
   }
 
