@@ -54,15 +54,15 @@ class CoordinationEndpointsTest {
         kit.spawn(
             Behaviors.receiveMessage(
                 (StateClient.Message message) -> {
-                  answer((StateClient.Asked<?>) message, outcome);
+                  answer((StateClient.Call<?>) message, outcome);
                   return Behaviors.same();
                 }));
     node.discovery().announce(StateGroup.key(Coordination.GROUP), group);
   }
 
   @SuppressWarnings("unchecked") // the group answers what it was asked
-  private static <R> void answer(StateClient.Asked<R> asked, Function<Ask<?>, Outcome<?>> outcome) {
-    asked.replyTo().tell((Outcome<R>) outcome.apply(asked.ask()));
+  private static <R> void answer(StateClient.Call<R> call, Function<Ask<?>, Outcome<?>> outcome) {
+    call.callback().accept((Outcome<R>) outcome.apply(call.ask()));
   }
 
   private String look() {
