@@ -129,6 +129,21 @@ class ScheduledBackupTest {
   }
 
   @Test
+  void failureOfANodeThatStoodInIsClearedAfterTheFirstNodeReturns() throws IOException {
+    Path folder = Files.createDirectory(folders.resolve("stand-in"));
+    Path notAFolder = Files.createFile(folder.resolve("n2"));
+    try (var cluster = new OperatedJournal(1, "")) {
+      cluster.journal.restart("n2", schedule(notAFolder));
+      cluster.awaitStatus(it -> it.problems().toString().contains("on node-n2 failed"));
+      cluster.journal.restart("n1", schedule(folder.resolve("n1")));
+      awaitBackup(cluster, 1);
+
+      Files.delete(notAFolder);
+      cluster.awaitStatus(it -> it.problems().isEmpty());
+    }
+  }
+
+  @Test
   void damagedFilesAndJournalsWithDataAreRejected() throws IOException {
     Path folder = Files.createDirectory(folders.resolve("damaged"));
     try (var cluster = new OperatedJournal(1, "troupe.cluster-journal.backup.reserve = 0")) {
@@ -190,6 +205,22 @@ class ScheduledBackupTest {
       restartAll(cluster);
       cluster.audit();
       assertThat(cluster.awaitRedundancy(3).problems()).isEmpty();
+    }
+  }
+
+  @SimulationTest(seeds = 1)
+  void restoreReducesTheNumberOfGroups(long seed) {
+    String settings = "troupe.cluster-journal { groups = 4, backup.reserve = 0 }";
+    try (var cluster = new OperatedJournal(seed, settings)) {
+      cluster.audit();
+      cluster.pauseLoad();
+      Path file = folders.resolve("four-groups-" + seed);
+      cluster.admin(it -> it.backup(file));
+      cluster.rebuild(
+          "troupe.cluster-journal { groups = 1, restore-from = \"%s\" }".formatted(file));
+      cluster.resumeLoad();
+      cluster.audit();
+      assertThat(cluster.awaitRedundancy(3).groups()).hasSize(1);
     }
   }
 

@@ -16,8 +16,9 @@ import org.apache.pekko.Done;
 import org.apiguardian.api.API;
 
 /**
- * Runs a task on one of the nodes that offer it: the one with the fewest failures, and among those
- * the first by name. It is not a lock. Nodes that cannot reach each other may both run the task, so
+ * Runs a task on one of the nodes that offer it: the one with the fewest failures. Among those, one
+ * that still reports an earlier failure comes first, since only a success clears that, and then the
+ * first by name. It is not a lock. Nodes that cannot reach each other may both run the task, so
  * that must be harmless. Thread-safe.
  */
 @API(status = API.Status.INTERNAL)
@@ -67,6 +68,7 @@ public final class SingleRunner {
             && offering.stream()
                 .min(
                     Comparator.comparing(task.andThen(Task::failures))
+                        .thenComparing(task.andThen(it -> it.failure().isEmpty()))
                         .thenComparing(NodeInfo::node))
                 .filter(first -> first.node().equals(node.id().name()))
                 .isPresent()
