@@ -56,6 +56,23 @@
       <groupId>dev.troupe</groupId>
       <artifactId>troupe-demo-apps</artifactId>
     </dependency>
+    <!-- For the operator's month. Optional, so that the comparisons with other libraries do not inherit them. -->
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>troupe-starter</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>troupe-management</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>troupe-cli</artifactId>
+      <version>${project.version}</version>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * names a rebuilt jar is silently ignored. Its name includes a hash of the jars and the JDK, so
  * each class path gets its own archive.
  */
-final class ClassDataArchive {
+public final class ClassDataArchive {
 
   private static final int LIMIT_SECONDS = 120;
 
@@ -26,17 +26,17 @@ final class ClassDataArchive {
   private final ClassPath classPath;
   private final String name;
 
-  ClassDataArchive(Path cache, ClassPath classPath) throws IOException {
+  public ClassDataArchive(Path cache, ClassPath classPath) throws IOException {
     this.cache = cache.toAbsolutePath();
     this.classPath = classPath;
     this.name = "libraries-" + hash(classPath);
   }
 
-  Path file() {
+  public Path file() {
     return cache.resolve(name + ".jsa");
   }
 
-  boolean exists() {
+  public boolean exists() {
     return Files.isRegularFile(file());
   }
 
@@ -50,7 +50,7 @@ final class ClassDataArchive {
    *
    * @throws IOException with the cause and the location of the tool's output
    */
-  void make(Path classList) throws IOException {
+  public void make(Path classList) throws IOException {
     Path draft = cache.resolve(name + "." + ProcessHandle.current().pid() + ".draft");
     try {
       run(

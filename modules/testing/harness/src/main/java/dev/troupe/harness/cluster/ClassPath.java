@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param libraries the third-party jars, sorted, without test dependencies
  * @param own Troupe's jars and class folders
  */
-record ClassPath(List<Path> libraries, List<Path> own) {
+public record ClassPath(List<Path> libraries, List<Path> own) {
 
   private static final List<String> TEST_ONLY =
       List.of(
@@ -30,7 +30,7 @@ record ClassPath(List<Path> libraries, List<Path> own) {
           "jqwik");
 
   /** The class path of this JVM: inside Maven's tests, the one that Surefire hides in a jar. */
-  static ClassPath ofThisJvm() {
+  public static ClassPath ofThisJvm() {
     String path =
         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
     return parse(path);
@@ -54,7 +54,7 @@ record ClassPath(List<Path> libraries, List<Path> own) {
     return new ClassPath(List.copyOf(libraries), List.copyOf(own));
   }
 
-  String joined() {
+  public String joined() {
     return join(Stream.concat(libraries.stream(), own.stream()).toList());
   }
 

@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
  * A private network 127.x.y.0/24 for one run. A socket on address .1 marks it as taken, and is
  * released by the operating system however the launcher exits. Nodes get .11, .12 and so on.
  */
-final class Loopback implements AutoCloseable {
+public final class Loopback implements AutoCloseable {
 
   private static final int LOCK_PORT = 25_519;
   private static final int FIRST_NODE = 11;
@@ -34,7 +34,7 @@ final class Loopback implements AutoCloseable {
     this.lock = lock;
   }
 
-  static Loopback claim(RandomGenerator random) {
+  public static Loopback claim(RandomGenerator random) {
     return claim(random, address -> bound(address));
   }
 
@@ -91,7 +91,7 @@ final class Loopback implements AutoCloseable {
   }
 
   /** The address of the node with this number, from 0. */
-  InetAddress node(int number) {
+  public InetAddress node(int number) {
     try {
       return InetAddress.getByName(prefix + (FIRST_NODE + number));
     } catch (IOException e) {
@@ -103,7 +103,7 @@ final class Loopback implements AutoCloseable {
    * Fails if a node could not bind the port, for example because a program listens on all
    * addresses.
    */
-  void requireFree(InetAddress address, int port, String what) {
+  public void requireFree(InetAddress address, int port, String what) {
     try {
       bound(new InetSocketAddress(address, port)).close();
     } catch (IOException e) {
