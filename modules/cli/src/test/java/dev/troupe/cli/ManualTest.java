@@ -339,6 +339,19 @@ class ManualTest {
   }
 
   @Test
+  void everyMessageInTheJournalsTroubleshootingTableIsInItsSource() {
+    Path module = HOME.resolve("modules/runtime/cluster-journal");
+    var source = new StringBuilder();
+    texts(module.resolve("src/main"), ".java", (file, text) -> source.append(text));
+    String table =
+        read(module.resolve("OPERATING.md")).split("## Troubleshooting")[1].split("\n#")[0];
+    assertThat(
+            Pattern.compile("(?m)^\\| `([^`]+)`").matcher(table).results().map(row -> row.group(1)))
+        .isNotEmpty()
+        .allMatch(message -> source.indexOf(message) >= 0);
+  }
+
+  @Test
   void everyScenarioIsInTheTable() {
     String page = read(HOME.resolve("modules/demos/scenarios/README.md"));
     assertThat(Scripts.names(HOME.resolve("conf/scenarios")))

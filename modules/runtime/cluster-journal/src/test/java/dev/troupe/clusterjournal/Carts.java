@@ -113,7 +113,7 @@ final class Carts {
     return this;
   }
 
-  private Behavior<?> guardian() {
+  Behavior<?> guardian() {
     return Behaviors.setup(
         context -> {
           var sharding = ClusterSharding.get(context.getSystem());
