@@ -3,20 +3,28 @@ package dev.troupe.simulation;
 import dev.troupe.simulation.cluster.Shop;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Prints the hashes of runs with faults, for another JVM to compare. */
 final class HashMain {
 
+  /** Marks the results among the other output. */
+  static final String PREFIX = "result: ";
+
   private HashMain() {}
 
   public static void main(String[] arguments) {
-    for (String seed : arguments) {
-      hashes(Long.parseLong(seed)).forEach(System.out::println);
-    }
+    results(arguments[0]).forEach(line -> System.out.println(PREFIX + line));
+  }
+
+  static List<String> results(String runs) {
+    return runs.equals("deployed")
+        ? DeployedRun.hashesAndExplanation()
+        : Stream.of(3, 4).flatMap(seed -> hashes(seed).stream()).toList();
   }
 
   /** With a Pekko Cluster, and without. */
-  static List<String> hashes(long seed) {
+  private static List<String> hashes(long seed) {
     return List.of(
         ReplicatedCounterTest.run(seed, Counter.Answers.WHEN_PERSISTED, null),
         Shop.runWithFaults(seed, Duration.ofMinutes(2)));

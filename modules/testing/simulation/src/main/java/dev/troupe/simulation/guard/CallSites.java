@@ -78,6 +78,7 @@ final class CallSites extends ClassVisitor {
   private boolean isProvider;
   private boolean startsPlugins;
   private boolean isReadBackCheck;
+  private boolean isShutdownPhase;
   private boolean changed;
 
   /**
@@ -101,6 +102,7 @@ final class CallSites extends ClassVisitor {
     isProvider = name.equals("org/apache/pekko/remote/RemoteActorRefProvider");
     startsPlugins = name.equals(PERSISTENCE) || name.startsWith(PERSISTENCE + "$");
     isReadBackCheck = name.equals(READ_BACK);
+    isShutdownPhase = name.endsWith("/CoordinatedShutdown$tasks$StrictPhaseDefinition");
     counts = COUNTING.stream().anyMatch(name::startsWith);
     super.visit(version, access, name, signature, parent, interfaces);
   }
@@ -181,6 +183,8 @@ final class CallSites extends ClassVisitor {
           && UPSERTS.contains(method)
           && !isReadBackCheck) {
         call(READ_BACK, name, withReceiver(owner, descriptor));
+      } else if (isShutdownPhase && method.equals("scala/collection/immutable/Set.$plus$plus")) {
+        call(Replacement.ORDERED, "union", withReceiver(owner, descriptor));
       } else if (method.equals("scala/util/Random.self")) {
         ambient(name, withReceiver(owner, descriptor));
       } else if (method.equals("org/apache/pekko/util/WallClock.currentTimeMillis")) {

@@ -18,6 +18,10 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Collector;
 import java.util.stream.Collectors;
+import scala.collection.IterableOnce;
+import scala.collection.SetOps;
+import scala.collection.immutable.ListSet;
+import scala.collection.mutable.Builder;
 
 /**
  * Insertion-ordered replacements for JDK collections whose iteration order differs between JVMs,
@@ -31,6 +35,18 @@ public final class OrderedCollections {
   private static final MethodHandle MAP = handle("mapOf", Map.class);
 
   private OrderedCollections() {}
+
+  /**
+   * Replaces {@code ++} on the tasks of a phase of Pekko's coordinated shutdown. Scala's default
+   * set orders more than four elements by their hash codes, which here are identity hash codes.
+   */
+  public static <T> SetOps<T, ?, ?> union(
+      scala.collection.immutable.Set<T> tasks, IterableOnce<T> more) {
+    Builder<T, ListSet<T>> all = ListSet.newBuilder();
+    all.addAll(tasks);
+    all.addAll(more);
+    return all.result();
+  }
 
   private static MethodHandle handle(String name, Class<?> result) {
     try {

@@ -44,6 +44,8 @@
  *       so that identity hash codes, such as those of enums, have no effect. {@code
  *       System.identityHashCode} is forbidden, and returns a per-run number in virtualised
  *       packages.
+ *   <li>The tasks of a phase of Pekko's coordinated shutdown: they start in the order of their
+ *       registration.
  *   <li>Any message, timer or task from another thread, no matter what created the thread.
  *   <li>A step that exceeds a limit of real time, for any reason.
  * </ul>
