@@ -8,6 +8,7 @@ import dev.troupe.simulation.network.Network;
 import dev.troupe.simulation.pekko.Incarnation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -127,7 +128,11 @@ final class FaultInjector {
     offer(
         kind,
         () -> inject(kind, victim, other, time, detail),
-        () -> FaultDescriptions.of(kind, victim, other, time));
+        () -> FaultDescriptions.of(kind, victim, other, untilTheEnd(time)));
+  }
+
+  private Duration untilTheEnd(Duration time) {
+    return Collections.min(List.of(time, end.minus(simulation.time())));
   }
 
   /**

@@ -23,6 +23,8 @@ final class ClusterHistory {
           "kill", " is killed",
           "stop", " is asked to shut down",
           "start", " restarts",
+          "add", " is added",
+          "remove", " is removed",
           "pause", " is paused",
           "resume", " resumes");
 
@@ -67,6 +69,15 @@ final class ClusterHistory {
     add(new Position(at.index(), at.nanos(), at.step(), node), Kind.FAULT, text, "", "");
   }
 
+  /** Adds the version to the line of a node that has just been restarted or added. */
+  void startsRelease(String node, String version) {
+    if (!events.isEmpty() && events.getLast().at.node().equals(node)) {
+      Event start = events.removeLast();
+      String text = start.template + " with version " + version;
+      events.add(new Event(start.at, start.kind, text, start.subjects, start.objects));
+    }
+  }
+
   void linkFault(Position at, String what, String link) {
     if (LINK_FAULTS.containsKey(what)) {
       String[] ends = link.split(">", 2);
@@ -102,8 +113,15 @@ final class ClusterHistory {
 
   List<Entry> entries() {
     List<Event> merged = new ArrayList<>();
-    events.forEach(
-        event -> merge(merged, event, (one, other) -> one.objects.equals(other.objects)));
+    List<Event> sinceFault = new ArrayList<>(); // an event must not appear before its cause
+    for (Event event : events) {
+      if (!sinceFault.isEmpty() && sinceFault.getLast().kind != event.kind) {
+        merged.addAll(sinceFault);
+        sinceFault.clear();
+      }
+      merge(sinceFault, event, (one, other) -> one.objects.equals(other.objects));
+    }
+    merged.addAll(sinceFault);
     List<Entry> entries = new ArrayList<>();
     for (int i = 0; i < merged.size(); i++) {
       Event event = merged.get(i);

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.ActorRef;
@@ -76,6 +77,8 @@ public record Description(String text, Set<String> values) {
       case Temporal time -> time.toString();
       case TemporalAmount time -> time.toString();
       case byte[] bytes -> bytes.length + " bytes";
+      case CompletionException wrapper when wrapper.getCause() != null ->
+          text(wrapper.getCause(), field, depth, values);
       case TimeoutException timeout -> name(timeout);
       case Throwable thrown -> name(thrown) + "(" + shorten(thrown.getMessage(), 60) + ")";
       case Optional<?> some -> some.map(it -> text(it, field, depth, values)).orElse("empty");
@@ -110,7 +113,8 @@ public record Description(String text, Set<String> values) {
     return name(object) + (fields.isEmpty() ? "" : "(" + String.join(", ", fields) + ")");
   }
 
-  private static Object read(Field field, Object object) {
+  /** Returns the value of a field that has been made accessible. */
+  public static Object read(Field field, Object object) {
     try {
       return field.get(object);
     } catch (IllegalAccessException impossible) {
@@ -119,7 +123,8 @@ public record Description(String text, Set<String> values) {
   }
 
   private static String name(Object object) {
-    Class<?> type = object.getClass();
+    Class<?> own = object.getClass();
+    Class<?> type = own.getSimpleName().isEmpty() ? own.getSuperclass() : own;
     return type.isHidden() ? "a lambda" : type.getSimpleName().replaceAll("\\$$", "");
   }
 

@@ -37,12 +37,16 @@ public final class Entry {
   final Position at;
   final Kind kind;
   final Actor actor; // null if no actor of the application acted
-  final Entry cause; // null if there is none
-  private final Description what;
+  Entry cause; // null if there is none
+  private Description what;
   private Actor receiver;
   private long completedAt = -1;
   private String failure;
+  private String remark;
+  private Entry request;
+  private Entry reply;
   private boolean isAbandoned;
+  private boolean hasTimedOut;
 
   Entry(Position at, Kind kind, Actor actor, Entry cause, Description what) {
     this.at = at;
@@ -67,7 +71,42 @@ public final class Entry {
     failure = Description.of(reason).text();
   }
 
-  private boolean isCompleted() {
+  /** Records that the sender of a request has stopped waiting for the reply. */
+  public void timedOut() {
+    hasTimedOut = true;
+  }
+
+  /** Adds a finding that makes this entry a suspect. The first one stays. */
+  public void remark(String finding) {
+    remark = remark == null ? finding : remark;
+  }
+
+  boolean isSuspect() {
+    return remark != null;
+  }
+
+  /** Returns whether this write was made for a request whose sender got no reply. */
+  boolean isUnknownToItsRequester() {
+    return kind == Kind.WRITE && cause != null && cause.hasTimedOut;
+  }
+
+  /** Links this request to its reply, which can then be found by the request's values. */
+  public void answeredBy(Entry answer) {
+    reply = answer;
+    answer.request = this;
+    if (answer.cause == null || answer.cause.message().orElse(null) != this) {
+      answer.cause = this; // it waited in a stash
+    }
+    answer.receiver = actor == null ? answer.receiver : actor;
+    values().forEach(value -> answer.what = answer.what.withValue(value));
+  }
+
+  /** Returns the reply to this request, or {@code null}. */
+  public Entry reply() {
+    return reply;
+  }
+
+  boolean isCompleted() {
     return completedAt >= 0;
   }
 
@@ -76,12 +115,17 @@ public final class Entry {
     isAbandoned |= node.equals(receiver == null ? at.node() : receiver.node());
   }
 
-  /** Returns who handled the request that led to this entry, if the given actor sent it. */
-  public Optional<Actor> askedBy(Actor asking) {
+  /** Returns this entry if it is a message, or else the latest message that led to it. */
+  public Optional<Entry> message() {
     if (kind == Kind.MESSAGE) {
-      return Optional.ofNullable(asking.equals(actor) && isCompleted() ? receiver : null);
+      return Optional.of(this);
     }
-    return cause == null ? Optional.empty() : cause.askedBy(asking);
+    return cause == null ? Optional.empty() : cause.message();
+  }
+
+  /** Returns whether this actor sent the message, and the message has been handled. */
+  public boolean isHandledRequestOf(Actor asking) {
+    return asking.equals(actor) && isCompleted();
   }
 
   public boolean isMessageTo(Actor recipient) {
@@ -93,7 +137,7 @@ public final class Entry {
     return values().stream().filter(other.values()::contains).count();
   }
 
-  Actor receiver() {
+  public Actor receiver() {
     return receiver;
   }
 
@@ -117,6 +161,10 @@ public final class Entry {
 
   /** Returns what happened, as known at the end of the run. */
   String text(long end) {
+    return action(end) + (remark == null ? "" : " [" + remark + "]");
+  }
+
+  private String action(long end) {
     String subject = actor == null ? at.node() : actor.toString();
     return switch (kind) {
       case FAULT, CLUSTER -> what.text();
@@ -126,8 +174,18 @@ public final class Entry {
           (actor == null
                   ? receiver + " receives " + what.text()
                   : subject + " sends " + what.text() + " to " + receiver)
-              + outcome("handled", end);
+              + (request == null ? "" : " in reply to step " + request.at.step())
+              + outcome("handled", end)
+              + (hasTimedOut ? " [the ask TIMES OUT]" : "")
+              + (isLateReply() ? " [TOO LATE]" : "");
     };
+  }
+
+  private boolean isLateReply() {
+    return request == null
+        && Actor.ASK.equals(receiver.name())
+        && cause != null
+        && cause.message().filter(asked -> asked.hasTimedOut).isPresent();
   }
 
   private String outcome(String completed, long end) {
@@ -141,6 +199,13 @@ public final class Entry {
     return delay < LATE_NANOS
         ? ""
         : String.format(Locale.ROOT, " [%s %.1f s LATER]", completed, delay / 1e9);
+  }
+
+  /** Returns a key that is equal for a message and its retries. */
+  String retryKey() {
+    return kind == Kind.MESSAGE && actor != null
+        ? what.text() + values() + actors().toList()
+        : "#" + at.index();
   }
 
   /** Returns the time in seconds. */

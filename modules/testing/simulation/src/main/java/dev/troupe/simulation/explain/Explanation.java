@@ -12,7 +12,8 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class Explanation {
 
-  private static final int MAX_CLUSTER_LINES = 14;
+  private static final int MAX_CLUSTER_LINES = 14; // including the faults
+  private static final int MAX_FAULT_LINES = 10;
 
   private final Recorder recorder;
   private final List<Entry> actions;
@@ -37,7 +38,10 @@ public final class Explanation {
   /** Returns the faults, cluster events and selected actions in order, on about 35 lines. */
   public String text() {
     List<Entry> sinceFault = clusterEvents.stream().dropWhile(it -> it.kind != Kind.FAULT).toList();
-    List<Entry> cluster = Selection.latest(sinceFault, MAX_CLUSTER_LINES);
+    List<Entry> cluster =
+        Stream.concat(ofKind(Kind.FAULT, sinceFault), ofKind(Kind.CLUSTER, sinceFault))
+            .limit(MAX_CLUSTER_LINES)
+            .toList();
     List<Entry> lines = inOrder(cluster, selection.shown());
     if (lines.isEmpty()) {
       return "No fault occurred, and no actor of the application sent a message or persisted.";
@@ -46,10 +50,18 @@ public final class Explanation {
     return "What happened (%s! fault, ~ cluster event%s):%n%10s %8s%n%s"
         .formatted(
             selection.chain().isEmpty() ? "" : "* causal chain of the failure, ",
-            omitted == 0 ? "" : "; the timeline has " + omitted + " earlier ones",
+            omitted == 0 ? "" : "; the timeline has " + omitted + " more",
             "seconds",
             "step",
             lines.stream().map(this::line).collect(Collectors.joining(System.lineSeparator())));
+  }
+
+  /** Latest first. */
+  private static Stream<Entry> ofKind(Kind kind, List<Entry> entries) {
+    var some = entries.stream().filter(entry -> entry.kind == kind).toList();
+    return Selection.latest(some, kind == Kind.FAULT ? MAX_FAULT_LINES : MAX_CLUSTER_LINES)
+        .reversed()
+        .stream();
   }
 
   private String line(Entry entry) {

@@ -114,6 +114,11 @@ public final class Recorder implements StepObserver {
     cluster.nodeChanged(position(), node, "ended", node + " exits: " + reason);
   }
 
+  /** Records the version with which a node is starting. */
+  public void startsRelease(String node, String version) {
+    cluster.startsRelease(node, version);
+  }
+
   /** Records the start of a fault that a nemesis chose. */
   public void fault(String text) {
     cluster.add(position(), Kind.FAULT, text, "", "");

@@ -3,10 +3,12 @@ package dev.troupe.simulation.explain;
 import dev.troupe.simulation.explain.Entry.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -15,13 +17,15 @@ import java.util.stream.Stream;
  *
  * <p>The causal chain alone shows only the last half of most defects: a duplicate has an original,
  * and a wrong state has an earlier write. So the selection adds, in this order of priority, the
- * entries that mention a value named in the failure, those that share a rare value with the chain,
- * what the chain's actors did around their latest restart, and their lost messages and writes.
+ * writes that were repeated, lost or changed, the entries that mention a value named in the
+ * failure, those that share a rare value with the chain, what the chain's actors did around their
+ * latest restart, and their lost messages and writes.
  */
 final class Selection {
 
   private static final int MAX_LINES = 20;
   private static final int MAX_CHAIN = 8;
+  private static final int MAX_HISTORY = 10;
 
   /** A value that occurs more often than this does not identify a request. */
   private static final int RARE = 12;
@@ -46,7 +50,11 @@ final class Selection {
     shown.addAll(chain);
     List<Entry> named = namedIn(failure);
     List<Entry> focus = chain.isEmpty() ? withoutChain(named) : List.copyOf(chain);
-    Stream.concat(focus.stream(), latest(named, 6).reversed().stream()).forEach(this::show);
+    focus.forEach(this::show);
+    List<Entry> suspects = suspects(named.isEmpty() ? focus : named);
+    suspects.forEach(this::show);
+    sharingRareValues(suspects).forEach(this::show);
+    showNamed(named);
     sharingRareValues(focus).forEach(this::show);
     List<String> actors = focus.stream().flatMap(Entry::actors).distinct().toList();
     actors.forEach(actor -> aroundLatestStart(actor).forEach(this::show));
@@ -67,25 +75,55 @@ final class Selection {
     return shown;
   }
 
+  /** Falls back on the actions that faults have disturbed most. */
   private List<Entry> withoutChain(List<Entry> named) {
-    return Stream.of(named, where(entry -> entry.isLost(end)), all)
+    return Stream.of(
+            latest(named, 3),
+            latest(where(Entry::isSuspect), 2),
+            latest(where(Entry::isUnknownToItsRequester), 2),
+            latest(where(entry -> entry.isLost(end)), 3),
+            latest(all, 3))
         .filter(entries -> !entries.isEmpty())
         .findFirst()
-        .map(entries -> latest(entries, 3).reversed())
-        .orElse(List.of());
+        .orElse(List.of())
+        .reversed();
   }
 
-  /** Shows an entry with its cause and with what else that cause led to, if there is space. */
+  /** Returns the latest suspects among the actions of the actors that take part in the entries. */
+  private List<Entry> suspects(List<Entry> entries) {
+    List<String> actors = entries.stream().flatMap(Entry::actors).distinct().toList();
+    return latest(where(it -> it.isSuspect() && it.actors().anyMatch(actors::contains)), 2)
+        .reversed();
+  }
+
+  /** The writes and recoveries are the history of a value that occurs often, such as an entity. */
+  private void showNamed(List<Entry> named) {
+    var history =
+        named.stream().filter(it -> it.kind == Kind.WRITE || it.kind == Kind.START).toList();
+    if (named.size() > RARE && !history.isEmpty()) {
+      latest(history, MAX_HISTORY).reversed().forEach(this::add);
+    } else {
+      latest(named, 6).reversed().forEach(this::show);
+    }
+  }
+
+  /** Shows an entry with its cause, what else that cause led to, and what a write led to. */
   private void show(Entry entry) {
     List<Entry> group = new ArrayList<>(List.of(entry));
     if (entry.cause != null && entry.kind != Kind.START) {
       group.add(entry.cause);
       group.addAll(where(it -> it.cause == entry.cause && it.at.step() == entry.at.step()));
     }
-    for (Entry member : group.stream().distinct().limit(4).toList()) {
-      if (shown.size() < MAX_LINES) {
-        shown.add(member);
-      }
+    if (entry.kind == Kind.WRITE) {
+      group.addAll(
+          where(it -> it.cause == entry && it.kind == Kind.MESSAGE).stream().limit(1).toList());
+    }
+    group.stream().distinct().limit(4).forEach(this::add);
+  }
+
+  private void add(Entry entry) {
+    if (shown.size() < MAX_LINES) {
+      shown.add(entry);
     }
   }
 
@@ -106,29 +144,41 @@ final class Selection {
     return entry.values().contains(word) || entry.actors().anyMatch(it -> it.endsWith("/" + word));
   }
 
-  /** Rarest first. Numbers are often equal by chance, so they count only for the same actor. */
+  /** Returns the entries that share the rarest value of each of these, if it is rare. */
   private List<Entry> sharingRareValues(List<Entry> focus) {
-    List<List<Entry>> groups = new ArrayList<>();
-    for (Entry entry : focus) {
-      String owner = entry.actors().findFirst().orElse("");
-      for (String value : new TreeSet<>(entry.values())) {
-        groups.add(
-            where(
-                other ->
-                    other.values().contains(value)
-                        && (!Description.isNumber(value)
-                            || other.actors().anyMatch(owner::equals))));
-      }
-    }
-    return groups.stream()
-        .filter(group -> group.size() <= RARE)
+    return focus.stream()
+        .flatMap(entry -> sharingRarestValue(entry).stream())
         .sorted(Comparator.comparingInt(List::size))
         .flatMap(List::stream)
         .distinct()
         .toList();
   }
 
-  /** Returns an actor's latest restart, and its last actions before that unless one is shown. */
+  /** Numbers are often equal by chance, so they rank last, and count only for the same actor. */
+  private Optional<List<Entry>> sharingRarestValue(Entry entry) {
+    String owner = entry.actors().findFirst().orElse("");
+    Predicate<Entry> isOfOwner = other -> other.actors().anyMatch(owner::equals);
+    return rarest(entry, false, other -> true).or(() -> rarest(entry, true, isOfOwner));
+  }
+
+  private Optional<List<Entry>> rarest(Entry entry, boolean ofNumbers, Predicate<Entry> among) {
+    return entry.values().stream()
+        .filter(value -> Description.isNumber(value) == ofNumbers)
+        .map(value -> withoutMiddleRetries(where(among.and(it -> it.values().contains(value)))))
+        .filter(group -> group.size() > 1 && group.size() <= RARE)
+        .min(Comparator.comparingInt(List::size));
+  }
+
+  /** Keeps the first and the last of each run of equal messages. */
+  private static List<Entry> withoutMiddleRetries(List<Entry> entries) {
+    Map<String, List<Entry>> equal = new LinkedHashMap<>();
+    entries.forEach(it -> equal.computeIfAbsent(it.retryKey(), key -> new ArrayList<>()).add(it));
+    return equal.values().stream()
+        .flatMap(some -> Stream.of(some.getFirst(), some.getLast()).distinct())
+        .toList();
+  }
+
+  /** Returns an actor's latest restart, and its last actions before that. */
   private List<Entry> aroundLatestStart(String actor) {
     List<Entry> own = where(entry -> entry.actors().findFirst().filter(actor::equals).isPresent());
     int start = own.size() - 1;
@@ -140,7 +190,7 @@ final class Selection {
     if (before.isEmpty()) {
       return List.of();
     }
-    int more = before.stream().anyMatch(shown::contains) ? 0 : 2;
+    int more = before.stream().anyMatch(shown::contains) ? 1 : 2;
     return Stream.concat(Stream.of(own.get(start)), latest(before, more).reversed().stream())
         .toList();
   }

@@ -103,7 +103,7 @@ final class TimelinePage {
     var bands = new StringBuilder();
     for (int i = 0; i < changes.size(); i++) {
       NodeChange change = changes.get(i);
-      if (Set.of("crash", "kill", "ended", "pause").contains(change.what())) {
+      if (Set.of("crash", "kill", "ended", "remove", "pause").contains(change.what())) {
         long until = i + 1 < changes.size() ? changes.get(i + 1).nanos() : end;
         bands.append(
             format(

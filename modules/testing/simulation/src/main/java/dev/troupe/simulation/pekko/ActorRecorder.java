@@ -10,8 +10,11 @@ import dev.troupe.simulation.kernel.Loop;
 import dev.troupe.simulation.kernel.Task;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorCell;
 import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.Address;
@@ -21,6 +24,7 @@ import org.apache.pekko.dispatch.Mailbox;
 import org.apache.pekko.dispatch.NodeMessageQueue;
 import org.apache.pekko.dispatch.QueueBasedMessageQueue;
 import org.apiguardian.api.API;
+import scala.util.Try;
 
 /**
  * Passes the messages of the application to a {@link Recorder}. A message stays one entry while
@@ -29,7 +33,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class ActorRecorder {
 
-  private static final String ASK = "an ask";
+  private static final String STRUCTURE = "^/(user|system)/(singletonManager[^/]*/(?=.))?";
 
   /** A live actor. */
   private static final class Known {
@@ -53,18 +57,33 @@ public final class ActorRecorder {
   private final Loop loop;
   private final Recorder recorder;
   private final ClusterRecorder cluster;
-  private final String testClass = CallerFrame.of(new Throwable().getStackTrace());
+  private final JournalRecorder.Run journals;
+  private final String testClass = callerOfTheBuilder();
   // None of these maps is iterated.
   private final Map<ActorCell, Known> actors = new IdentityHashMap<>();
   private final Map<Envelope, Queued> queued = new IdentityHashMap<>();
   private final Map<Object, Deque<Entry>> relayed = new IdentityHashMap<>();
   private final Map<Entry, Class<?>> inTransit = new IdentityHashMap<>();
+  private Entry arriving; // the recorded reply that is about to complete an ask, or null
   private Known running; // null outside the steps of actors
 
   public ActorRecorder(Loop loop, Recorder recorder) {
     this.loop = loop;
     this.recorder = recorder;
     this.cluster = new ClusterRecorder(recorder);
+    this.journals =
+        new JournalRecorder.Run(loop, recorder, this::isApplicationEvent, new HashMap<>());
+  }
+
+  private static String callerOfTheBuilder() {
+    return CallerFrame.of(
+        Stream.of(new Throwable().getStackTrace())
+            .dropWhile(frame -> !frame.getClassName().endsWith(".SimulationBuilder"))
+            .toArray(StackTraceElement[]::new));
+  }
+
+  private boolean isApplicationEvent(Object event) {
+    return !running.actor.isOfSystem() || Payload.of(event).isOfApplication(testClass);
   }
 
   /** Returns the recorder of an incarnation's run, or {@code null} if the run is not recorded. */
@@ -76,7 +95,7 @@ public final class ActorRecorder {
     Actor actor = actorAt(cell.self().path(), node.name());
     Class<?> type = cell.props().actorClass();
     boolean isRelay = type != ActorAdapter.class && type.getName().startsWith("org.apache.pekko.");
-    actors.put(cell, new Known(actor, isRelay ? null : new JournalRecorder(loop, recorder, actor)));
+    actors.put(cell, new Known(actor, isRelay ? null : new JournalRecorder(journals, actor)));
     cluster.started(node, cell, actor);
   }
 
@@ -89,18 +108,20 @@ public final class ActorRecorder {
 
   private static Actor actorAt(ActorPath path, String node) {
     if (ActorLocations.isSingleton(path)) {
-      return new Actor(ActorLocations.singleton(path), node, true);
+      String singleton = ActorLocations.singleton(path);
+      return new Actor(singleton, node, true, singleton.startsWith("troupe-"));
     }
     if (ActorLocations.isEntity(path)) {
-      return new Actor(ActorLocations.entity(path), node, true);
+      return new Actor(ActorLocations.entity(path), node, true, false);
     }
     String name = path.toStringWithoutAddress();
     return new Actor(
         name.startsWith("/temp")
-            ? ASK
-            : name.equals("/user") ? "guardian" : name.replaceFirst("^/(user|system)/", ""),
+            ? Actor.ASK
+            : name.equals("/user") ? "guardian" : name.replaceAll(STRUCTURE, ""),
         node,
-        false);
+        false,
+        name.startsWith("/system/"));
   }
 
   /** Returns the id of the node with this address. */
@@ -117,8 +138,13 @@ public final class ActorRecorder {
     Known receiver = actors.get(cell);
     Payload payload = Payload.of(message);
     if (receiver != null && isRecorded(payload, receiver)) {
-      Entry entry = entryOf(payload, senderOf(payload, receiver));
+      Entry entry = isApplicationRunning() ? null : localReply(payload, receiver);
+      entry =
+          entry != null ? entry : entryOf(payload, isApplicationRunning() ? running.actor : null);
       entry.addressedTo(receiver.actor);
+      if (isApplicationRunning() && payload.isAdapted()) {
+        arriving = entry; // Scala's context.ask passes the reply on at once
+      }
       if (receiver.isRelay()) {
         relayed.computeIfAbsent(payload.value(), first -> new ArrayDeque<>()).add(entry);
       }
@@ -133,38 +159,64 @@ public final class ActorRecorder {
    * A library's message counts if it is a reply or notification for an actor of the application.
    */
   private boolean isRecorded(Payload payload, Known receiver) {
-    if (payload.isOfApplication(testClass)) {
+    if (isOfApplication(payload, receiver.actor)) {
       receiver.usesApplicationMessages = !receiver.isRelay();
       return true;
     }
     return payload.isAdapted() && payload.value() != null && receiver.usesApplicationMessages;
   }
 
-  /** The reply to a local ask passes no mailbox, so its sender is inferred from the request. */
-  private Actor senderOf(Payload payload, Known receiver) {
-    if (isApplicationRunning()) {
-      return running.actor;
+  /** A string or number is the application's unless it passes between the actors of libraries. */
+  private boolean isOfApplication(Payload payload, Actor receiver) {
+    boolean isFromApplication = isApplicationRunning() && !running.actor.isOfSystem();
+    return payload.isOfApplication(testClass)
+        || payload.isPlain() && (isFromApplication || !receiver.isOfSystem());
+  }
+
+  /** Returns the recorded reply that {@code context.ask} passes to its actor, or {@code null}. */
+  private Entry localReply(Payload payload, Known receiver) {
+    return Optional.ofNullable(recorder.cause())
+        .filter(cause -> payload.isAdapted())
+        .flatMap(Entry::message)
+        .filter(request -> request.isHandledRequestOf(receiver.actor))
+        .map(Entry::reply)
+        .orElse(null);
+  }
+
+  /** Records the outcome of an ask. */
+  private void completed(Entry request, String node, Try<Object> outcome) {
+    if (outcome.isFailure()) {
+      request.timedOut();
+    } else if (arriving != null) {
+      request.answeredBy(arriving);
+    } else if (isApplicationRunning()) {
+      Entry reply = recorder.add(Kind.MESSAGE, Description.of(Payload.of(outcome).value()));
+      reply.addressedTo(new Actor(Actor.ASK, node, false, false));
+      reply.completed(loop.nanos());
+      request.answeredBy(reply);
     }
-    boolean isReply = payload.isAdapted() && payload.isOfApplication(testClass);
-    return isReply && recorder.cause() != null
-        ? recorder.cause().askedBy(receiver.actor).orElse(null)
-        : null;
+    arriving = null;
   }
 
   /** Returns the delivery of a message to another node, which then continues its cause. */
   Runnable sentAcross(Incarnation from, Object message, ActorPath to, Runnable delivery) {
     Payload payload = Payload.of(message);
-    if (!payload.isOfApplication(testClass)) {
+    Actor receiver = actorAt(to, nodeAt(from, to.address()));
+    boolean isToAsk = receiver.name().equals(Actor.ASK);
+    boolean isReply = isToAsk && isApplicationRunning() && running.usesApplicationMessages;
+    if (payload.value() == null || !isReply && !isOfApplication(payload, receiver)) {
       return delivery;
     }
     Entry entry = entryOf(payload, isApplicationRunning() ? running.actor : null);
-    entry.addressedTo(actorAt(to, nodeAt(from, to.address())));
+    entry.addressedTo(receiver);
     return () -> {
-      if (to.toStringWithoutAddress().startsWith("/temp")) { // an ask has no mailbox
+      if (isToAsk) { // it has no mailbox
         entry.completed(loop.nanos());
       }
       recorder.causedBy(entry);
+      arriving = entry;
       delivery.run();
+      arriving = null;
     };
   }
 
@@ -190,6 +242,8 @@ public final class ActorRecorder {
             recorder.cause(),
             payload.isTimer() ? what.between("timer ", "") : what);
     inTransit.put(entry, value.getClass());
+    String node = loop.host().name();
+    Replies.observe(value, outcome -> completed(entry, node, outcome));
     return entry;
   }
 
@@ -219,6 +273,7 @@ public final class ActorRecorder {
             }
           } finally {
             running = outer;
+            arriving = null;
           }
         });
   }

@@ -42,6 +42,11 @@ record Payload(Object value, boolean isAdapted, boolean isTimer) {
     };
   }
 
+  /** Returns whether this is a string or number, which anybody can send. */
+  boolean isPlain() {
+    return value instanceof String || value instanceof Number;
+  }
+
   /**
    * Returns whether this is a message of the application, rather than of a library.
    *
@@ -49,8 +54,8 @@ record Payload(Object value, boolean isAdapted, boolean isTimer) {
    *     application
    */
   boolean isOfApplication(String testClass) {
-    if (value == null || value instanceof String || value instanceof Number) {
-      return value != null;
+    if (value == null) {
+      return false;
     }
     String type = value.getClass().getName();
     return LIBRARIES.stream().noneMatch(type::startsWith)
