@@ -39,6 +39,7 @@ public final class SimulatedNode implements NodeContext {
   private final Directory.View discovery;
   private final Map<String, Integer> streamsByPurpose = new TreeMap<>();
   private final UserCode userCode = new UserCode(this);
+  private final RestartLoop restartLoop;
   private Incarnation incarnation;
   private int incarnations;
   private long nanosPerStep;
@@ -56,6 +57,7 @@ public final class SimulatedNode implements NodeContext {
     this.systemName = systemName(id);
     this.guardian = guardian;
     this.config = config;
+    this.restartLoop = new RestartLoop(simulation, this);
     this.clocks = new Clocks(simulation.loop(), id.name());
     this.discovery = simulation.directory().of(this);
     this.disk =
@@ -130,6 +132,7 @@ public final class SimulatedNode implements NodeContext {
   public void stop() {
     if (isUp()) {
       simulation.fault("stop", id.name());
+      restartLoop.askedToStop();
       call("stop", it -> CoordinatedShutdown.get(it).runAll(CoordinatedShutdown.jvmExitReason()));
     }
   }
@@ -141,7 +144,7 @@ public final class SimulatedNode implements NodeContext {
       simulation.runLog().exited(this, reason);
       end();
       disk.unmount();
-      simulation.settings().onExit.accept(this, reason);
+      restartLoop.exited(reason);
     }
   }
 
@@ -149,6 +152,7 @@ public final class SimulatedNode implements NodeContext {
     Incarnation dead = incarnation;
     dead.die();
     simulation.after(simulation.settings().deathNoticedAfter, dead::notifyWatchers);
+    restartLoop.ended();
   }
 
   /**
@@ -304,6 +308,7 @@ public final class SimulatedNode implements NodeContext {
       simulation.registry().changed();
     }
     incarnations++;
+    restartLoop.started();
     discovery.forget();
     streamsByPurpose.clear();
     userCode.nodeRestarted();
@@ -315,6 +320,9 @@ public final class SimulatedNode implements NodeContext {
     if (guardian instanceof Release release) {
       own = release.settingsOver(config);
       incarnation.useClasses(release.classes());
+      if (simulation.context().recorder() != null) {
+        simulation.context().recorder().startsRelease(id.name(), release.version());
+      }
     }
     incarnation.start(guardian.apply(this), simulation.registry().settingsOf(id, own));
   }

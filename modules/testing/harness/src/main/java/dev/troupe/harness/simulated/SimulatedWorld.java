@@ -71,6 +71,7 @@ public final class SimulatedWorld implements World {
             .links(links)
             .messages(messages)
             .onEvent(trace::reportFromNode)
+            .allowRestartLoops() // the trace reports each exit, and the checkers decide
             .onExit(this::exited);
     guardians.forEach(builder::node);
   }

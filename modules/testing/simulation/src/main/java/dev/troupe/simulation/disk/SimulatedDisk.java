@@ -219,6 +219,12 @@ public final class SimulatedDisk {
     loop.spend((long) (time.nanos(latencies) * slowness));
   }
 
+  /** Returns whether the disk has been made full, or its fsyncs fail. */
+  @API(status = API.Status.INTERNAL)
+  public boolean hasInjectedFault() {
+    return full || failsForces;
+  }
+
   boolean failsForces() {
     return failsForces;
   }
