@@ -11,6 +11,7 @@ import dev.troupe.transactions.saga.SagaStatus;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -31,13 +32,14 @@ class ShopSimulationTest {
   private final Map<String, Shop> shops = new TreeMap<>();
   private final Map<String, SagaStatus> outcomes = new TreeMap<>();
   private final Map<String, String> mails = new TreeMap<>();
+  private final UUID run = UUID.randomUUID(); // a failing seed is run again, with new databases
   private Simulation sim;
 
   @SimulationTest(seeds = 3, mustReach = "crash")
   void ordersStockAndMoneyAgreeAfterCrashesAndPartitions(long seed) {
     var world =
         Simulation.seeded(seed)
-            .nodes(3, node -> shop(seed, node.id().name()))
+            .nodes(3, node -> shop(node.id().name()))
             .allowFailure(JournalFailureException.class) // an entity stops without a quorum
             .onExit((node, reason) -> node.restart());
     try (var started = world.start()) {
@@ -59,9 +61,9 @@ class ShopSimulationTest {
     }
   }
 
-  private Behavior<Void> shop(long seed, String node) {
+  private Behavior<Void> shop(String node) {
     var database = new JdbcDataSource();
-    database.setURL("jdbc:h2:mem:%s-%d;DB_CLOSE_DELAY=-1".formatted(node, seed));
+    database.setURL("jdbc:h2:mem:%s-%s;DB_CLOSE_DELAY=-1".formatted(node, run));
     Mailer mailer = (id, text) -> CompletableFuture.completedStage(mails.put(id, text));
     return Behaviors.setup(
         context -> {

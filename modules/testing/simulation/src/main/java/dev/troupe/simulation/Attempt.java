@@ -83,12 +83,12 @@ final class Attempt {
       test.accept(seed);
     } catch (SimulationFailure failed) {
       failure = failed;
-    } catch (AssertionError failed) {
-      failure = SimulationFailure.ofAssertion(seed, failed, replay(seed));
-    } catch (Throwable broken) { // Scala and test frameworks throw undeclared checked exceptions
+    } catch (Throwable thrown) { // Scala and test frameworks throw undeclared checked exceptions
       failure =
-          new IllegalStateException(
-              "seed %d: %s%n%s".formatted(seed, broken, replay(seed)), broken);
+          SimulationFailure.isAssertion(thrown)
+              ? SimulationFailure.ofAssertion(seed, thrown, replay(seed))
+              : new IllegalStateException(
+                  "seed %d: %s%n%s".formatted(seed, thrown, replay(seed)), thrown);
     } finally {
       RUNNING.set(outer);
     }
@@ -102,7 +102,10 @@ final class Attempt {
 
   /** Returns the replay instructions, and the choices of the swarms. */
   String replay(long ofSeed) {
-    var text = new StringBuilder(replay.apply(ofSeed));
+    String flag = SweepProperties.flags(ofSeed, Optional.empty());
+    var text =
+        new StringBuilder(
+            replay.apply(ofSeed).replace(flag, flag + SweepProperties.inheritedFlags()));
     swarms.forEach(swarm -> text.append(System.lineSeparator()).append(swarm));
     return text.toString();
   }

@@ -36,7 +36,7 @@ public enum Check {
    */
   TIMER_LIMIT;
 
-  private static final String PROPERTY = "troupe.simulation.checks";
+  static final String PROPERTY = "troupe.simulation.checks";
 
   /** The checks that the system property turns on. */
   static Set<Check> defaults() {

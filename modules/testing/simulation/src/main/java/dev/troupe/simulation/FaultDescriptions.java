@@ -49,6 +49,15 @@ final class FaultDescriptions {
     };
   }
 
+  static String of(DeploymentFault kind) {
+    return switch (kind) {
+      case ROLLING_UPDATE -> "a rolling update replaces the nodes";
+      case UPDATE_IN_PLACE -> "an update restarts the nodes";
+      case SCALING -> "the number of nodes changes";
+      case LOST_VOLUME -> "a node is killed, and returns with an empty disk";
+    };
+  }
+
   static String of(EnvironmentFault kind, SimulatedNode node, Duration time) {
     String lasting = " for " + FaultLog.seconds(time);
     return switch (kind) {

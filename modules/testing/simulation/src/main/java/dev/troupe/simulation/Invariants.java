@@ -24,7 +24,7 @@ final class Invariants {
     invariants.add(new Invariant(name, holds));
   }
 
-  /** Fails the run if a condition is false or throws an {@link AssertionError}. */
+  /** Fails the run if a condition is false or fails an assertion. */
   void check() {
     for (Invariant invariant : invariants) {
       try {
@@ -33,7 +33,10 @@ final class Invariants {
         }
       } catch (SimulationFailure known) {
         throw known;
-      } catch (AssertionError thrown) {
+      } catch (AssertionError | RuntimeException thrown) {
+        if (!SimulationFailure.isAssertion(thrown)) {
+          throw thrown;
+        }
         throw failure(invariant, ": " + thrown.getMessage(), thrown);
       }
     }

@@ -2,6 +2,7 @@ package dev.troupe.simulation;
 
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.simulation.kernel.Seeds;
 import dev.troupe.simulation.pekko.Incarnation;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -34,6 +35,7 @@ public final class Orchestrator {
 
   private final Simulation simulation;
   private final RandomGenerator random;
+  private final RandomGenerator faults;
   private final int originalSize;
   private final Deque<Runnable> operations = new ArrayDeque<>();
   private String waitingFor; // null while no operation is in progress
@@ -43,6 +45,7 @@ public final class Orchestrator {
   private Orchestrator(Simulation simulation) {
     this.simulation = simulation;
     this.random = simulation.seeds().stream("orchestrator");
+    this.faults = simulation.context().faultStream("orchestrator");
     this.originalSize = simulation.registry().servers().size();
   }
 
@@ -57,7 +60,7 @@ public final class Orchestrator {
    * store data, such as {@code troupe.voters}, need {@link #updateInPlace} instead.
    */
   public Orchestrator rollingUpdate(Release release) {
-    return queue(() -> replaceAll(release));
+    return queue(() -> replaceAll(release, random));
   }
 
   /**
@@ -127,9 +130,11 @@ public final class Orchestrator {
     return this;
   }
 
+  /** Makes all random choices first, so that leaving one operation out changes no other. */
   private void injectLater(List<DeploymentFault> kinds, Duration interval, Duration end) {
-    Duration delay = FaultInjector.around(interval, random);
-    DeploymentFault kind = kinds.get(random.nextInt(kinds.size()));
+    Duration delay = FaultInjector.around(interval, faults);
+    DeploymentFault kind = kinds.get(faults.nextInt(kinds.size()));
+    RandomGenerator details = new Seeds(faults.nextLong()).stream("details");
     if (simulation.time().plus(delay).compareTo(end) >= 0) {
       injections--;
       return;
@@ -140,21 +145,21 @@ public final class Orchestrator {
           FaultLog log = simulation.faultLog();
           Optional<String> id = log.due(kind.name()); // empty if shrinking has left it out
           if (id.isPresent() && waitingFor == null) {
-            log.injected(id.get(), () -> "a deployment begins");
-            queue(() -> start(kind));
+            log.injected(id.get(), () -> FaultDescriptions.of(kind));
+            queue(() -> start(kind, details));
           }
           injectLater(kinds, interval, end);
         });
   }
 
-  private void start(DeploymentFault kind) {
+  private void start(DeploymentFault kind, RandomGenerator details) {
     List<SimulatedNode> servers = simulation.registry().servers();
     switch (kind) {
-      case ROLLING_UPDATE -> replaceAll(nextRelease());
+      case ROLLING_UPDATE -> replaceAll(nextRelease(), details);
       case UPDATE_IN_PLACE -> restartAll(nextRelease());
-      case SCALING -> scale(originalSize + random.nextInt(MAX_EXTRA_NODES + 1));
+      case SCALING -> scale(originalSize + details.nextInt(MAX_EXTRA_NODES + 1));
       case LOST_VOLUME -> {
-        SimulatedNode victim = servers.get(random.nextInt(servers.size()));
+        SimulatedNode victim = servers.get(details.nextInt(servers.size()));
         var damaged = simulation.damagedNodes();
         if (damaged.contains(victim.id()) || damaged.size() < maxDamagedNodes()) {
           replaceDisk(victim);
@@ -177,10 +182,10 @@ public final class Orchestrator {
     return Release.of(++major + ".0.0", running);
   }
 
-  private void replaceAll(Release release) {
+  private void replaceAll(Release release, RandomGenerator order) {
     simulation.fault("rolling-update", release.version());
     var old = new ArrayList<>(simulation.registry().servers());
-    Collections.shuffle(old, random);
+    Collections.shuffle(old, order);
     replace(new ArrayDeque<>(old), release);
   }
 

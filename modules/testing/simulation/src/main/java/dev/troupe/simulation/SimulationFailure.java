@@ -2,6 +2,7 @@ package dev.troupe.simulation;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The failure of a run. Its message gives the seed, the time, the reason and how to replay it. In
@@ -60,18 +61,24 @@ public final class SimulationFailure extends AssertionError {
     return new SimulationFailure(run.seed(), reason, headline, text.toString(), cause);
   }
 
-  /** Wraps a failed assertion of the test. Its kind is the line that made the assertion. */
-  static SimulationFailure ofAssertion(long seed, AssertionError failed, String replay) {
-    String line =
+  /** ScalaTest's assertions throw no {@link AssertionError}. */
+  static boolean isAssertion(Throwable thrown) {
+    return thrown instanceof AssertionError
+        || thrown.getClass().getName().equals("org.scalatest.exceptions.TestFailedException");
+  }
+
+  /** Wraps a failed assertion of the test. Its kind is the lines that led to the assertion. */
+  static SimulationFailure ofAssertion(long seed, Throwable failed, String replay) {
+    String lines =
         Arrays.stream(failed.getStackTrace())
+            .takeWhile(at -> !at.getClassName().equals(Attempt.class.getName()))
             .filter(at -> ASSERTION_LIBRARIES.stream().noneMatch(at.getClassName()::startsWith))
             .map(at -> at.getClassName() + ":" + at.getLineNumber())
-            .findFirst()
-            .orElse("");
+            .collect(Collectors.joining(" "));
     String headline = "seed %d: %s".formatted(seed, failed);
     return new SimulationFailure(
         seed,
-        new Reason(failed.toString(), line, false),
+        new Reason(failed.toString(), lines, false),
         headline,
         headline + System.lineSeparator() + replay,
         failed);

@@ -38,7 +38,7 @@ import org.apiguardian.api.API;
  */
 public final class Swarm {
 
-  private static final String WITHOUT = "troupe.swarm.without";
+  static final String WITHOUT = "troupe.swarm.without";
 
   private final Seeds seeds;
   private final SortedSet<String> excluded = new TreeSet<>();

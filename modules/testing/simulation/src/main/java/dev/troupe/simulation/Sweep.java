@@ -210,7 +210,7 @@ public final class Sweep {
     Throwable failure = attempt.failure().orElseThrow();
     if (timeBudget.isPresent()) {
       System.out.printf(
-          "Failed: seed %d: %s%n%s%n", seed, SweepResults.whatOf(failure), replay.apply(seed));
+          "Failed: seed %d: %s%n%s%n", seed, SweepResults.whatOf(failure), attempt.replay(seed));
     }
     Throwable explained =
         failure instanceof SimulationFailure found && explainer.isPresent()

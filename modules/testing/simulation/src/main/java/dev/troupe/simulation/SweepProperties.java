@@ -3,6 +3,8 @@ package dev.troupe.simulation;
 import dev.troupe.simulation.explain.FaultShrinker.Plan;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The system properties that replay a seed, and that control explanations and threads. */
 final class SweepProperties {
@@ -21,7 +23,10 @@ final class SweepProperties {
 
   /** Returns the only seed to run. */
   static Optional<Long> seed() {
-    Optional<Long> seed = Optional.ofNullable(Long.getLong(SEED));
+    Optional<String> text =
+        Optional.ofNullable(System.getProperty(SEED)).filter(it -> !it.isEmpty());
+    Optional<Long> seed = text.map(it -> Long.getLong(SEED));
+    require(text.isEmpty() || seed.isPresent(), SEED, "is not a seed: give a whole number");
     for (String property : List.of(FAULTS, BREAK_AT)) {
       require(seed.isPresent(), property, "applies to one seed: add -D" + SEED + "=N");
     }
@@ -46,6 +51,14 @@ final class SweepProperties {
     String faults = plan.faults().isEmpty() ? NONE : String.join(",", plan.faults());
     String schedule = plan.schedule() == 0 ? "" : " -D" + SCHEDULE + "=" + plan.schedule();
     return " -D" + FAULTS + "=" + faults + schedule;
+  }
+
+  /** Returns the flags that change what a seed does, and which a replay therefore needs too. */
+  static String inheritedFlags() {
+    return Stream.of(Swarm.WITHOUT, Check.PROPERTY)
+        .filter(property -> System.getProperty(property) != null)
+        .map(property -> " -D%s='%s'".formatted(property, System.getProperty(property)))
+        .collect(Collectors.joining());
   }
 
   /** Returns the step before which a debugger stops, or 0. */

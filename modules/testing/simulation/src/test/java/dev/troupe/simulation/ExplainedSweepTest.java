@@ -152,6 +152,60 @@ class ExplainedSweepTest {
   }
 
   @Test
+  void anotherCallOfTheSameAssertingMethodIsNotTakenForTheOriginal() {
+    LongConsumer needsOneKill =
+        seed -> {
+          try (var sim = Simulation.seeded(seed).nodes(3, node -> Behaviors.empty()).start()) {
+            sim.nemesis(Nemesis.chaos().with(Fault.KILL)).runUntilFaultsEnd();
+            require("another failure", sim.timesReached("kill") > 0);
+            require("the original", false);
+          }
+        };
+    assertThat(failureOf(needsOneKill)).contains("the original", "Faults (1 of");
+  }
+
+  private static void require(String name, boolean condition) {
+    assertThat(condition).as(name).isTrue();
+  }
+
+  @Test
+  void deploymentKeepsItsTimeWhenEarlierOnesAreLeftOut() {
+    List<Duration> lastVolumeLost = new ArrayList<>();
+    LongConsumer losesAVolumeLate =
+        seed -> {
+          try (var sim =
+              Simulation.seeded(seed)
+                  .nodes(1, node -> Behaviors.empty())
+                  .maxDamagedNodes(1)
+                  .start()) {
+            Orchestrator.of(sim)
+                .inject(Duration.ofMinutes(1), Duration.ofHours(1), DeploymentFault.LOST_VOLUME);
+            long early = sim.runFor(Duration.ofMinutes(10)).timesReached("lost-volume");
+            if (sim.runUntil(Duration.ofHours(1), () -> sim.timesReached("lost-volume") > early)) {
+              lastVolumeLost.add(sim.time());
+              throw new AssertionError("a volume is lost");
+            }
+          }
+        };
+    assertThat(failureOf(losesAVolumeLate)).contains("Faults (1 of", "returns with an empty disk");
+    assertThat(lastVolumeLost).containsOnly(lastVolumeLost.getFirst());
+  }
+
+  @Test
+  void replayCommandRepeatsTheFlagsThatChangeTheRun() {
+    set("troupe.shrink-runs", "0");
+    set("troupe.swarm.without", "PAUSE,long keys");
+    assertThat(failureOf(this::restarts))
+        .containsPattern("-Dtroupe.seed=1 \\S+ -Dtroupe.swarm.without='PAUSE,long keys'");
+  }
+
+  @Test
+  void mistypedSeedIsRejected() {
+    set("troupe.seed", "17,");
+    assertThat(failureOf(this::restarts)).contains("-Dtroupe.seed=17, is not a seed");
+  }
+
+  @Test
   void replayWithAnUnknownFaultOrWithoutASeedIsRejected() {
     set("troupe.faults", "KILL-999");
     assertThat(failureOf(this::restarts)).contains("add -Dtroupe.seed=N");

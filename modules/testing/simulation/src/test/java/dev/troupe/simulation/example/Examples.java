@@ -18,6 +18,9 @@ import org.junit.platform.launcher.core.LauncherFactory;
 /** Runs the manual's example tests, which are meant to fail. */
 final class Examples {
 
+  /** The build sets this flag for all tests, so each replay command repeats it. */
+  static final String CHECKS = " -Dtroupe.simulation.checks='all'";
+
   private Examples() {}
 
   /** Runs a simulation test, and returns its failure, if any. */
@@ -41,7 +44,11 @@ final class Examples {
   }
 
   static void isToldByTheManual(Throwable found) throws IOException {
-    String told = found.getMessage().replaceFirst("file:.*/target/", "file:///.../target/");
+    String told =
+        found
+            .getMessage()
+            .replaceFirst("file:.*/target/", "file:///.../target/")
+            .replace(CHECKS, "");
     assertThat(withoutNumbers(Files.readString(Path.of("README.md"))))
         .contains(withoutNumbers(told));
   }

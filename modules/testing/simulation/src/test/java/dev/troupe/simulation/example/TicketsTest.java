@@ -16,7 +16,7 @@ class TicketsTest {
     Examples.isToldByTheManual(found);
     String flags = found.getMessage().replaceAll("(?s).*(-Dtroupe.seed=.*) -Dsurefire.*", "$1");
     Map<String, String> properties = new TreeMap<>();
-    for (String flag : flags.split(" ")) {
+    for (String flag : flags.replace(Examples.CHECKS, "").split(" ")) {
       properties.put(flag.substring(2, flag.indexOf('=')), flag.substring(flag.indexOf('=') + 1));
     }
     properties.forEach(System::setProperty);
