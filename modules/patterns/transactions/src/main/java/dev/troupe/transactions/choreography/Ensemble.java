@@ -1,5 +1,6 @@
 package dev.troupe.transactions.choreography;
 
+import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.core.idempotent.IdempotentReceiver;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.idempotent.SessionSettings;
@@ -150,7 +151,7 @@ public final class Ensemble {
                                   key(name),
                                   context.messageAdapter(Delivery.class, EventDelivery::of));
                           startOutbox.tell(tag(name));
-                          return IdempotentReceiver.around(
+                          return IdempotentReceiver.withGroupCommit(
                               new ParticipationActor(this, node, name, context),
                               node.wall(),
                               sessions);
@@ -173,10 +174,11 @@ public final class Ensemble {
                       .announce(
                           Saga.KEY, context.messageAdapter(Saga.Command.class, SagaView::command));
                   node.discovery().announce(key(OWNER), context.getSelf().narrow());
-                  return IdempotentReceiver.around(
-                      new SagaView(this, node, context, startOutbox),
-                      node.wall(),
-                      settings.sessions());
+                  var view = new SagaView(this, node, context, startOutbox);
+                  // A batch must not evict a saga that it finishes, whose waiters come after it.
+                  return settings.mostEnded() < GroupCommit.MAX_EVENTS
+                      ? IdempotentReceiver.around(view, node.wall(), settings.sessions())
+                      : IdempotentReceiver.withGroupCommit(view, node.wall(), settings.sessions());
                 }));
   }
 

@@ -70,6 +70,11 @@ final class SagaIndex {
     return this;
   }
 
+  /** Returns the size of a snapshot in events. A saga of four steps has six. */
+  long size() {
+    return 6L * stories.size();
+  }
+
   Snapshot snapshot() {
     return new Snapshot(
         List.copyOf(stories.values()), List.copyOf(finished.values()), !predatesEpochs);

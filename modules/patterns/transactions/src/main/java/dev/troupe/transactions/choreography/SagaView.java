@@ -160,6 +160,11 @@ final class SagaView extends PersistentActor<Object, SagaView.Event, SagaIndex> 
   }
 
   @Override
+  protected long size(SagaIndex state) {
+    return state.size();
+  }
+
+  @Override
   protected EventHandler<SagaIndex, Event> applyEvent() {
     return SagaIndex::apply;
   }

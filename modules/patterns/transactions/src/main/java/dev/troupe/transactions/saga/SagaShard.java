@@ -149,6 +149,11 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Event, SagaStat
   }
 
   @Override
+  protected long size(SagaState state) {
+    return state.size();
+  }
+
+  @Override
   protected EventHandler<SagaState, Event> applyEvent() {
     return SagaState::apply;
   }

@@ -320,6 +320,11 @@ final class SagaState {
     return this;
   }
 
+  /** Returns the size of a snapshot in events. A saga of three steps has eight. */
+  long size() {
+    return 8L * table.size() + starts.size();
+  }
+
   SagaSnapshot snapshot() {
     return new SagaSnapshot(
         table.sequence(), table.all(), table.ended(), starts.entries(), starts.floors());

@@ -117,6 +117,10 @@ final class SagaTable {
         .toList();
   }
 
+  int size() {
+    return sagas.size();
+  }
+
   /** Returns the number of unfinished sagas. */
   long running() {
     return sagas.size() - ended.size();

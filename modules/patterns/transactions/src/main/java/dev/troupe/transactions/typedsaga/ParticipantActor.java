@@ -1,6 +1,7 @@
 package dev.troupe.transactions.typedsaga;
 
 import dev.troupe.core.Wire;
+import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.idempotent.RequestKey;
@@ -25,6 +26,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
 
@@ -56,6 +58,7 @@ final class ParticipantActor extends PersistentActor<Wire, Decided, ParticipantS
   private final Placement placement;
   private final Map<String, Action> actions;
   private final Duration window;
+  private final GroupCommit<Decided, ParticipantState> group;
 
   static Behavior<Wire> create(Placement placement, String name, Map<String, Action> actions) {
     var settings = SagaSettings.from(placement.system().settings().config());
@@ -79,6 +82,7 @@ final class ParticipantActor extends PersistentActor<Wire, Decided, ParticipantS
     this.placement = placement;
     this.actions = actions;
     this.window = settings.sessions().window();
+    this.group = new GroupCommit<>(context, Effect(), ParticipantState::apply);
   }
 
   @Override
@@ -87,8 +91,13 @@ final class ParticipantActor extends PersistentActor<Wire, Decided, ParticipantS
   }
 
   @Override
+  protected long size(ParticipantState state) {
+    return state.size();
+  }
+
+  @Override
   protected EventHandler<ParticipantState, Decided> applyEvent() {
-    return ParticipantState::apply;
+    return group.eventHandler();
   }
 
   @Override
@@ -107,30 +116,33 @@ final class ParticipantActor extends PersistentActor<Wire, Decided, ParticipantS
 
   @Override
   public CommandHandler<Wire, Decided, ParticipantState> commandHandler() {
-    return (state, message) -> {
-      switch (message) {
-        case Perform request -> {
-          timers.startSingleTimer(request.saga(), new Check(request.saga()), window);
-          var event = state.decide(request, actions.getOrDefault(request.what(), UNKNOWN));
-          return Effect()
-              .persist(event.stream().toList())
-              .thenReply(request.replyTo(), now -> now.reply(request));
-        }
-        case Get(var key, var replyTo) ->
-            replyTo.tell(new Value(Optional.ofNullable(key).map(state.values()::get)));
-        case Check(var saga) ->
-            context.pipeToSelf(
-                isFinished(saga), (is, failure) -> new Checked(saga, failure == null && is));
-        case Checked(var saga, var isFinished) ->
-            timers.startSingleTimer(saga, isFinished ? new Evict(saga) : new Check(saga), window);
-        // Not persisted: outcomes that a replay restores are evicted again.
-        case Evict(var saga) -> state.outcomes().remove(saga);
-        default -> {
-          return Effect().unhandled();
-        }
+    return group.commandHandler(this::handle);
+  }
+
+  private Effect<Decided, ParticipantState> handle(ParticipantState state, Wire message) {
+    switch (message) {
+      case Perform request -> {
+        timers.startSingleTimer(request.saga(), new Check(request.saga()), window);
+        var event = state.decide(request, actions.getOrDefault(request.what(), UNKNOWN));
+        var reply = state.reply(request, event); // now, because the batch may evict the saga
+        return Effect().persist(event.stream().toList()).thenReply(request.replyTo(), now -> reply);
       }
-      return Effect().none();
-    };
+      case Get(var key, var replyTo) -> {
+        return Effect()
+            .reply(replyTo, new Value(Optional.ofNullable(key).map(state.values()::get)));
+      }
+      case Check(var saga) ->
+          context.pipeToSelf(
+              isFinished(saga), (is, failure) -> new Checked(saga, failure == null && is));
+      case Checked(var saga, var isFinished) ->
+          timers.startSingleTimer(saga, isFinished ? new Evict(saga) : new Check(saga), window);
+      // Not persisted: outcomes that a replay restores are evicted again.
+      case Evict(var saga) -> state.outcomes().remove(saga);
+      default -> {
+        return Effect().unhandled();
+      }
+    }
+    return Effect().none();
   }
 
   /** An id reads {@code DEFINITION:KEY/1}, with no definition for an action outside a saga. */

@@ -93,9 +93,20 @@ record ParticipantState(
     return this;
   }
 
-  /** Returns the reply to a request that has been decided. */
-  Participant.Reply reply(Perform request) {
-    String reason = outcomes.get(request.saga()).get(refusal(request));
+  /** Returns the size of a snapshot in events, each of which adds to both maps. */
+  long size() {
+    return Math.max(values.size(), outcomes.size());
+  }
+
+  /** Returns the reply to a request, given the result of {@link #decide} before it is applied. */
+  Participant.Reply reply(Perform request, Optional<Decided> decided) {
+    String reason =
+        decided.isEmpty()
+            ? outcomes.get(request.saga()).get(refusal(request))
+            : decided
+                .filter(it -> it.entry().equals(refusal(request)))
+                .map(Decided::detail)
+                .orElse(null);
     return reason == null
         ? new Participant.Done(request.key(), Facts.NONE)
         : new Participant.Refused(request.key(), reason);

@@ -28,8 +28,10 @@ class ParticipantStateTest {
               calls++;
               return new Change("key", newState.strip());
             });
-    state.decide(request, action).ifPresent(state::apply);
-    return state.reply(request);
+    var decided = state.decide(request, action);
+    var reply = state.reply(request, decided);
+    decided.ifPresent(state::apply);
+    return reply;
   }
 
   @Test

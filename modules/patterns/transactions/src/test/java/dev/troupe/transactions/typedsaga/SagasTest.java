@@ -123,6 +123,23 @@ class SagasTest {
     return call(sim, it -> bank(it).state("ada"));
   }
 
+  /** With a write per request, the bank alone would need sixty fsyncs of about a millisecond. */
+  @Test
+  void concurrentSagasShareTheWritesOfAParticipant() {
+    try (var sim = start(1, "shards = 32, snapshot-every = 2000")) {
+      var ends = new ArrayList<Saga.Standing>();
+      for (int i = 0; i < 60; i++) {
+        String key = "p" + i;
+        sim.node("n1")
+            .call(
+                "run",
+                it -> payments(it).run(key, new Payment("ada", 2), TIMEOUT).thenAccept(ends::add));
+      }
+      sim.eventually(Duration.ofMillis(45), "all sagas end", () -> ends.size() == 60);
+      assertThat(balance(sim)).isEqualTo(1_000 - 60 * 2);
+    }
+  }
+
   @SimulationTest(seeds = 3)
   void eachStepAppliesOnceAcrossCrashes(long seed) {
     var random = new SplittableRandom(seed);

@@ -1,10 +1,12 @@
 package dev.troupe.core.idempotent;
 
 import dev.troupe.core.node.WallClock;
+import dev.troupe.core.retention.PersistentActor;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apiguardian.api.API;
 
 /**
  * Wraps an actor so that each {@link Keyed} command is executed at most once, and duplicates get
@@ -28,7 +30,18 @@ public final class IdempotentReceiver {
    */
   public static <C, E, S> Behavior<C> around(
       EventSourcedBehavior<C, E, S> receiver, WallClock clock, SessionSettings settings) {
-    return Behaviors.setup(context -> new ReceiverActor<>(receiver, context, clock, settings));
+    return Behaviors.setup(
+        context -> new ReceiverActor<>(receiver, context, clock, settings, false));
+  }
+
+  /**
+   * Wraps an actor that follows the rules of {@code GroupCommit}, so that commands share writes.
+   */
+  @API(status = API.Status.INTERNAL)
+  public static <C, E, S> Behavior<C> withGroupCommit(
+      PersistentActor<C, E, S> receiver, WallClock clock, SessionSettings settings) {
+    return Behaviors.setup(
+        context -> new ReceiverActor<>(receiver, context, clock, settings, true));
   }
 
   /**

@@ -1,6 +1,8 @@
 package dev.troupe.core.idempotent;
 
 import com.typesafe.config.Config;
+import dev.troupe.core.effects.EffectParts;
+import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.core.idempotent.FirstAnswer.Stored;
 import dev.troupe.core.idempotent.Keyed.Refusal;
 import dev.troupe.core.node.WallClock;
@@ -83,6 +85,8 @@ final class ReceiverActor<C, E, S> extends EventSourcedBehavior<C, Object, S> {
    */
   private final Optional<Retention> retention;
 
+  private final Optional<GroupCommit<Object, S>> group;
+
   private Sessions<FirstAnswer> sessions;
   private final SequencedMap<RequestKey, Waiting> waiting = new LinkedHashMap<>();
 
@@ -102,7 +106,8 @@ final class ReceiverActor<C, E, S> extends EventSourcedBehavior<C, Object, S> {
       EventSourcedBehavior<C, E, S> receiver,
       ActorContext<C> context,
       WallClock clock,
-      SessionSettings settings) {
+      SessionSettings settings,
+      boolean groupsCommits) {
     super(receiver.persistenceId(), onPersistFailure(receiver));
     this.receiver = receiver;
     this.commands = receiver.commandHandler();
@@ -115,6 +120,10 @@ final class ReceiverActor<C, E, S> extends EventSourcedBehavior<C, Object, S> {
     this.retention =
         receiver instanceof PersistentActor<C, E, S> own
             ? Optional.of(own.newRetention())
+            : Optional.empty();
+    this.group =
+        groupsCommits
+            ? Optional.of(new GroupCommit<>(context, Effect(), applyEvent()))
             : Optional.empty();
   }
 
@@ -140,6 +149,10 @@ final class ReceiverActor<C, E, S> extends EventSourcedBehavior<C, Object, S> {
 
   @Override
   public CommandHandler<C, Object, S> commandHandler() {
+    return group.map(it -> it.commandHandler(handleCommand())).orElseGet(this::handleCommand);
+  }
+
+  private CommandHandler<C, Object, S> handleCommand() {
     return (state, command) ->
         switch ((Object) command) {
           case Object any when isStopping -> stop(any);
@@ -291,7 +304,8 @@ final class ReceiverActor<C, E, S> extends EventSourcedBehavior<C, Object, S> {
 
   @Override
   public EventHandler<S, Object> eventHandler() {
-    return retention.map(own -> own.counting(applyEvent())).orElseGet(this::applyEvent);
+    var handler = group.map(GroupCommit::eventHandler).orElseGet(this::applyEvent);
+    return retention.map(own -> own.counting(handler)).orElse(handler);
   }
 
   @SuppressWarnings("unchecked") // every other event is the wrapped actor's
@@ -358,8 +372,11 @@ final class ReceiverActor<C, E, S> extends EventSourcedBehavior<C, Object, S> {
    */
   @Override
   public boolean shouldSnapshot(S state, Object event, long sequenceNr) {
-    return (newest != null || retention.isPresent())
-        && receiver.shouldSnapshot(state, newest, sequenceNr);
+    boolean isAllowed =
+        receiver instanceof PersistentActor<C, E, S> own
+            ? own.isSnapshotDue(sequenceNr, sessions.size())
+            : newest != null;
+    return isAllowed && receiver.shouldSnapshot(state, newest, sequenceNr);
   }
 
   /** After a failed write Pekko may recover with this same instance, so its state is reset. */

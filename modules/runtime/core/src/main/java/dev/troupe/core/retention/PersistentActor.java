@@ -15,9 +15,9 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
 import org.apiguardian.api.API;
 
 /**
- * The base of Troupe's event-sourced actors. It takes a snapshot at a fixed interval, reads it
- * back, and only then lets {@link Retention} delete older events and snapshots. It drops no message
- * while it writes.
+ * The base of Troupe's event-sourced actors. It takes a snapshot at intervals, reads it back, and
+ * only then lets {@link Retention} delete older events and snapshots. It drops no message while it
+ * writes.
  */
 @API(status = API.Status.INTERNAL)
 public abstract class PersistentActor<C, E, S> extends EventSourcedBehavior<C, E, S> {
@@ -31,12 +31,15 @@ public abstract class PersistentActor<C, E, S> extends EventSourcedBehavior<C, E
   /** The snapshot interval of an actor that takes no snapshots. */
   protected static final long NO_SNAPSHOTS = Long.MAX_VALUE;
 
+  /** The size below which a snapshot is cheap, however often it is taken. */
+  private static final long SMALL_STATE = 1000;
+
   private final ActorContext<?> context;
   private final long snapshotEvery;
   private Retention retention;
 
   /**
-   * @param snapshotEvery the number of events between two snapshots
+   * @param snapshotEvery the number of events between two snapshots of a small state
    */
   protected PersistentActor(PersistenceId id, ActorContext<?> context, long snapshotEvery) {
     super(id);
@@ -150,7 +153,25 @@ public abstract class PersistentActor<C, E, S> extends EventSourcedBehavior<C, E
 
   @Override
   public boolean shouldSnapshot(S state, E event, long sequenceNr) {
-    return sequenceNr % snapshotEvery == 0;
+    return isSnapshotDue(sequenceNr, size(state));
+  }
+
+  /**
+   * Returns the size of the state, as the number of events that cost about as much to write. If the
+   * state is unbounded, an event must add at most 1.
+   */
+  protected long size(S state) {
+    return 0;
+  }
+
+  /**
+   * Returns whether a state of this {@link #size} takes a snapshot at this event. The interval
+   * grows with the state, so that the cost per event stays constant. It grows by doubling, so that
+   * a growing state cannot keep moving its next snapshot ahead.
+   */
+  public final boolean isSnapshotDue(long sequenceNr, long size) {
+    long factor = Long.highestOneBit(Math.max(1, size / Math.max(snapshotEvery, SMALL_STATE)));
+    return sequenceNr % (snapshotEvery * factor) == 0;
   }
 
   /**

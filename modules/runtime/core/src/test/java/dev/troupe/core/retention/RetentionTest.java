@@ -58,6 +58,12 @@ class RetentionTest {
       return 0L;
     }
 
+    /** As if the state kept every event. */
+    @Override
+    protected long size(Long sum) {
+      return sum;
+    }
+
     @Override
     protected EventHandler<Long, String> applyEvent() {
       return (sum, event) -> sum + 1;
@@ -132,6 +138,12 @@ class RetentionTest {
   void twoSnapshotsStayAndTheEventsSinceTheOlder() {
     count(55, 10);
     onDisk(List.of(40L, 50L), 15);
+  }
+
+  @Test
+  void intervalDoublesWithALargeState() {
+    count(4100, 500);
+    onDisk(List.of(3000L, 4000L), 1100);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.troupe.node.orders.service;
 
+import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.retention.PersistentActor;
@@ -36,7 +37,7 @@ import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
 
-/** The event-sourced actor of a service, on its owner node. */
+/** The event-sourced actor of a service, on its owner node. Waiting requests share a write. */
 public final class ServiceActor extends PersistentActor<Command, Event, ServiceState> {
 
   private final NodeContext node;
@@ -44,6 +45,7 @@ public final class ServiceActor extends PersistentActor<Command, Event, ServiceS
   private final Supplier<Business> business;
   private final TimerScheduler<Command> timers;
   private final RandomGenerator random;
+  private final GroupCommit<Event, ServiceState> group;
 
   /** The callers that await an action in progress, by step and request key. */
   private final Map<Step, Map<RequestKey, ActorRef<Reply>>> waiting = new LinkedHashMap<>();
@@ -82,6 +84,7 @@ public final class ServiceActor extends PersistentActor<Command, Event, ServiceS
     this.business = business;
     this.timers = timers;
     this.random = node.random(name);
+    this.group = new GroupCommit<>(context, Effect(), ServiceState::apply);
   }
 
   /** The events are the ledger. */
@@ -91,18 +94,23 @@ public final class ServiceActor extends PersistentActor<Command, Event, ServiceS
   }
 
   @Override
+  protected long size(ServiceState state) {
+    return state.size();
+  }
+
+  @Override
   public ServiceState emptyState() {
     return new ServiceState(settings, business.get());
   }
 
   @Override
   protected EventHandler<ServiceState, Event> applyEvent() {
-    return ServiceState::apply;
+    return group.eventHandler();
   }
 
   @Override
   public CommandHandler<Command, Event, ServiceState> commandHandler() {
-    return this::handle;
+    return group.commandHandler(this::handle);
   }
 
   @Override

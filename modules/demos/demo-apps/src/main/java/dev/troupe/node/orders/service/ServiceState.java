@@ -215,6 +215,11 @@ final class ServiceState {
     undone.add(step);
   }
 
+  /** Returns the number of entries in the ledger. */
+  int size() {
+    return entries.size();
+  }
+
   ServiceSnapshot snapshot() {
     return new ServiceSnapshot(
         List.copyOf(entries),

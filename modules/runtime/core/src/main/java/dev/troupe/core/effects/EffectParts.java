@@ -1,4 +1,4 @@
-package dev.troupe.core.idempotent;
+package dev.troupe.core.effects;
 
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.InaccessibleObjectException;
@@ -16,6 +16,7 @@ import org.apache.pekko.persistence.typed.internal.Stash$;
 import org.apache.pekko.persistence.typed.internal.Stop$;
 import org.apache.pekko.persistence.typed.internal.Unhandled$;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
+import org.apiguardian.api.API;
 import scala.jdk.javaapi.CollectionConverters;
 import scala.runtime.BoxedUnit;
 
@@ -27,10 +28,11 @@ import scala.runtime.BoxedUnit;
  * @param base what is persisted, if anything
  * @param sideEffects what runs afterwards, in order
  */
-record EffectParts<S>(EffectImpl<Object, S> base, List<SideEffect<S>> sideEffects) {
+@API(status = API.Status.INTERNAL)
+public record EffectParts<S>(EffectImpl<Object, S> base, List<SideEffect<S>> sideEffects) {
 
   @SuppressWarnings("unchecked") // every effect is an EffectImpl
-  static <S> EffectParts<S> of(Effect<?, S> effect) {
+  public static <S> EffectParts<S> of(Effect<?, S> effect) {
     var sideEffects = new ArrayList<SideEffect<S>>();
     var inner = (EffectImpl<Object, S>) effect;
     while (inner instanceof CompositeEffect<Object, S> composite) {
@@ -41,16 +43,16 @@ record EffectParts<S>(EffectImpl<Object, S> base, List<SideEffect<S>> sideEffect
   }
 
   /** Returns whether the command was stashed or unhandled. */
-  boolean isStashedOrUnhandled() {
+  public boolean isStashedOrUnhandled() {
     Object kind = base;
     return kind == Stash$.MODULE$ || kind == Unhandled$.MODULE$;
   }
 
-  List<Object> events() {
+  public List<Object> events() {
     return List.copyOf(CollectionConverters.asJava(base.events()));
   }
 
-  boolean stops() {
+  public boolean stops() {
     return sideEffects.stream().anyMatch(EffectParts::isStop);
   }
 
@@ -59,7 +61,7 @@ record EffectParts<S>(EffectImpl<Object, S> base, List<SideEffect<S>> sideEffect
   }
 
   /** Returns the first {@code thenReply} that is addressed to this very reference. */
-  Optional<Callback<S>> replyTo(ActorRef<?> recipient) {
+  public Optional<Callback<S>> replyTo(ActorRef<?> recipient) {
     for (SideEffect<S> sideEffect : sideEffects) {
       if (sideEffect instanceof Callback<S> callback && isReply(callback, recipient)) {
         return Optional.of(callback);
@@ -88,13 +90,13 @@ record EffectParts<S>(EffectImpl<Object, S> base, List<SideEffect<S>> sideEffect
   }
 
   /** Returns these parts with an action in the place of one side effect. */
-  EffectParts<S> replacing(SideEffect<S> old, Runnable action) {
+  public EffectParts<S> replacing(SideEffect<S> old, Runnable action) {
     return new EffectParts<>(
         base, sideEffects.stream().map(it -> it == old ? callback(action) : it).toList());
   }
 
   /** Returns these parts without {@code thenStop}, and with an action after all side effects. */
-  EffectParts<S> insteadOfStopping(Runnable action) {
+  public EffectParts<S> insteadOfStopping(Runnable action) {
     var others = new ArrayList<>(sideEffects);
     others.removeIf(EffectParts::isStop);
     others.add(callback(action));
@@ -110,7 +112,7 @@ record EffectParts<S>(EffectImpl<Object, S> base, List<SideEffect<S>> sideEffect
   }
 
   /** Returns the side effects, to be run after another effect in the place of the base. */
-  Effect<Object, S> after(Effect<Object, S> other) {
+  public Effect<Object, S> after(Effect<Object, S> other) {
     return sideEffects.isEmpty()
         ? other
         : new CompositeEffect<>(
@@ -118,7 +120,7 @@ record EffectParts<S>(EffectImpl<Object, S> base, List<SideEffect<S>> sideEffect
             scala.collection.immutable.List.from(CollectionConverters.asScala(sideEffects)));
   }
 
-  Effect<Object, S> effect() {
+  public Effect<Object, S> effect() {
     return after(base);
   }
 }

@@ -1,4 +1,4 @@
-package dev.troupe.core.idempotent;
+package dev.troupe.core.effects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

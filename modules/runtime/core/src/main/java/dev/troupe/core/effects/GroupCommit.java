@@ -1,0 +1,133 @@
+package dev.troupe.core.effects;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.persistence.typed.internal.SideEffect;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
+import org.apache.pekko.persistence.typed.javadsl.EffectFactories;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.serialization.Serialization;
+import org.apache.pekko.serialization.SerializationExtension;
+import org.apiguardian.api.API;
+
+/**
+ * Lets the commands that are waiting for an event-sourced actor share one atomic write. Without it,
+ * an actor that many clients share handles one command per fsync.
+ *
+ * <p>Each command sees the events of those before it, although they are not durable yet. Its side
+ * effects, including those of a query or a duplicate, run in order once the whole batch is durable.
+ * No command waits for later ones to arrive. The actor must follow these rules:
+ *
+ * <ul>
+ *   <li>It sends only in side effects, never from the command handler.
+ *   <li>Its side effects tolerate the state after the whole batch.
+ *   <li>It does not stash, and a restart creates a new instance of this class.
+ * </ul>
+ */
+@API(status = API.Status.INTERNAL)
+public final class GroupCommit<E, S> {
+
+  /** A batch ends with the command that reaches this number of events. */
+  public static final int MAX_EVENTS = 64;
+
+  /** Or this size, so that with a last event of 64 KiB it still fits into one Raft command. */
+  private static final int MAX_BYTES = 32 << 10;
+
+  /** Queues behind the commands that are waiting. */
+  private enum Flush {
+    INSTANCE
+  }
+
+  private final ActorRef<Object> self;
+  private final Serialization serialization;
+  private final EffectFactories<E, S> effects;
+  private final EventHandler<S, E> applyEvent;
+  private final List<E> events = new ArrayList<>();
+  private final List<SideEffect<S>> sideEffects = new ArrayList<>();
+  private int bytes;
+  private boolean isFlushQueued;
+
+  /** The state after the events of the batch. */
+  private S ahead;
+
+  /** The number of events that Pekko is about to apply, and that {@link #ahead} already has. */
+  private int appliedAhead;
+
+  /**
+   * @param effects the actor's {@code Effect()}
+   */
+  public GroupCommit(
+      ActorContext<?> context, EffectFactories<E, S> effects, EventHandler<S, E> applyEvent) {
+    this.self = context.getSelf().unsafeUpcast();
+    this.serialization = SerializationExtension.get(context.getSystem());
+    this.effects = effects;
+    this.applyEvent = applyEvent;
+  }
+
+  /** Returns the event handler that the actor must use. */
+  public EventHandler<S, E> eventHandler() {
+    return (state, event) -> {
+      if (appliedAhead == 0) {
+        return applyEvent.apply(state, event); // a replay
+      }
+      appliedAhead--;
+      return ahead;
+    };
+  }
+
+  /** Returns the command handler that the actor must use. */
+  public <C> CommandHandler<C, E, S> commandHandler(CommandHandler<C, E, S> handler) {
+    return (state, command) -> {
+      if (command == Flush.INSTANCE) {
+        isFlushQueued = false;
+        return flush();
+      }
+      if (events.isEmpty()) {
+        ahead = state;
+      }
+      return add(handler.apply(ahead, command));
+    };
+  }
+
+  @SuppressWarnings("unchecked") // these are the actor's events
+  private Effect<E, S> add(Effect<E, S> effect) {
+    var parts = EffectParts.of(effect);
+    for (Object event : parts.events()) {
+      ahead = applyEvent.apply(ahead, (E) event);
+      events.add((E) event);
+      bytes += size(event);
+    }
+    if (events.isEmpty()) {
+      return effect;
+    }
+    sideEffects.addAll(parts.sideEffects());
+    if (events.size() >= MAX_EVENTS || bytes >= MAX_BYTES || parts.stops()) {
+      return flush();
+    }
+    if (!isFlushQueued) {
+      isFlushQueued = true;
+      self.tell(Flush.INSTANCE);
+    }
+    return effects.none();
+  }
+
+  /** An event that cannot be serialized ends the batch, which the journal then rejects. */
+  private int size(Object event) {
+    var encoded = serialization.serialize(event);
+    return encoded.isSuccess() ? encoded.get().length : MAX_BYTES;
+  }
+
+  @SuppressWarnings("unchecked") // the write has only the actor's events
+  private Effect<E, S> flush() {
+    var write = EffectParts.of(effects.persist(List.copyOf(events)));
+    var all = new EffectParts<>(write.base(), List.copyOf(sideEffects)).effect();
+    appliedAhead = events.size();
+    events.clear();
+    sideEffects.clear();
+    bytes = 0;
+    return (Effect<E, S>) all;
+  }
+}
