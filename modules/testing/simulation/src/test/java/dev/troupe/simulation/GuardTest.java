@@ -24,6 +24,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,19 @@ class GuardTest {
         .hasMessageContaining(culprit.named + " was called in a step of n1")
         .hasMessageContaining("dev.troupe.simulation.ForbiddenCall")
         .hasMessageContaining("(ForbiddenCall.java:");
+  }
+
+  /** JUnit's error records the identity hash of each value. */
+  @Test
+  void failedAssertionKeepsItsMessage() {
+    Callable<Void> failing =
+        () -> {
+          Assertions.assertEquals(1, 2, "the balance");
+          return null;
+        };
+    assertThatThrownBy(() -> inAStep(failing))
+        .hasMessageContaining("the balance")
+        .hasMessageNotContaining("identityHashCode");
   }
 
   /** Calls its superclass, like Scala's futures for Java. */

@@ -25,6 +25,7 @@ public final class Guard implements ClassFileTransformer {
           "sun/",
           "com/sun/",
           "org/junit/",
+          "org/opentest4j/",
           "org/apache/maven/",
           "org/assertj/",
           "org/objectweb/asm/",
