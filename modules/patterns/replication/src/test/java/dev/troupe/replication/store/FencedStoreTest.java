@@ -14,6 +14,8 @@ import dev.troupe.simulation.Fault;
 import dev.troupe.simulation.Nemesis;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.junit.SimulationTest;
+import dev.troupe.simulation.network.Latency;
+import dev.troupe.simulation.network.LinkSettings;
 import dev.troupe.time.version.Dot;
 import dev.troupe.time.version.Siblings;
 import dev.troupe.time.version.VersionVector;
@@ -32,17 +34,12 @@ class FencedStoreTest {
 
   private static List<FencedReply> put(
       Simulation sim, NodeId node, long token, String value, VersionVector context) {
-    return put(sim, node, KEY, token, value, context);
-  }
-
-  private static List<FencedReply> put(
-      Simulation sim, NodeId node, String key, long token, String value, VersionVector context) {
     return Stores.ask(
         sim,
         node,
         (ActorRef<FencedReply> to) ->
             new Store.PutFenced(
-                key, Optional.of(Bytes.of(value)), context, Level.QUORUM, token, to));
+                KEY, Optional.of(Bytes.of(value)), context, Level.QUORUM, token, to));
   }
 
   private static FencedReply put(long seed, String settings, Level level) {
@@ -144,27 +141,25 @@ class FencedStoreTest {
   }
 
   /** Its context names a write that only one replica has so far. */
-  @SimulationTest(seeds = 40)
+  @SimulationTest(seeds = 3)
   void staleHolderCannotHideItsSuccessorsWrite(long seed) {
-    var random = new SplittableRandom(seed);
-    var nodes = Stores.SETTINGS.ring().nodes();
+    NodeId first = Stores.homes(KEY).get(0);
+    NodeId second = Stores.homes(KEY).get(1);
+    var slow = LinkSettings.LOCAL_NETWORK.withLatency(Latency.fixed(Duration.ofMillis(200)));
     try (var sim = Stores.five(seed).start()) {
       sim.runFor(Duration.ofSeconds(1));
-      for (int i = 0; i < 40; i++) {
-        String key = "k" + i;
-        var home = Stores.homes(key).get(random.nextInt(3));
-        var of = Stores.homes(key).get(random.nextInt(3));
-        var successor = put(sim, of, key, 2, "new", VersionVector.EMPTY);
-        sim.runFor(Duration.ofNanos(random.nextInt(20_000_000)));
-        var read = Stores.<GetReply>ask(sim, home, to -> new Store.Get(key, Level.ONE, to));
-        sim.runUntil(Duration.ofMillis(500), () -> !read.isEmpty());
-        var seen = ((Found) read.getFirst()).siblings().context();
-        put(sim, nodes.get(random.nextInt(5)), key, 1, "old", seen);
-        sim.runFor(Duration.ofMillis(500));
-        if (successor.getFirst() instanceof Tried(Written written)) {
-          assertThat(tokens(Stores.get(sim, home, key, Level.ALL))).as(key).containsOnly(2L);
-        }
-      }
+      Stores.homes(KEY).subList(1, 3).forEach(other -> sim.network().link(first, other, slow));
+      var successor = put(sim, first, 2, "new", VersionVector.EMPTY);
+      sim.runFor(Duration.ofMillis(250)); // it has read the token, and has written its own replica
+      var read = Stores.<GetReply>ask(sim, first, to -> new Store.Get(KEY, Level.ONE, to));
+      sim.runFor(Duration.ofMillis(20));
+      assertThat(tokens(read.getFirst())).containsExactly(2L);
+
+      put(sim, second, 1, "old", ((Found) read.getFirst()).siblings().context());
+      sim.runFor(Duration.ofSeconds(2));
+
+      assertThat(successor.getFirst() instanceof Tried(Written written)).isTrue();
+      assertThat(tokens(Stores.get(sim, second, KEY, Level.ALL))).containsExactly(2L);
     }
   }
 
