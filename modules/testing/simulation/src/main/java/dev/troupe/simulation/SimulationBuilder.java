@@ -162,7 +162,7 @@ public final class SimulationBuilder {
     return this;
   }
 
-  /** Adds HOCON settings for the nodes' ActorSystems. They override those of the class path. */
+  /** Adds HOCON settings for the nodes' ActorSystems. They override those of the class path, after its substitutions are resolved: a key that is a copy of another keeps its value. */
   public SimulationBuilder config(String hocon) {
     config = ConfigFactory.parseString(hocon).withFallback(config);
     return this;
