@@ -34,7 +34,12 @@ public enum Check {
    * No timer or timeout is longer than a real Pekko scheduler accepts: 2<sup>31</sup> - 1 times
    * {@code pekko.scheduler.tick-duration}, by default 248 days.
    */
-  TIMER_LIMIT;
+  TIMER_LIMIT,
+  /**
+   * No node exits on its own five times in a row, each time within 10 s of its start. Exits do not
+   * count while a fault has filled, broken or damaged its disk.
+   */
+  RESTART_LOOP;
 
   static final String PROPERTY = "troupe.simulation.checks";
 

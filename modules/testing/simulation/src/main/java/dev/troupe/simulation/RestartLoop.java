@@ -55,7 +55,7 @@ final class RestartLoop {
       simulation
           .loop()
           .fail(
-              "%s is in a restart loop, so the test proves nothing about it: it exited %d times in a row within %d s of its start, last because %s. Fix the cause, or add allowRestartLoops() if this is expected"
+              "%s is in a restart loop, so the test proves nothing about it: it exited %d times in a row within %d s of its start, last because %s. Fix the cause, or add withoutCheck(Check.RESTART_LOOP) if this is expected"
                   .formatted(node, earlyExits, EARLY.toSeconds(), reason),
               null);
     } else if (rapidExits > EXITS_BEFORE_BACKOFF) {
@@ -67,7 +67,7 @@ final class RestartLoop {
 
   /** A node is right to exit for as long as its disk is unusable. */
   private boolean isExpected() {
-    return simulation.settings().allowsRestartLoops
+    return !simulation.settings().checks.contains(Check.RESTART_LOOP)
         || node.disk().hasInjectedFault()
         || simulation.damagedNodes().contains(node.id());
   }

@@ -20,7 +20,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apiguardian.api.API;
 
 /** Configures a simulation, which {@link #start()} then starts. */
 public final class SimulationBuilder {
@@ -34,7 +33,6 @@ public final class SimulationBuilder {
   final List<String> settingsChanges = new ArrayList<>();
   OptionalInt maxDamagedNodes = OptionalInt.empty();
   boolean hasInstantTestDiskAccess;
-  boolean allowsRestartLoops;
   Duration idlePeriod = Duration.ofHours(1);
   Duration longAbsence = Duration.ofDays(2);
   Consumer<TraceEvent> onEvent = event -> {};
@@ -162,7 +160,10 @@ public final class SimulationBuilder {
     return this;
   }
 
-  /** Adds HOCON settings for the nodes' ActorSystems. They override those of the class path, after its substitutions are resolved: a key that is a copy of another keeps its value. */
+  /**
+   * Adds HOCON settings for the nodes' ActorSystems. They override those of the class path, after
+   * its substitutions are resolved: a key that is a copy of another keeps its value.
+   */
   public SimulationBuilder config(String hocon) {
     config = ConfigFactory.parseString(hocon).withFallback(config);
     return this;
@@ -221,17 +222,6 @@ public final class SimulationBuilder {
    */
   public SimulationBuilder onExit(BiConsumer<SimulatedNode, String> supervisor) {
     onExit = onExit.andThen(supervisor);
-    return this;
-  }
-
-  /**
-   * Allows a node to exit within 10 s of its start five times in a row. Otherwise that fails the
-   * run, unless a fault has filled, broken or damaged the node's disk. After 100 exits in quick
-   * succession, the {@link #onExit} listeners are called 1 s late, so that time advances.
-   */
-  @API(status = API.Status.EXPERIMENTAL)
-  public SimulationBuilder allowRestartLoops() {
-    allowsRestartLoops = true;
     return this;
   }
 

@@ -16,6 +16,7 @@ class RestartLoopTest {
   /** Returns a node that exits after its lifetime, and is then restarted at once. */
   private static SimulationBuilder livingFor(Duration lifetime) {
     return Simulation.seeded(1)
+        .check(Check.RESTART_LOOP)
         .nodes(
             1,
             node ->
@@ -40,7 +41,7 @@ class RestartLoopTest {
       assertThatThrownBy(() -> exits(livingFor(lifetime), sim -> sim.runFor(ofMinutes(1))))
           .isInstanceOf(SimulationFailure.class)
           .hasMessageContainingAll(
-              "n1 is in a restart loop", "5 times", "its guardian stopped", "allowRestartLoops()");
+              "n1 is in a restart loop", "5 times", "its guardian stopped", "RESTART_LOOP");
     }
   }
 
@@ -72,7 +73,7 @@ class RestartLoopTest {
 
   @Test
   void allowedLoopIsSlowedDownSoThatTimeAdvances() {
-    var world = livingFor(Duration.ZERO).allowRestartLoops();
+    var world = livingFor(Duration.ZERO).withoutCheck(Check.RESTART_LOOP);
     assertThat(exits(world, sim -> sim.runFor(ofSeconds(10)))).isBetween(105L, 115L);
   }
 }

@@ -14,6 +14,7 @@ import dev.troupe.harness.world.Traffic;
 import dev.troupe.harness.world.UserCodeFault;
 import dev.troupe.harness.world.World;
 import dev.troupe.harness.world.WorldException;
+import dev.troupe.simulation.Check;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.SimulationBuilder;
@@ -71,7 +72,7 @@ public final class SimulatedWorld implements World {
             .links(links)
             .messages(messages)
             .onEvent(trace::reportFromNode)
-            .allowRestartLoops() // the trace reports each exit, and the checkers decide
+            .withoutCheck(Check.RESTART_LOOP) // the trace reports exits, and the checkers decide
             .onExit(this::exited);
     guardians.forEach(builder::node);
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.simulation.Check;
 import dev.troupe.simulation.Fault;
 import dev.troupe.simulation.Nemesis;
 import dev.troupe.simulation.Simulation;
@@ -78,6 +79,7 @@ class StandInsTest {
     IntStream.range(0, 30).forEach(order -> topic.records.add("order-" + order));
     List<String> charged = new ArrayList<>();
     var world = Simulation.seeded(seed).nodes(1, node -> consumer(node, topic, charged));
+    world.withoutCheck(Check.RESTART_LOOP); // it exits after every lost response
     try (var sim = world.onExit((node, reason) -> node.restart()).start()) {
       sim.nemesis(Nemesis.chaos().with(Fault.KILL).maxDown(1));
       sim.eventually(ofSeconds(60), "all orders are committed", () -> topic.committed == 30);
