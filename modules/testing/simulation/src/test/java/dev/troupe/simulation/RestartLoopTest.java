@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.simulation.disk.DiskSettings;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -69,6 +70,12 @@ class RestartLoopTest {
       sim.runFor(ofSeconds(10)).node("n1").disk().full(false);
       assertThatThrownBy(() -> sim.runFor(ofSeconds(10))).hasMessageContaining("restart loop");
     }
+  }
+
+  @Test
+  void exitsOnADiskThatIsTooSmallAreNoLoop() {
+    var world = livingFor(ofSeconds(1)).disks(DiskSettings.SOLID_STATE.withCapacity(1000));
+    assertThat(exits(world, sim -> sim.runFor(ofSeconds(10)))).isGreaterThan(5);
   }
 
   @Test

@@ -31,7 +31,7 @@ class CartTest {
 
   private static Simulation start(long seed, int nodes, String config) {
     return Simulation.seeded(seed)
-        .config("troupe.voters = [n1, n2, n3], troupe.store.partitions = 4\n" + config)
+        .config("troupe.store { nodes = [n1, n2, n3], partitions = 4 }\n" + config)
         .nodes(
             nodes,
             node ->

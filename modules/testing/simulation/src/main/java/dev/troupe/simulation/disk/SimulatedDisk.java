@@ -219,10 +219,12 @@ public final class SimulatedDisk {
     loop.spend((long) (time.nanos(latencies) * slowness));
   }
 
-  /** Returns whether the disk has been made full, or its fsyncs fail. */
+  /** Returns whether the disk has been made full or small, or its fsyncs fail. */
   @API(status = API.Status.INTERNAL)
   public boolean hasInjectedFault() {
-    return full || failsForces;
+    return full
+        || failsForces
+        || settings.capacityBytes() < DiskSettings.SOLID_STATE.capacityBytes();
   }
 
   boolean failsForces() {
