@@ -88,11 +88,12 @@ final class FormationState {
     if (self.members().isEmpty()) {
       return alone(self, now);
     }
+    // It can take a long time until all members know of one that just joined. If the member that
+    // admitted it has failed, they never will.
+    Duration patience = stable.multipliedBy(reachable.size() < self.members().size() ? 3 : 10);
     boolean end =
         apart.lasts(isLesser(self, reachable, Greeting::isKnownToEither), stable, now)
-            // It can take a long time until all members know of one that just joined.
-            | ignored.lasts(
-                isLesser(self, reachable, Greeting::isKnownToBoth), stable.multipliedBy(10), now);
+            | ignored.lasts(isLesser(self, reachable, Greeting::isKnownToBoth), patience, now);
     return end ? Step.END : Step.NOTHING;
   }
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.node.formation.Greeting;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -185,6 +186,26 @@ class FormationStateTest {
     assertThat(after(STABLE.multipliedBy(10), alone, b, c)).isEqualTo(END);
     state = state("a", "b", "c");
     assertThat(after(STABLE.multipliedBy(20), b, alone, c)).isEqualTo(NOTHING);
+  }
+
+  /** Only c had heard of b1. The others ignore its gossip, so nothing else ends this state. */
+  @Test
+  void nodeThatWasAdmittedByAFailedMemberExitsSooner() {
+    assertThat(stepsWhileUnknown(Set.of("a", "b", "d", "e"))).contains(END);
+    assertThat(stepsWhileUnknown(Set.of("a", "b", "c", "d", "e"))).containsOnly(NOTHING);
+  }
+
+  private List<FormationState.Step> stepsWhileUnknown(Set<String> reachable) {
+    state = state("a", "b", "c", "d", "e");
+    var steps = new ArrayList<FormationState.Step>();
+    for (int i = 0; i < 8; i++) {
+      now = now.plus(STABLE.dividedBy(2));
+      for (String other : List.of("a1", "d1", "e1")) {
+        state.hear(says(other, "a1", "c1", "d1", "e1"), now);
+      }
+      steps.add(state.step(says("b1", "a1", "b1", "c1", "d1", "e1"), reachable, now));
+    }
+    return steps;
   }
 
   @Test
