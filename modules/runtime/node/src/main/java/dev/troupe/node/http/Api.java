@@ -205,6 +205,10 @@ public final class Api {
       return Response.error(
           413, "the body: at most %d bytes here; %s".formatted(limit.bytes(), limit.why()));
     }
+    if (cause instanceof OutOfMemoryError) { // a future has caught it, but the node must exit
+      Thread thread = Thread.currentThread();
+      thread.getUncaughtExceptionHandler().uncaughtException(thread, cause);
+    }
     system.log().error("{} {} failed", method, target, cause);
     return Response.error(500, "internal error: see this node's log");
   }
