@@ -192,8 +192,9 @@ class ManagedJournalTest {
         .contains("nothing was done", "nobody");
     assertThat(journal(a, "replace c d")).startsWith("0 ");
     assertThat(journal(a, "members"))
-        .containsPattern("\nd +up +1 ")
-        .doesNotContainPattern("\nc +up +1 ");
+        .as("the replicas of the journal and of the coordination service have moved")
+        .containsPattern("\nd +up +2 ")
+        .containsPattern("\nc +up +0 ");
 
     Path backup = folder.resolve("backup.gz");
     assertThat(journal(a, "backup " + backup)).startsWith("0 ").contains("events: 1");
