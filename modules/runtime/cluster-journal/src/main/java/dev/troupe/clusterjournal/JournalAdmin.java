@@ -173,7 +173,8 @@ public final class JournalAdmin implements Extension {
    * #resize} afterwards to restore the redundancy. If this is interrupted, call it again.
    *
    * <p>It is rejected while the reachable nodes have a quorum. It cannot tell a lost node from one
-   * behind a partition, so make sure that every unreachable node is stopped.
+   * behind a partition, so make sure that every unreachable node is stopped. It fails, and names
+   * the need for a restore, if the survivors have only a part of a split's copy.
    *
    * @param lostNodes the nodes whose disks are lost: every voter of those groups that is
    *     unreachable, or runs with an empty disk

@@ -148,7 +148,27 @@ class ForcedRecoveryTest {
     }
   }
 
-  /** The caller crashes when the first of its two requests arrives. */
+  @Test
+  void survivorWithoutAnyEventSkipsTheLostPositionsToo() {
+    try (var cluster = new OperatedJournal(1, "")) {
+      cluster.pauseLoad();
+      cluster.journal.awaitHealth(1, TIMEOUT);
+      var none = cluster.acknowledged();
+      cluster.crash("n1");
+      cluster.resumeLoad();
+      cluster.awaitWrites();
+      cluster.pauseLoad();
+      Offset seen = cluster.journal.await("app", on -> SwarmWorkload.queries(on).newest());
+      cluster.crash("n2", "n3");
+      cluster.sim.node("n1").restart();
+      cluster.awaitRunning("n1");
+      cluster.rewindTo(none);
+      cluster.journal.await("app", ForcedRecoveryTest::force);
+      assertNoGapAndNoMissedEvent(cluster, seen);
+    }
+  }
+
+  /** The caller crashes when the first of its requests arrives. */
   @Test
   void interruptedForceLeavesNoGroupHalfForcedAndCanBeRepeated() {
     try (var cluster = new OperatedJournal(1, TWO_GROUPS)) {

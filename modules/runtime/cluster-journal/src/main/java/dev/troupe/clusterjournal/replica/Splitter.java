@@ -1,5 +1,10 @@
 package dev.troupe.clusterjournal.replica;
 
+import dev.troupe.clusterjournal.protocol.Admin.Amend;
+import dev.troupe.clusterjournal.protocol.Admin.Catalog;
+import dev.troupe.clusterjournal.protocol.Admin.Layout;
+import dev.troupe.clusterjournal.protocol.Admin.ReadCatalog;
+import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.clusterjournal.protocol.GroupRequests;
 import dev.troupe.clusterjournal.protocol.Journal.GroupsBegun;
 import dev.troupe.clusterjournal.protocol.Journal.ReadGroups;
@@ -47,8 +52,23 @@ public record Splitter(GroupRequests groups, int group, int wanted, int parcelBy
   }
 
   private CompletionStage<Optional<Taking>> begin(Share share, int initialGroups) {
-    return take(share, new Expect(share, initialGroups))
+    return requireTokensIn(share.group())
+        .thenCompose(any -> take(share, new Expect(share, initialGroups)))
         .thenCompose(taking -> give(new Begin(share), taking));
+  }
+
+  /**
+   * Fails while the new group is below feature level 2, if this one has issued fencing tokens. The
+   * tokens of the moved ids would otherwise decrease.
+   */
+  private CompletionStage<Object> requireTokensIn(int taker) {
+    return Failures.orIfOlder(
+            groups.read(group, GroupRequests.STALE, new ReadCatalog()), Catalog.NONE)
+        .thenCompose(
+            catalog ->
+                ((Catalog) catalog).lastToken() == 0
+                    ? CompletableFuture.completedStage(catalog)
+                    : groups.change(taker, new Amend(Layout.NONE)));
   }
 
   /** With n groups, group g gives the upper half of its slices to group g + n. */

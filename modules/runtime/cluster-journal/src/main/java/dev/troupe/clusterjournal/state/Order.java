@@ -36,6 +36,9 @@ final class Order {
 
   private static final byte[] COUNT = {0, 0, 'n'};
 
+  /** The count to which a group without any write has skipped. */
+  private static final byte[] EMPTY_AT = {0, 0, 'e'};
+
   /** Stored as {@code Admin.Gaps}. */
   static final byte[] GAPS = {0, 0, 'o'};
 
@@ -62,7 +65,11 @@ final class Order {
   }
 
   private long count() throws IOException {
-    return tree.get(COUNT).map(bytes -> ByteBuffer.wrap(bytes).getLong()).orElse(0L);
+    return number(COUNT);
+  }
+
+  private long number(byte[] key) throws IOException {
+    return tree.get(key).map(bytes -> ByteBuffer.wrap(bytes).getLong()).orElse(0L);
   }
 
   private void count(long count) {
@@ -83,14 +90,17 @@ final class Order {
 
   /** After writes were lost, keeps later ones ahead of the offsets of consumers that saw them. */
   void skipLostPositions() throws IOException {
-    if (!isEmpty()) {
-      count(count() + MAX_LOST_WRITES);
+    boolean wasEmpty = isEmpty();
+    count(count() + MAX_LOST_WRITES);
+    if (wasEmpty) {
+      tree.put(EMPTY_AT, ByteBuffer.allocate(Long.BYTES).putLong(count()).array());
     }
   }
 
   /** Returns whether nothing was ever written. */
   boolean isEmpty() throws IOException {
-    return count() == 0 || gaps().equals(List.of(new Gap(0, count() * Slices.COUNT)));
+    return count() == number(EMPTY_AT)
+        || gaps().equals(List.of(new Gap(0, count() * Slices.COUNT)));
   }
 
   List<Gap> gaps() throws IOException {
