@@ -66,6 +66,23 @@ class FencingTokenTest {
   }
 
   @Test
+  void restoreFencesAnActorThatRecoveredBeforeIt(@TempDir Path folder) {
+    Path file = folder.resolve("backup");
+    try (var old = new OperatedJournal(1, "troupe.cluster-journal.backup.reserve = 0")) {
+      old.awaitWrites();
+      old.admin(it -> it.backup(file));
+    }
+    try (var cluster = new OperatedJournal(1, "")) {
+      cluster.pauseLoad();
+      cluster.journal.awaitHealth(1, TIMEOUT);
+      var early = new TokenHolder(cluster, "app");
+      early.token();
+      cluster.admin(it -> it.restore(file));
+      assertThat(early.writes()).isFalse();
+    }
+  }
+
+  @Test
   void tokensRiseAcrossAnUpgradeAndARestoreIntoFewerGroups(@TempDir Path folder) {
     String twoGroups = "troupe.cluster-journal { groups = 2, backup.reserve = 0 }\n";
     String maxLevel = "troupe.replicated-log.max-feature-level = ";

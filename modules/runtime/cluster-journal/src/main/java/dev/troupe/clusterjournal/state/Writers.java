@@ -95,9 +95,10 @@ final class Writers {
     return tokens.last();
   }
 
+  /** After a restore, voids the claims that are below the tokens of the restored journal. */
   void continueAfter(long token) {
     if (token > tokens.last()) {
-      store(new Tokens(token, tokens.lowest()));
+      store(new Tokens(token, token));
     }
   }
 }
