@@ -2,6 +2,7 @@ package dev.troupe.clusterjournal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.core.node.NodeId;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.junit.SimulationTest;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Props;
@@ -19,6 +21,7 @@ import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** How soon live queries on a node without replicas get new events, in simulated time. */
 @Tag("slow")
@@ -149,6 +152,22 @@ class LiveQueryTest {
         sim.runFor(POLL_INTERVAL.dividedBy(4));
       }
       assertThat(messages).containsEntry("Watch", 3 * 32).doesNotContainKey("Wake");
+    }
+  }
+
+  @Test
+  void replicaThatMissedAnErasureDoesNotKeepWakingAReader() {
+    try (var sim = start(1)) {
+      write(LOW, "apple");
+      sim.runFor(Duration.ofSeconds(1));
+      var stale = journal.follower().id();
+      var others = Stream.of("n1", "n2", "n3").map(NodeId::new).filter(it -> !it.equals(stale));
+      sim.network().partition(List.of(stale), others.toList());
+      journal.await("app", on -> ClusterJournalMaintenance.of(on).erase(LOW));
+      var found = followId(LOW);
+      sim.runFor(POLL_INTERVAL);
+      assertThat(found).isEmpty();
+      assertThat(messages.get("Wake")).isBetween(1, 10);
     }
   }
 

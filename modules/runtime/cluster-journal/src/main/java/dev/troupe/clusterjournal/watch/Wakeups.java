@@ -71,6 +71,8 @@ public final class Wakeups {
 
   private record TimedOut(long reader) implements Message {}
 
+  private record ForgetFirings() implements Message {}
+
   /** A watch has fired or expired. */
   private record Ended(long watch) implements Message {}
 
@@ -79,6 +81,12 @@ public final class Wakeups {
    */
   private record Watch(
       long id, Interest interest, Set<Long> readers, Set<ActorRef<WatchServer.Message>> sentTo) {}
+
+  /**
+   * A stale replica can have items that the leader has erased, and then fires each new watch at
+   * once. After this many watches at one position within a second, readers wait for their poll.
+   */
+  private static final int MAX_FIRINGS = 3;
 
   private final NodeContext node;
   private final ClusterJournalSettings settings;
@@ -90,6 +98,7 @@ public final class Wakeups {
   private final Map<Long, Await> readers = new LinkedHashMap<>();
   private final Map<Topic, Watch> watches = new LinkedHashMap<>();
   private final Map<Long, Topic> topics = new LinkedHashMap<>();
+  private final Map<Interest, Integer> firings = new LinkedHashMap<>();
 
   /** Numbers readers and watches, and is the key of their timers. */
   private long lastId;
@@ -128,10 +137,19 @@ public final class Wakeups {
         long reader = ++lastId;
         readers.put(reader, await);
         timers.startSingleTimer(reader, new TimedOut(reader), await.timeout());
-        await.interests().forEach(interest -> watch(interest).readers().add(reader));
+        await.interests().stream()
+            .filter(interest -> firings.getOrDefault(interest, 0) < MAX_FIRINGS)
+            .forEach(interest -> watch(interest).readers().add(reader));
       }
       case TimedOut(long reader) -> release(reader);
-      case Ended(long id) when topics.containsKey(id) -> remove(id).forEach(this::release);
+      case Ended(long id) when topics.containsKey(id) -> {
+        if (firings.isEmpty()) {
+          timers.startSingleTimer(new ForgetFirings(), Duration.ofSeconds(1));
+        }
+        firings.merge(watches.get(topics.get(id)).interest(), 1, Integer::sum);
+        remove(id).forEach(this::release);
+      }
+      case ForgetFirings forget -> firings.clear();
       case Ended late -> {
         // Another replica was first.
       }
