@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.persistence.typed.PersistenceId;
@@ -86,7 +87,14 @@ final class ParticipationActor extends PersistentActor<Object, Event, Participat
           case EventDelivery delivery -> received(state, delivery);
           case Reply reply -> answered(state, reply);
           case CatchUp(var saga) -> state.catchUp(saga).map(this::persist).orElse(Effect().none());
-          default -> Effect().none().thenRun(this::retry);
+          default -> {
+            // Later commands of the same write begin requests that are sent only after this retry.
+            var begun =
+                state.pending().stream()
+                    .map(PendingRequest::number)
+                    .collect(Collectors.toCollection(TreeSet::new));
+            yield Effect().none().thenRun(now -> retry(now, begun));
+          }
         };
   }
 
@@ -143,9 +151,10 @@ final class ParticipationActor extends PersistentActor<Object, Event, Participat
         .ifPresent(it -> node.discovery().peers(Participant.key(participant)).tell(node.id(), it));
   }
 
-  private void retry(Participation state) {
+  private void retry(Participation state, Set<Long> begun) {
     List<PendingRequest> late =
         state.pending().stream()
+            .filter(it -> begun.contains(it.number()))
             .filter(it -> !recent.contains(it.number()) && state.reaction(it).isPresent())
             .toList();
     recent.clear();

@@ -2,12 +2,17 @@ package dev.troupe.transactions.choreography;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.transactions.saga.Participant.Perform;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.Service;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +46,26 @@ class EnsembleTest {
       play.check();
       assertThat(play.status(3))
           .isEqualTo(refused.isEmpty() ? SagaStatus.COMPLETED : SagaStatus.COMPENSATED);
+    }
+  }
+
+  /** With this many orders, a retry timer shares a write with the start of a new request. */
+  @Tag("slow")
+  @Test
+  void requestIsNotRetriedInTheWriteThatBeginsIt() {
+    var retries = new ArrayList<TraceEvent>();
+    Consumer<TraceEvent> onEvent =
+        event ->
+            Stream.of(event).filter(it -> it.what().equals("step-retried")).forEach(retries::add);
+    try (var play = new ChoreographedShop(1, refusing(""), UnaryOperator.identity(), onEvent)) {
+      play.sim.runFor(Duration.ofSeconds(5));
+      for (int i = 1; i <= 240; i++) {
+        play.order(i);
+        play.sim.runFor(Duration.ofMillis(3));
+      }
+      play.sim.runFor(Duration.ofSeconds(2));
+      assertThat(play.status(240)).isEqualTo(SagaStatus.COMPLETED);
+      assertThat(retries).isEmpty();
     }
   }
 
