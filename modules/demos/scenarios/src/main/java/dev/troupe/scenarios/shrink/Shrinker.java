@@ -7,22 +7,26 @@ import dev.troupe.scenarios.JobRegistry;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.scenarios.stage.RequestSchedule;
 import dev.troupe.simulation.explain.DeltaDebugging;
+import dev.troupe.simulation.explain.FaultShrinker;
+import dev.troupe.simulation.explain.FaultShrinker.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * Reduces a failing script, greatest gain first: faults, their causes, nodes, clients, requests,
- * times; again from the start until a round changes nothing.
+ * times; again from the start until a round changes nothing. The faults are reduced by the {@link
+ * FaultShrinker} of simulation tests; the other passes need a script.
  */
 public final class Shrinker {
 
   /**
-   * Removing a fault changes the rest of the schedule, which can hide a narrow race. So this many
-   * seeds are tried before a fault or a node counts as necessary.
+   * Removing a node or moving a fault changes the rest of the schedule, which can hide a narrow
+   * race. So this many seeds are tried.
    */
   private static final int SCHEDULES = 4;
 
@@ -90,9 +94,20 @@ public final class Shrinker {
     return new Shrunk(script, seed, check, from, Size.of(script, lasted), plays);
   }
 
+  /** Uses at most half of the remaining runs. A fault's id is its index, and a schedule a seed. */
   private void faults() {
-    DeltaDebugging.minimize(
-        script.faults(), some -> stillFails(script.withFaults(some), SCHEDULES));
+    Script whole = script;
+    long first = seed;
+    FaultShrinker.shrink(
+        IntStream.range(0, whole.faults().size()).mapToObj(Integer::toString).toList(),
+        0,
+        Math.ceilDiv(mostPlays - plays, 2),
+        (plan, maxSteps) -> {
+          var some = plan.faults().stream().map(Integer::parseInt).map(whole.faults()::get);
+          boolean fails = failsWith(whole.withFaults(some.toList()), first + plan.schedule());
+          return new Outcome(Optional.of(plan.faults()).filter(ids -> fails), 0);
+        },
+        reportedByFailsWith -> {});
   }
 
   /** Tries the most informative trace points first. */
@@ -181,18 +196,21 @@ public final class Shrinker {
 
   /** Tries {@code schedules} seeds, and continues from the first that fails the same check. */
   private boolean stillFails(Script candidate, int schedules) {
-    long first = seed;
-    for (long tried = first; tried < first + schedules && plays < mostPlays; tried++) {
-      plays++;
-      Trial.Seen seen = trial.play(candidate, tried);
-      if (seen.broken().contains(check)) {
-        script = candidate;
-        seed = tried;
-        lasted = seen.lasted();
-        progress.accept(Size.of(script, lasted).text());
-        return true;
-      }
+    return LongStream.range(seed, seed + schedules)
+        .anyMatch(tried -> plays < mostPlays && failsWith(candidate, tried));
+  }
+
+  /** Runs the candidate, and continues from it if it fails the same check. */
+  private boolean failsWith(Script candidate, long tried) {
+    plays++;
+    Trial.Seen seen = trial.play(candidate, tried);
+    if (!seen.broken().contains(check)) {
+      return false;
     }
-    return false;
+    script = candidate;
+    seed = tried;
+    lasted = seen.lasted();
+    progress.accept(Size.of(script, lasted).text());
+    return true;
   }
 }
