@@ -36,6 +36,10 @@
       <artifactId>pekko-persistence-typed_${scala.binary}</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.j2html</groupId>
+      <artifactId>j2html</artifactId>
+    </dependency>
+    <dependency>
       <!-- For nodes that form a cluster: those who want that have it. -->
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-cluster-typed_${scala.binary}</artifactId>

@@ -90,7 +90,7 @@ class ArchitectureTest {
             "text",
             "time"));
     ARROWS.put("harness", List.of("node", "simulation", "checkers", "core", "text", "log"));
-    ARROWS.put("reports", List.of("harness", "node", "checkers", "core", "text"));
+    ARROWS.put("reports", List.of("harness", "simulation", "node", "checkers", "core", "text"));
     ARROWS.put("mutants", List.of("scenarios", "harness", "text"));
     ARROWS.put(
         "scenarios",

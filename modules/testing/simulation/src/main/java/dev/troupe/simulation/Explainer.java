@@ -106,7 +106,8 @@ final class Explainer {
     String page =
         explanation.html(
             failure.headline(),
-            faults + NEWLINE + NEWLINE + commands,
+            faults,
+            commands,
             run.nodes().stream().map(SimulatedNode::toString).toList());
     return failure.withMessage(
         String.join(
@@ -122,7 +123,7 @@ final class Explainer {
     List<String> lines = new ArrayList<>();
     replay.injectedFaults().forEach((id, text) -> lines.add("  " + id + " " + text));
     if (lines.isEmpty()) {
-      return "Faults: it fails without any fault of a nemesis.";
+      return "Faults: it needs no random fault. Any line marked ! comes from the test's own code.";
     }
     int omitted = lines.size() - MAX_FAULT_LINES;
     if (omitted > 1) {
@@ -138,6 +139,9 @@ final class Explainer {
     String seed = SweepProperties.flags(replay.seed(), Optional.empty());
     String flags = SweepProperties.flags(replay.seed(), replay.plan());
     return (words.contains(seed) ? words.replace(seed, flags) : words + NEWLINE + "Use " + flags)
+        + (replay.plan().filter(plan -> plan.schedule() != 0).isPresent()
+            ? NEWLINE + "troupe.schedule selects the timing in which these faults are enough."
+            : "")
         + NEWLINE
         + "Debug a step: add -Dtroupe.break-at=STEP, with a breakpoint on the method"
         + " dev.troupe.simulation.kernel.Breakpoint.reached";

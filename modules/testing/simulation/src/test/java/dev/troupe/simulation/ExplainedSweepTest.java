@@ -104,7 +104,9 @@ class ExplainedSweepTest {
     set("troupe.shrink-runs", "0");
     assertThat(failureOf(this::restarts)).contains("* guardian@n2 sends \"" + MARKUP);
     assertThat(Files.readString(folder.resolve("seed-1.html")))
-        .containsPattern("class='chain'>.*guardian@n2 sends \"&lt;script&gt;")
+        .containsPattern(
+            "<tr [^>]*class=\"chain\">((?!<tr).)*guardian@n2 sends &quot;&lt;script&gt;")
+        .contains("class=\"band crash\"", "class=\"band cut\"")
         .doesNotContain(MARKUP);
   }
 

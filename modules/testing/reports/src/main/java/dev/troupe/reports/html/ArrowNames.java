@@ -2,6 +2,10 @@ package dev.troupe.reports.html;
 
 import dev.troupe.reports.html.Flight.Fate;
 import dev.troupe.reports.html.Labels.Box;
+import dev.troupe.simulation.chart.Axis;
+import dev.troupe.simulation.chart.LaneChart;
+import dev.troupe.simulation.chart.Svg;
+import dev.troupe.simulation.chart.Texts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,6 +1,8 @@
 package dev.troupe.reports.html;
 
 import dev.troupe.checkers.Counterexample.Step;
+import dev.troupe.simulation.chart.LaneChart;
+import dev.troupe.simulation.chart.Texts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

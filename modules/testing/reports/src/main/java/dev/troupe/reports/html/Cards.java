@@ -11,6 +11,7 @@ import static j2html.TagCreator.ul;
 import dev.troupe.checkers.history.Operation.Type;
 import dev.troupe.reports.html.Timeline.Fate;
 import dev.troupe.reports.html.Timeline.Tenure;
+import dev.troupe.simulation.chart.Texts;
 import j2html.tags.DomContent;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,7 @@ final class Cards {
     RunVerdict verdict = side.judged().verdict();
     return article(
             div(
-                    span(Texts.sign(verdict)).withClass("seal"),
+                    span(Signs.of(verdict)).withClass("seal"),
                     div(
                         p(side.role()).withClass("eyebrow"),
                         p(verdict.label()).withClass("verdict")))

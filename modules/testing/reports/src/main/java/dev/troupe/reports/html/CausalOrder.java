@@ -4,6 +4,8 @@ import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.Recording;
 import dev.troupe.harness.world.Message;
 import dev.troupe.harness.world.Traffic;
+import dev.troupe.simulation.chart.Axis;
+import dev.troupe.simulation.chart.LaneChart;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

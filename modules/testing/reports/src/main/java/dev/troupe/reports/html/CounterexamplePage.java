@@ -12,6 +12,8 @@ import static j2html.TagCreator.span;
 
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.Counterexample;
+import dev.troupe.simulation.chart.Html;
+import dev.troupe.simulation.chart.Texts;
 import j2html.tags.DomContent;
 import j2html.tags.specialized.HtmlTag;
 import java.io.UncheckedIOException;
@@ -36,13 +38,13 @@ public final class CounterexamplePage {
     return Html.page(
         title,
         body(
-            Legend.patterns(),
+            Html.patterns(),
             main(
                 header(
                     p("Troupe · " + Texts.clean(result.name())).withClass("eyebrow"),
                     h1(Texts.clean(title)),
                     p(
-                        span(Texts.sign(result.verdict()) + " " + result.verdict().label())
+                        span(Signs.of(result.verdict()) + " " + result.verdict().label())
                             .withClass("badge v-" + result.verdict().label()),
                         span(Texts.clean(result.detail())))),
                 iff(result.counterexample().map(CounterexamplePage::shown), content -> content),

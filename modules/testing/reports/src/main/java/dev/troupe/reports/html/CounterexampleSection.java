@@ -15,6 +15,7 @@ import static j2html.TagCreator.ul;
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.Counterexample;
 import dev.troupe.checkers.Counterexample.Arrow;
+import dev.troupe.simulation.chart.Texts;
 import j2html.tags.DomContent;
 import java.util.List;
 

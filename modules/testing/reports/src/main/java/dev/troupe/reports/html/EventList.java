@@ -11,6 +11,7 @@ import static j2html.TagCreator.td;
 import static j2html.TagCreator.tr;
 
 import dev.troupe.reports.html.Timeline.Mark;
+import dev.troupe.simulation.chart.Texts;
 import j2html.tags.DomContent;
 import java.util.List;
 import java.util.Locale;

@@ -3,6 +3,8 @@ package dev.troupe.reports.html;
 import dev.troupe.harness.recording.Recording;
 import dev.troupe.harness.world.Message;
 import dev.troupe.reports.html.Flight.Fate;
+import dev.troupe.simulation.chart.Axis;
+import dev.troupe.simulation.chart.LaneChart;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -5,6 +5,11 @@ import dev.troupe.reports.html.Flight.Fate;
 import dev.troupe.reports.html.Labels.Box;
 import dev.troupe.reports.html.Timeline.Mark;
 import dev.troupe.reports.html.Timeline.Write;
+import dev.troupe.simulation.chart.Axis;
+import dev.troupe.simulation.chart.FaultBands;
+import dev.troupe.simulation.chart.LaneChart;
+import dev.troupe.simulation.chart.Svg;
+import dev.troupe.simulation.chart.Texts;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,7 +54,7 @@ final class LamportChart {
     this.kinds = kinds;
     double y = TOP;
     for (String node : recording.nodes()) {
-      FaultBands bands = new FaultBands(node, recording, axis);
+      FaultBands bands = RunChart.faults(node, recording, axis);
       faults.put(node, bands);
       Strip strip = new Strip(y, y + STRIP + bands.linkHeight());
       strips.put(node, strip);

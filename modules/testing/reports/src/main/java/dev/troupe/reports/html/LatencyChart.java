@@ -5,6 +5,10 @@ import dev.troupe.checkers.history.Operation;
 import dev.troupe.checkers.history.Operation.Type;
 import dev.troupe.harness.recording.AppliedFault;
 import dev.troupe.harness.recording.Recording;
+import dev.troupe.simulation.chart.Axis;
+import dev.troupe.simulation.chart.LaneChart;
+import dev.troupe.simulation.chart.Svg;
+import dev.troupe.simulation.chart.Texts;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -108,7 +112,7 @@ final class LatencyChart {
       double width = Math.max(2, axis.clamped(recording.seconds(fault.endNanos())) - x);
       String name = name(same);
       bands.with(
-          Svg.rect("band faint " + FaultBands.style(fault), x, 24, width, BOTTOM - 24)
+          Svg.rect("band faint " + RunChart.style(fault), x, 24, width, BOTTOM - 24)
               .tip(fault.text()));
       double left =
           Math.max(axis.left() + 2, Math.min(x + 4, axis.right() - Labels.length(name) - 4));

@@ -8,6 +8,8 @@ import static j2html.TagCreator.p;
 import static j2html.TagCreator.summary;
 
 import dev.troupe.harness.recording.Recording;
+import dev.troupe.simulation.chart.Axis;
+import dev.troupe.simulation.chart.Texts;
 import j2html.tags.DomContent;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,11 @@ package dev.troupe.reports.html;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.Marks.Symbol;
 import dev.troupe.harness.recording.Recording;
+import dev.troupe.simulation.chart.Axis;
+import dev.troupe.simulation.chart.FaultBands;
+import dev.troupe.simulation.chart.LaneChart;
+import dev.troupe.simulation.chart.Svg;
+import dev.troupe.simulation.chart.Texts;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -23,7 +28,12 @@ final class NodeLane implements LaneChart.Lane {
     this.recording = recording;
     this.timeline = timeline;
     this.axis = axis;
-    this.faults = new FaultBands(node, recording, axis);
+    this.faults = RunChart.faults(node, recording, axis);
+  }
+
+  @Override
+  public String name() {
+    return node;
   }
 
   @Override

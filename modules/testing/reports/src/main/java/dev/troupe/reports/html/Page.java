@@ -19,6 +19,10 @@ import static j2html.TagCreator.span;
 import static j2html.TagCreator.text;
 import static j2html.TagCreator.ul;
 
+import dev.troupe.simulation.chart.Axis;
+import dev.troupe.simulation.chart.Html;
+import dev.troupe.simulation.chart.LaneChart;
+import dev.troupe.simulation.chart.Texts;
 import j2html.tags.DomContent;
 import j2html.tags.specialized.HtmlTag;
 import java.util.ArrayList;
@@ -49,7 +53,7 @@ final class Page {
     double seconds = sides.stream().mapToDouble(side -> side.recording().seconds()).max().orElse(1);
     Axis axis = LaneChart.axis(0, seconds);
     return body(
-        Legend.patterns(),
+        Html.patterns(),
         main(
             headerOf(input),
             div(each(sides, side -> Cards.card(side))).withClass("cards"),
@@ -97,7 +101,7 @@ final class Page {
             side ->
                 div(
                     heading(side),
-                    div(LaneChart.draw(side.recording(), side.timeline(), axis, peak))
+                    div(RunChart.draw(side.recording(), side.timeline(), axis, peak))
                         .withClass("chart"),
                     EventList.list(side))));
   }

@@ -1,5 +1,6 @@
 package dev.troupe.reports.html;
 
+import dev.troupe.simulation.chart.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

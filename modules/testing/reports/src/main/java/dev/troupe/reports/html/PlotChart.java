@@ -2,6 +2,7 @@ package dev.troupe.reports.html;
 
 import dev.troupe.reports.html.Plot.Curve;
 import dev.troupe.reports.html.Plot.Point;
+import dev.troupe.simulation.chart.Svg;
 import java.util.function.ToDoubleFunction;
 
 /** Draws a plot as SVG. */

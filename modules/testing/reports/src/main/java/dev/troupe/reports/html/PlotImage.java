@@ -1,5 +1,7 @@
 package dev.troupe.reports.html;
 
+import dev.troupe.simulation.chart.Html;
+import dev.troupe.simulation.chart.Svg;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 

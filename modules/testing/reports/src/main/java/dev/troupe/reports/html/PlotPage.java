@@ -19,6 +19,8 @@ import static j2html.TagCreator.thead;
 import static j2html.TagCreator.tr;
 import static j2html.TagCreator.ul;
 
+import dev.troupe.simulation.chart.Html;
+import dev.troupe.simulation.chart.Texts;
 import j2html.tags.DomContent;
 import j2html.tags.specialized.HtmlTag;
 import java.io.UncheckedIOException;

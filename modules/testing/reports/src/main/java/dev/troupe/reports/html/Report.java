@@ -1,5 +1,6 @@
 package dev.troupe.reports.html;
 
+import dev.troupe.simulation.chart.Html;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 

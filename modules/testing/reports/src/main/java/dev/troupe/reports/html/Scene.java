@@ -5,6 +5,8 @@ import dev.troupe.harness.recording.Recording;
 import dev.troupe.harness.world.Message;
 import dev.troupe.reports.html.Timeline.Mark;
 import dev.troupe.reports.html.Timeline.Write;
+import dev.troupe.simulation.chart.Axis;
+import dev.troupe.simulation.chart.LaneChart;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,14 +1,32 @@
 package dev.troupe.reports.html;
 
+import dev.troupe.checkers.Verdict;
 import dev.troupe.harness.recording.Marks;
+import dev.troupe.simulation.chart.Svg;
 import java.util.Optional;
 
-/** Symbols for events. They differ in shape, so they do not rely on colour. */
+/** Symbols for verdicts and events. They differ in shape, so they do not rely on colour. */
 final class Signs {
   private static final double R = 4.5;
   private static final double HEAD = 7;
 
   private Signs() {}
+
+  static String of(Verdict verdict) {
+    return switch (verdict) {
+      case HOLDS -> "✓";
+      case BROKEN -> "✗";
+      case UNKNOWN -> "?";
+    };
+  }
+
+  static String of(RunVerdict verdict) {
+    return switch (verdict) {
+      case HOLDS -> "✓";
+      case BROKEN -> "✗";
+      case INCONCLUSIVE -> "?";
+    };
+  }
 
   /** Returns the symbol of an event, if it has one. */
   static Optional<Svg> of(Marks marks, Timeline.Mark mark, double x, double y) {

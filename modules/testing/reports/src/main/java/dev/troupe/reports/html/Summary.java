@@ -2,6 +2,7 @@ package dev.troupe.reports.html;
 
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.Verdict;
+import dev.troupe.simulation.chart.Texts;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -38,8 +39,7 @@ public final class Summary {
     line(
         "%-8s %s",
         name,
-        coloured(
-            Texts.sign(side.verdict()) + " " + side.verdict().label(), colour(side.verdict())));
+        coloured(Signs.of(side.verdict()) + " " + side.verdict().label(), colour(side.verdict())));
     side.checks().forEach(this::check);
     if (!side.reached().isEmpty()) {
       line("  reached  %s", joined(side.reached()));
@@ -53,7 +53,7 @@ public final class Summary {
   private void check(CheckResult check) {
     line(
         "  %s %-28s %s",
-        coloured(Texts.sign(check.verdict()), colour(check.verdict())),
+        coloured(Signs.of(check.verdict()), colour(check.verdict())),
         check.name(),
         Texts.clean(check.detail()));
     check.evidence().stream()

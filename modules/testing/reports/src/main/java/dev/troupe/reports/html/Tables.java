@@ -17,6 +17,7 @@ import static j2html.TagCreator.tr;
 import static j2html.TagCreator.ul;
 
 import dev.troupe.checkers.CheckResult;
+import dev.troupe.simulation.chart.Texts;
 import j2html.tags.DomContent;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -57,7 +58,7 @@ final class Tables {
   private static DomContent check(CheckResult check) {
     return div(
         p(
-            span(Texts.sign(check.verdict()) + " " + check.verdict().label())
+            span(Signs.of(check.verdict()) + " " + check.verdict().label())
                 .withClass("badge v-" + check.verdict().label()),
             span(Texts.clean(check.detail()))),
         evidence(check.evidence()));

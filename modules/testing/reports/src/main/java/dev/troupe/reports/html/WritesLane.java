@@ -3,6 +3,11 @@ package dev.troupe.reports.html;
 import dev.troupe.harness.recording.Recording;
 import dev.troupe.reports.html.Timeline.Fate;
 import dev.troupe.reports.html.Timeline.Write;
+import dev.troupe.simulation.chart.Axis;
+import dev.troupe.simulation.chart.FaultBands;
+import dev.troupe.simulation.chart.LaneChart;
+import dev.troupe.simulation.chart.Svg;
+import dev.troupe.simulation.chart.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +38,7 @@ final class WritesLane implements LaneChart.Lane {
     this.timeline = timeline;
     this.axis = axis;
     this.peak = Math.max(1, peak);
-    this.faults = new FaultBands(node, recording, axis);
+    this.faults = RunChart.faults(node, recording, axis);
   }
 
   /** Returns the largest number of writes of the newest generation in one bin. */
@@ -42,6 +47,11 @@ final class WritesLane implements LaneChart.Lane {
         .mapToInt(node -> most(bins(timeline, node, axis, false)))
         .max()
         .orElse(0);
+  }
+
+  @Override
+  public String name() {
+    return node;
   }
 
   @Override

@@ -9,11 +9,10 @@
  * java.io.UncheckedIOException} names it.
  *
  * <p>A {@link dev.troupe.harness.recording.Recording} holds everything about the run of the pattern
- * or the twin. {@code Timeline} extracts leadership and writes from its trace, and {@code
- * LaneChart} and {@code LatencyChart} draw the whole run. {@code Scene} picks the decisive moments,
- * and {@code LamportChart} draws their messages. {@code CounterexampleChart} draws the calls behind
- * a failed check, in the report or in a separate {@link
- * dev.troupe.reports.html.CounterexamplePage}.
+ * or the twin. {@code Timeline} extracts leadership and writes from its trace, and {@code RunChart}
+ * and {@code LatencyChart} draw the whole run. {@code Scene} picks the decisive moments, and {@code
+ * LamportChart} draws their messages. {@code CounterexampleChart} draws the calls behind a failed
+ * check, in the report or in a separate {@link dev.troupe.reports.html.CounterexamplePage}.
  *
  * <p><b>Sources.</b> Okabe and Ito, "Color Universal Design" (2008), for colours that the
  * colour-blind tell apart. Lamport, "Time, Clocks, and the Ordering of Events in a Distributed

@@ -1,7 +1,7 @@
 package dev.troupe.reports.live;
 
 import com.sun.net.httpserver.HttpExchange;
-import java.io.ByteArrayOutputStream;
+import dev.troupe.simulation.chart.Html;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -28,9 +28,6 @@ final class Web {
           "sagas.js",
           "patterns.js",
           "live.js");
-
-  private static final List<String> STYLES =
-      List.of("html/plot.css", "html/report.css", "live/live.css");
 
   private static final Map<String, String> FILES = new TreeMap<>();
 
@@ -61,23 +58,19 @@ final class Web {
   }
 
   static String style() {
-    return read(STYLES.toArray(String[]::new));
+    return Html.css() + read("live/live.css");
   }
 
   static String script(String name) {
     return read("live/" + name);
   }
 
-  private static String read(String... names) {
-    var all = new ByteArrayOutputStream();
-    for (String name : names) {
-      try (InputStream in = Web.class.getResourceAsStream("/dev/troupe/reports/" + name)) {
-        in.transferTo(all);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+  private static String read(String name) {
+    try (InputStream in = Web.class.getResourceAsStream("/dev/troupe/reports/" + name)) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    return all.toString(StandardCharsets.UTF_8);
   }
 
   /** Returns the query parameters. The last value of a repeated name wins. */

@@ -6,6 +6,8 @@ import dev.troupe.checkers.history.History;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.Recording;
 import dev.troupe.harness.world.Message;
+import dev.troupe.simulation.chart.Axis;
+import dev.troupe.simulation.chart.LaneChart;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

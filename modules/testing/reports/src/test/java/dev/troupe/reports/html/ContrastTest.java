@@ -2,6 +2,7 @@ package dev.troupe.reports.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.simulation.chart.Html;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

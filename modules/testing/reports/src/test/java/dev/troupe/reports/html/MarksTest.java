@@ -7,6 +7,7 @@ import dev.troupe.harness.recording.Marks;
 import dev.troupe.harness.recording.Marks.Colour;
 import dev.troupe.harness.recording.Marks.Symbol;
 import dev.troupe.harness.recording.Recording;
+import dev.troupe.simulation.chart.LaneChart;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ class MarksTest {
   }
 
   private static String lanes(Recording run) {
-    return LaneChart.draw(run, Timeline.of(run), LaneChart.axis(0, 10), 1).render();
+    return RunChart.draw(run, Timeline.of(run), LaneChart.axis(0, 10), 1).render();
   }
 
   @Test

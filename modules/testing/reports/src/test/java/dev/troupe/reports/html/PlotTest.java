@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.troupe.reports.html.Plot.Curve;
 import dev.troupe.reports.html.Plot.Point;
 import dev.troupe.reports.html.Plot.Scale;
+import dev.troupe.simulation.chart.Html;
 import java.io.StringReader;
 import java.util.List;
 import java.util.stream.IntStream;

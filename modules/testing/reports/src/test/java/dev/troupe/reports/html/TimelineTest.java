@@ -13,6 +13,9 @@ import dev.troupe.harness.world.Traffic;
 import dev.troupe.reports.html.Timeline.Fate;
 import dev.troupe.reports.html.Timeline.Tenure;
 import dev.troupe.reports.html.Timeline.Write;
+import dev.troupe.simulation.chart.Axis;
+import dev.troupe.simulation.chart.FaultBands;
+import dev.troupe.simulation.chart.LaneChart;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -133,13 +136,13 @@ class TimelineTest {
                 new AppliedFault(0, 5_000_000_000L, Kind.CUT, "n1", "n3", "cut"),
                 new AppliedFault(4_000_000_000L, 6_000_000_000L, Kind.SLOW, "n1", "n2", "slow"),
                 new AppliedFault(7_000_000_000L, Long.MAX_VALUE, Kind.DROP, "n1", "n2", "drop")));
-    FaultBands bands = new FaultBands("n1", run, LaneChart.axis(0, 10));
+    FaultBands bands = RunChart.faults("n1", run, LaneChart.axis(0, 10));
     assertThat(bands.linkHeight()).isEqualTo(2 * FaultBands.ROW);
     assertThat(bands.linkBands(0).render())
         .contains("cut → n2, n3")
         .contains("slow → n2")
         .contains("dropping → n2");
-    assertThat(new FaultBands("n2", run, LaneChart.axis(0, 10)).linkHeight()).isZero();
+    assertThat(RunChart.faults("n2", run, LaneChart.axis(0, 10)).linkHeight()).isZero();
   }
 
   @Test

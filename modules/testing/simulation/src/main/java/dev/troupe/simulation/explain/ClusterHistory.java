@@ -36,9 +36,6 @@ final class ClusterHistory {
 
   private static final String ONE_WAY = " from {1} to {2}";
 
-  /** A node changes its state; {@code what} is a key of {@link #NODE_FAULTS}, or "ended". */
-  record NodeChange(long nanos, String node, String what) {}
-
   private record Event(
       Position at,
       Kind kind,
@@ -47,7 +44,7 @@ final class ClusterHistory {
       SortedSet<String> objects) {}
 
   private final List<Event> events = new ArrayList<>();
-  private final List<NodeChange> nodeChanges = new ArrayList<>();
+  private final OutageHistory outages = new OutageHistory();
 
   void add(Position at, Kind kind, String template, String subject, String object) {
     var event =
@@ -65,7 +62,7 @@ final class ClusterHistory {
   }
 
   void nodeChanged(Position at, String node, String what, String text) {
-    nodeChanges.add(new NodeChange(at.nanos(), node, what));
+    outages.changed(at.nanos(), node, "", what);
     add(new Position(at.index(), at.nanos(), at.step(), node), Kind.FAULT, text, "", "");
   }
 
@@ -81,6 +78,7 @@ final class ClusterHistory {
   void linkFault(Position at, String what, String link) {
     if (LINK_FAULTS.containsKey(what)) {
       String[] ends = link.split(">", 2);
+      outages.changed(at.nanos(), ends[0], ends[1], what);
       add(at, Kind.FAULT, LINK_FAULTS.get(what) + ONE_WAY, ends[0], ends[1]);
     }
   }
@@ -107,8 +105,8 @@ final class ClusterHistory {
             new TreeSet<>(event.objects)));
   }
 
-  List<NodeChange> nodeChanges() {
-    return nodeChanges;
+  OutageHistory outages() {
+    return outages;
   }
 
   List<Entry> entries() {

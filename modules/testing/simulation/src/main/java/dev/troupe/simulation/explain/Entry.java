@@ -106,6 +106,11 @@ public final class Entry {
     return reply;
   }
 
+  /** Returns whether this is a message that had been handled at the given time. */
+  boolean wasHandledBy(long nanos) {
+    return kind == Kind.MESSAGE && isCompleted() && completedAt <= nanos;
+  }
+
   boolean isCompleted() {
     return completedAt >= 0;
   }
@@ -177,12 +182,13 @@ public final class Entry {
               + (request == null ? "" : " in reply to step " + request.at.step())
               + outcome("handled", end)
               + (hasTimedOut ? " [the ask TIMES OUT]" : "")
-              + (isLateReply() ? " [TOO LATE]" : "");
+              + (isLateReply() ? " [TOO LATE for the ask]" : "");
     };
   }
 
   private boolean isLateReply() {
     return request == null
+        && isCompleted()
         && Actor.ASK.equals(receiver.name())
         && cause != null
         && cause.message().filter(asked -> asked.hasTimedOut).isPresent();

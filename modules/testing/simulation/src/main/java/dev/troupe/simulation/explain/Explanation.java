@@ -14,6 +14,8 @@ public final class Explanation {
 
   private static final int MAX_CLUSTER_LINES = 14; // including the faults
   private static final int MAX_FAULT_LINES = 10;
+  private static final String GUESS =
+      "No action of your actors failed the test at once, so the chain leads to the most suspicious one, in step %d.%n";
 
   private final Recorder recorder;
   private final List<Entry> actions;
@@ -24,8 +26,7 @@ public final class Explanation {
    * Explains the end of a recorded run.
    *
    * @param failure the reason of the failure
-   * @param isOfLastStep whether the last step caused it. Otherwise the test noticed it later, and
-   *     there is no causal chain
+   * @param isOfLastStep whether the last step caused it. Otherwise the test noticed it later
    */
   public Explanation(Recorder recorder, String failure, boolean isOfLastStep) {
     this.recorder = recorder;
@@ -47,10 +48,12 @@ public final class Explanation {
       return "No fault occurred, and no actor of the application sent a message or persisted.";
     }
     int omitted = sinceFault.size() - cluster.size();
-    return "What happened (%s! fault, ~ cluster event%s):%n%10s %8s%n%s"
+    return "What happened (* causal chain, ! fault, ~ cluster event%s):%n%s%10s %8s%n%s"
         .formatted(
-            selection.chain().isEmpty() ? "" : "* causal chain of the failure, ",
-            omitted == 0 ? "" : "; the timeline has " + omitted + " more",
+            omitted == 0
+                ? ""
+                : "; " + omitted + " more faults and cluster events are in the timeline",
+            selection.guess().map(end -> GUESS.formatted(end.at.step())).orElse(""),
             "seconds",
             "step",
             lines.stream().map(this::line).collect(Collectors.joining(System.lineSeparator())));
@@ -78,12 +81,13 @@ public final class Explanation {
   /**
    * Returns a self-contained HTML page.
    *
-   * @param summary plain text to show below the title
+   * @param faults plain text that lists the faults
+   * @param replay plain text with the replay commands
    * @param nodes the lanes of the timeline
    */
-  public String html(String title, String summary, List<String> nodes) {
+  public String html(String title, String faults, String replay, List<String> nodes) {
     return new TimelinePage(recorder, selection, nodes)
-        .render(title, summary, actions, clusterEvents);
+        .render(title, faults, replay, actions, clusterEvents);
   }
 
   static List<Entry> inOrder(Collection<Entry> some, Collection<Entry> more) {

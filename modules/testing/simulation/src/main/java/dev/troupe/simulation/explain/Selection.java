@@ -15,11 +15,15 @@ import java.util.stream.Stream;
 /**
  * Chooses the actions of the application that explain a failure and fit on a screen.
  *
- * <p>The causal chain alone shows only the last half of most defects: a duplicate has an original,
- * and a wrong state has an earlier write. So the selection adds, in this order of priority, the
- * writes that were repeated, lost or changed, the entries that mention a value named in the
- * failure, those that share a rare value with the chain, what the chain's actors did around their
- * latest restart, and their lost messages and writes.
+ * <p>The direct causes of the failed step show only the last half of most defects: a duplicate has
+ * an original, and a wrong state has an earlier write. So the selection adds, in this order of
+ * priority, the writes that were repeated, lost or changed, the entries that mention a value named
+ * in the failure, those that share a rare value with the chain, what the chain's actors did around
+ * their latest restart, and their lost messages and writes. Those of them that are in the {@link
+ * CausalPast} of the failed step form the causal chain.
+ *
+ * <p>If the test notices the failure later, the chain ends with the last selected action of the
+ * actors that the failure names, or that faults have disturbed most.
  */
 final class Selection {
 
@@ -34,6 +38,7 @@ final class Selection {
   private final long end;
   private final Set<Entry> chain = new LinkedHashSet<>();
   private final Set<Entry> shown = new LinkedHashSet<>();
+  private final Optional<Entry> guess;
 
   /**
    * @param ofFailedStep the entries of the step that failed; empty if no step did
@@ -63,9 +68,35 @@ final class Selection {
       latest(where(it -> it.isLost(end) && it.actors().anyMatch(actors::contains)), 2)
           .forEach(this::show);
     }
+    guess = chain.isEmpty() ? lastShownAction(focus) : Optional.empty();
+    guess.ifPresent(chain::add);
+    Set<Entry> past = CausalPast.of(chain, all);
+    shown.stream().filter(past::contains).forEach(chain::add);
   }
 
-  /** Returns the causal chain of the failed step. */
+  /** Returns the last shown action of the actors that take part in the entries. */
+  private Optional<Entry> lastShownAction(List<Entry> entries) {
+    List<String> actors = entries.stream().flatMap(Entry::actors).distinct().toList();
+    return shown.stream()
+        .filter(it -> entries.contains(it) || it.actors().anyMatch(actors::contains))
+        .max(Comparator.comparingLong(it -> it.at.index()));
+  }
+
+  /** Returns the end of the chain if no action of the application belongs to the failed step. */
+  Optional<Entry> guess() {
+    return guess;
+  }
+
+  /** Returns the class of an entry in the style sheet. */
+  String styleOf(Entry entry) {
+    return switch (entry.kind) {
+      case FAULT -> "fault";
+      case CLUSTER -> "cluster";
+      default -> chain.contains(entry) ? "chain" : shown.contains(entry) ? "related" : "context";
+    };
+  }
+
+  /** Returns the shown entries that led to the failure. */
   Set<Entry> chain() {
     return chain;
   }

@@ -1,59 +1,87 @@
 package dev.troupe.simulation.explain;
 
-import dev.troupe.simulation.explain.ClusterHistory.NodeChange;
+import static j2html.TagCreator.body;
+import static j2html.TagCreator.div;
+import static j2html.TagCreator.h1;
+import static j2html.TagCreator.h2;
+import static j2html.TagCreator.header;
+import static j2html.TagCreator.main;
+import static j2html.TagCreator.p;
+import static j2html.TagCreator.pre;
+import static j2html.TagCreator.section;
+
+import dev.troupe.simulation.chart.Axis;
+import dev.troupe.simulation.chart.FaultBands;
+import dev.troupe.simulation.chart.FaultBands.Band;
+import dev.troupe.simulation.chart.Html;
+import dev.troupe.simulation.chart.LaneChart;
+import dev.troupe.simulation.chart.LegendEntry;
+import dev.troupe.simulation.chart.Svg;
+import dev.troupe.simulation.chart.Texts;
 import dev.troupe.simulation.explain.Entry.Kind;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import j2html.tags.DomContent;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/**
- * Renders a recorded run as a page without scripts: an overview in which time is to scale, and a
- * sequence diagram with one row per entry.
- */
+/** Renders a recorded run as a page: the lane chart that scenarios have, and a sequence diagram. */
 final class TimelinePage {
 
   private static final int MAX_LANES = 12;
   private static final int MAX_CLUSTER_ROWS = 300;
   private static final int CONTEXT_ROWS = 15; // before each selected entry
-  private static final int LEFT = 90;
-  private static final int WIDTH = 1000;
-  private static final int LANE_HEIGHT = 24;
-  private static final int LANE_WIDTH = 56;
+  private static final double LANE_HEIGHT = 46;
 
-  private final Recorder recorder;
   private final Selection selection;
-  private final List<String> lanes;
+  private final List<String> nodes;
   private final long end;
+  private final Axis axis;
+  private final List<Band> bands;
 
-  TimelinePage(Recorder recorder, Selection selection, List<String> nodes) {
-    this.recorder = recorder;
+  TimelinePage(Recorder recorder, Selection selection, List<String> allNodes) {
     this.selection = selection;
     this.end = Math.max(1, recorder.end());
+    this.axis = LaneChart.axis(0, end / 1e9);
+    this.bands = recorder.cluster().outages().bands(end);
     Set<String> involved =
         selection.shown().stream().map(entry -> entry.at.node()).collect(Collectors.toSet());
-    this.lanes =
-        nodes.stream()
-            .filter(node -> nodes.size() <= MAX_LANES || involved.contains(node))
+    this.nodes =
+        allNodes.stream()
+            .filter(node -> allNodes.size() <= MAX_LANES || involved.contains(node))
             .limit(MAX_LANES)
             .toList();
   }
 
-  String render(String title, String summary, List<Entry> actions, List<Entry> clusterEvents) {
+  String render(
+      String title, String faults, String replay, List<Entry> actions, List<Entry> clusterEvents) {
     List<Entry> cluster = Selection.latest(clusterEvents, MAX_CLUSTER_ROWS);
-    List<Entry> rows = Explanation.inOrder(cluster, withContext(actions));
-    return format(
-        template(),
-        escape(title),
-        escape(summary),
-        overview(Explanation.inOrder(cluster, selection.shown())),
-        laneNames(),
-        rows.stream().map(this::row).collect(Collectors.joining("\n")));
+    var sequence = new SequenceTable(selection, nodes, end);
+    return Html.text(
+        Html.page(
+            title,
+            body(
+                Html.patterns(),
+                main(
+                    header(
+                        p("Troupe · failed simulation").withClass("eyebrow"),
+                        h1(Texts.clean(title.replaceAll("\\s+", " "))).withClass("failure")),
+                    section(
+                        h2("What happened"),
+                        lines(faults),
+                        p("The run fails at the right edge. Click a dot to go to its row.")
+                            .withClass("note"),
+                        legend(),
+                        div(chart(Explanation.inOrder(cluster, selection.shown())))
+                            .withClass("chart")),
+                    sequence.of(Explanation.inOrder(cluster, withContext(actions))),
+                    section(h2("Run it again"), lines(replay))))));
+  }
+
+  private static DomContent lines(String text) {
+    return pre(text.lines().map(Texts::clean).collect(Collectors.joining("\n")))
+        .withClass("wrapped");
   }
 
   private List<Entry> withContext(List<Entry> actions) {
@@ -65,141 +93,79 @@ final class TimelinePage {
     return rows;
   }
 
-  private String overview(List<Entry> entries) {
-    int height = (lanes.size() + 1) * LANE_HEIGHT;
-    var svg =
-        new StringBuilder(format("<svg viewBox='0 0 %d %d'>", LEFT + WIDTH + 30, height + 22));
-    for (int lane = -1; lane < lanes.size(); lane++) {
-      svg.append(
-          format(
-              "<text x='%d' y='%d' text-anchor='end'>%s</text><path class='lane' d='M%d %dh%d'/>",
-              LEFT - 10, y(lane) + 4, lane < 0 ? "cluster" : name(lane), LEFT, y(lane), WIDTH));
-    }
-    lanes.forEach(node -> svg.append(outages(node)));
-    for (int tick = 0; tick <= 5; tick++) {
-      svg.append(
-          format(
-              "<text x='%d' y='%d' text-anchor='middle'>%.1f s</text>",
-              LEFT + WIDTH * tick / 5, height + 14, end / 5e9 * tick));
-    }
-    for (Entry entry : entries) {
-      svg.append(
-          format(
-              "<a href='#e%d' class='%s'><circle cx='%.1f' cy='%d' r='4'><title>%s s: %s</title></circle></a>",
-              entry.at.index(),
-              style(entry),
-              x(entry.at.nanos()),
-              y(entry.kind == Kind.CLUSTER ? -1 : lanes.indexOf(entry.at.node())),
-              entry.time(),
-              escape(entry.text(end))));
-    }
-    return svg + "</svg>";
+  private DomContent legend() {
+    return LegendEntry.list(
+        List.of(
+            new LegendEntry(dot("chain", 14, 10), "causal chain"),
+            new LegendEntry(dot("related", 14, 10), "related by a value or an actor"),
+            new LegendEntry(dot("fault", 14, 10), "fault"),
+            new LegendEntry(dot("cluster", 14, 10), "cluster event"),
+            band("crash", "down"),
+            band("pause", "paused"),
+            band("cut", "outgoing link cut or stalled")));
   }
 
-  /** Draws the intervals in which a node was down or paused. */
-  private String outages(String node) {
-    List<NodeChange> changes =
-        recorder.cluster().nodeChanges().stream().filter(it -> it.node().equals(node)).toList();
-    var bands = new StringBuilder();
-    for (int i = 0; i < changes.size(); i++) {
-      NodeChange change = changes.get(i);
-      if (Set.of("crash", "kill", "ended", "remove", "pause").contains(change.what())) {
-        long until = i + 1 < changes.size() ? changes.get(i + 1).nanos() : end;
-        bands.append(
-            format(
-                "<rect class='%s' x='%.1f' y='%d' width='%.1f' height='16'/>",
-                change.what().equals("pause") ? "paused" : "down",
-                x(change.nanos()),
-                y(lanes.indexOf(node)) - 8,
-                x(until) - x(change.nanos())));
+  private LegendEntry band(String style, String text) {
+    boolean isShown = bands.stream().anyMatch(band -> band.style().equals(style));
+    return new LegendEntry(isShown, Svg.rect("band " + style, 1, 2, 26, 16), text);
+  }
+
+  /** The first lane has the entries that belong to no node. */
+  private Svg chart(List<Entry> entries) {
+    Stream<Lane> ofNodes =
+        nodes.stream()
+            .map(
+                node ->
+                    new Lane(
+                        node,
+                        entries.stream().filter(it -> isOfNode(it) && it.at.node().equals(node))));
+    var ofCluster = new Lane("cluster", entries.stream().filter(it -> !isOfNode(it)));
+    return LaneChart.draw(
+        "A lane per node, with faults and the causal chain",
+        Stream.concat(Stream.of(ofCluster), ofNodes).toList(),
+        axis);
+  }
+
+  private boolean isOfNode(Entry entry) {
+    return entry.kind != Kind.CLUSTER && nodes.contains(entry.at.node());
+  }
+
+  private static Svg dot(String style, double x, double y) {
+    return Svg.group(style).with(Svg.circle("point", x, y, 4));
+  }
+
+  private final class Lane implements LaneChart.Lane {
+    private final String name;
+    private final List<Entry> entries;
+    private final FaultBands faults;
+
+    Lane(String name, Stream<Entry> entries) {
+      this.name = name;
+      this.entries = entries.toList();
+      this.faults = new FaultBands(name, bands, axis);
+    }
+
+    @Override
+    public String name() {
+      return name;
+    }
+
+    @Override
+    public double height() {
+      return LANE_HEIGHT + faults.linkHeight();
+    }
+
+    @Override
+    public Svg draw(double y) {
+      Svg lane =
+          Svg.group("node")
+              .with(faults.nodeBands(y, LANE_HEIGHT), faults.linkBands(y + LANE_HEIGHT));
+      for (Entry entry : entries) {
+        Svg dot = dot(selection.styleOf(entry), axis.clamped(entry.at.nanos() / 1e9), y + 27);
+        lane.with(
+            Svg.link("#e" + entry.at.index(), dot.tip(entry.time() + " s: " + entry.text(end))));
       }
-    }
-    return bands.toString();
-  }
-
-  private String laneNames() {
-    var svg = new StringBuilder(format("<svg width='%d' height='20'>", lanes.size() * LANE_WIDTH));
-    for (int lane = 0; lane < lanes.size(); lane++) {
-      svg.append(
-          format("<text x='%d' y='14' text-anchor='middle'>%s</text>", column(lane), name(lane)));
-    }
-    return svg + "</svg>";
-  }
-
-  private String row(Entry entry) {
-    return format(
-        "<tr id='e%d' class='%s'><td>%s</td><td>%d</td><td class='lanes' style='width:%dpx'><svg height='24' width='%5$d'>%s</svg></td><td>%s</td></tr>",
-        entry.at.index(),
-        style(entry),
-        entry.time(),
-        entry.at.step(),
-        lanes.size() * LANE_WIDTH,
-        symbol(entry),
-        escape(entry.text(end)));
-  }
-
-  /** A message between nodes is an arrow, a write is a square, and anything else is a dot. */
-  private String symbol(Entry entry) {
-    int lane = entry.kind == Kind.CLUSTER ? -1 : lanes.indexOf(entry.at.node());
-    if (lane < 0) {
-      return "";
-    }
-    int from = column(lane);
-    if (entry.kind == Kind.WRITE) {
-      return format("<rect x='%d' y='7' width='10' height='10'/>", from - 5);
-    }
-    String dot = format("<circle cx='%d' cy='12' r='4'/>", from);
-    int target = entry.receiver() == null ? -1 : lanes.indexOf(entry.receiver().node());
-    if (target < 0 || target == lane) {
-      return dot;
-    }
-    int back = target > lane ? -7 : 7;
-    return dot
-        + format(
-            "<path class='%s' d='M%d 12H%d'/><path d='M%3$d 12m%d -4l%d 4l%4$d 4'/>",
-            entry.isLost(end) ? "lost" : "sent", from, column(target), back, -back);
-  }
-
-  private String style(Entry entry) {
-    if (entry.kind == Kind.FAULT || entry.kind == Kind.CLUSTER) {
-      return entry.kind.name().toLowerCase(Locale.ROOT);
-    }
-    if (selection.chain().contains(entry)) {
-      return "chain";
-    }
-    return selection.shown().contains(entry) ? "related" : "context";
-  }
-
-  private String name(int lane) {
-    return escape(lanes.get(lane));
-  }
-
-  private double x(long nanos) {
-    return LEFT + Math.min(1, (double) nanos / end) * WIDTH;
-  }
-
-  private static int y(int lane) {
-    return (lane + 1) * LANE_HEIGHT + LANE_HEIGHT / 2;
-  }
-
-  private static int column(int lane) {
-    return lane * LANE_WIDTH + LANE_WIDTH / 2;
-  }
-
-  private static String format(String template, Object... arguments) {
-    return String.format(Locale.ROOT, template, arguments);
-  }
-
-  /** Escapes the text of an element. Attributes never contain text from the run. */
-  private static String escape(String text) {
-    return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
-  }
-
-  private static String template() {
-    try (InputStream page = TimelinePage.class.getResourceAsStream("timeline.html")) {
-      return new String(page.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
+      return lane;
     }
   }
 }

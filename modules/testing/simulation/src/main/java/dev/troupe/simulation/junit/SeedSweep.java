@@ -141,7 +141,7 @@ final class SeedSweep implements ParameterResolver, InvocationInterceptor {
   private static String replay(Class<?> tests, Method method, long seed) {
     return """
         Replay: mvn test -Dtest='%s#%s' -Dtroupe.seed=%d -Dsurefire.failIfNoSpecifiedTests=false
-        or in code: Simulation.seeded(%d)
+        The seed with all its faults, in code: Simulation.seeded(%d)
         Keep it as a regression test: @SimulationTest(also = %d)"""
         .formatted(name(tests), method.getName(), seed, seed, seed);
   }

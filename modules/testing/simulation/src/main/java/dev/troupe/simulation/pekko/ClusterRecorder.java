@@ -13,6 +13,7 @@ import org.apache.pekko.actor.ActorCell;
 import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.cluster.ClusterEvent;
 import org.apache.pekko.cluster.Member;
+import org.apache.pekko.cluster.MemberStatus;
 
 /** Records changes of membership, and where shards, entities and singletons start. */
 final class ClusterRecorder {
@@ -72,7 +73,9 @@ final class ClusterRecorder {
 
     private static void record(ClusterRecorder cluster, Incarnation node, Object event) {
       switch (event) {
-        case ClusterEvent.UnreachableMember lost ->
+        // Pekko also marks a member as unreachable when it downs it.
+        case ClusterEvent.UnreachableMember lost
+            when !lost.member().status().equals(MemberStatus.down()) ->
             seen(cluster, node, "unreachable: {1} (seen by {2})", lost.member());
         case ClusterEvent.ReachableMember found ->
             seen(cluster, node, "reachable again: {1} (seen by {2})", found.member());

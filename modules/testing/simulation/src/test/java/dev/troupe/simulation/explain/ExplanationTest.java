@@ -111,6 +111,13 @@ class ExplanationTest {
   }
 
   @Test
+  void failureAfterTheRunHasAChainThroughTheEarlierWritesOfTheActor() {
+    assertThat(explain(sim -> charge(sim, "o1", ofSeconds(1))))
+        .contains("the chain leads to the most suspicious one")
+        .containsPattern("\\* \\S+ persists event 1(?s:.*)\\* \\S+ persists event 2");
+  }
+
+  @Test
   void writeForAnAskThatTimedOutIsShown() {
     assertThat(explain(sim -> charge(sim, "o2", Duration.ofNanos(1_000))))
         .containsSubsequence("[the ask TIMES OUT]", "persists event 2")

@@ -99,8 +99,8 @@ class PlantedBugsTest {
         6,
         "Expecting empty but was: \\[(\"p\\d+\")",
         "! the rare path 'database outage' is taken",
-        "(wallet/\\S+) sends Confirmed\\(payment=\\1\\)",
-        "\\2 persists event \\d+: Credited\\(payment=\\1\\) \\[FAILED: .*database is down.*\\[LOST");
+        "\\* (wallet/\\S+) sends Confirmed\\(payment=\\1\\)",
+        "\\* \\2 persists event \\d+: Credited\\(payment=\\1\\) \\[FAILED: .*database is down.*\\[LOST");
   }
 
   @Test
@@ -108,13 +108,13 @@ class PlantedBugsTest {
     assertExplained(
         Bug.DEDUPLICATES_IN_MEMORY,
         4,
-        "(wallet/w\\d)@(n\\d) persists event \\d+: Credited\\((\\S+)\\) \\[NEVER confirmed] \\[STORED",
+        "\\* (wallet/w\\d)@(n\\d) persists event \\d+: Credited\\((\\S+)\\) \\[NEVER confirmed] \\[STORED",
         "! \\2 is killed",
         "~ downed: \\2",
         "\\* \\S+ receives TimeoutException",
         "\\* \\S+ sends Credit\\(\\3\\) to \\1",
         "~ shards of wallet moved from \\2",
-        "\\1\\S+ recovers up to event \\d+: Credited\\(\\3\\)",
+        "\\* \\1\\S+ recovers up to event \\d+: Credited\\(\\3\\)",
         "\\* \\1\\S+ persists event \\d+: Credited\\(\\3\\).* \\[SAME as event \\d+]");
   }
 
@@ -123,7 +123,7 @@ class PlantedBugsTest {
     assertExplained(
         Bug.COUNTS_RECEIPTS_IN_MEMORY,
         3,
-        "receipts@n1 sends Receipt\\(number=1\\)",
+        "\\* receipts@n1 sends Receipt\\(number=1\\)",
         "! n1 is killed",
         "~ singletons started on (n\\d) \\(previously on n1\\): receipts",
         "\\* \\S+ sends IssueReceipt\\S+ to receipts@\\1",

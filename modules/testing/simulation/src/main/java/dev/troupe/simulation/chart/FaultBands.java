@@ -1,21 +1,33 @@
-package dev.troupe.reports.html;
+package dev.troupe.simulation.chart;
 
-import dev.troupe.harness.recording.AppliedFault;
-import dev.troupe.harness.recording.Recording;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apiguardian.api.API;
 
 /**
  * Draws the faults of one lane. Node faults hatch the whole lane. Faults of its outgoing links get
  * their own rows below it, so that they do not overlap.
  */
-final class FaultBands {
-  static final double ROW = 15;
+@API(status = API.Status.INTERNAL)
+public final class FaultBands {
+  public static final double ROW = 15;
   private static final double LETTER = 6.2;
+
+  /**
+   * A fault of a node, or of one of its outgoing links.
+   *
+   * @param to the link's receiver; empty for a fault of the node
+   * @param start in seconds, like {@code end}
+   * @param style the hatching: pause, crash, disk, clock, cut or slow
+   * @param word the label
+   * @param text the tooltip
+   */
+  public record Band(
+      String from, String to, double start, double end, String style, String word, String text) {}
 
   /**
    * A link fault towards one or more receivers, with its position.
@@ -25,7 +37,7 @@ final class FaultBands {
    * @param right their right edge
    */
   private record LinkBand(
-      AppliedFault fault,
+      Band fault,
       int row,
       double x,
       double width,
@@ -35,25 +47,23 @@ final class FaultBands {
       double left,
       double right) {}
 
-  private final Recording recording;
   private final Axis axis;
-  private final List<AppliedFault> node = new ArrayList<>();
+  private final List<Band> node = new ArrayList<>();
   private final List<LinkBand> links = new ArrayList<>();
   private int rows;
 
-  FaultBands(String name, Recording recording, Axis axis) {
-    this.recording = recording;
+  /** Lays out those of the bands that belong to the named node. */
+  public FaultBands(String name, List<Band> bands, Axis axis) {
     this.axis = axis;
-    Map<List<Object>, List<AppliedFault>> sameLinks = new LinkedHashMap<>();
-    for (AppliedFault fault : recording.faults()) {
-      if (!fault.from().equals(name) || !axis.shows(start(fault), end(fault))) {
+    Map<List<Object>, List<Band>> sameLinks = new LinkedHashMap<>();
+    for (Band fault : bands) {
+      if (!fault.from().equals(name) || !axis.shows(fault.start(), fault.end())) {
         continue;
       }
-      if (fault.kind().link()) {
+      if (!fault.to().isEmpty()) {
         sameLinks
             .computeIfAbsent(
-                List.of(fault.kind(), fault.startNanos(), fault.endNanos()),
-                any -> new ArrayList<>())
+                List.of(fault.word(), fault.start(), fault.end()), any -> new ArrayList<>())
             .add(fault);
       } else {
         node.add(fault);
@@ -63,19 +73,19 @@ final class FaultBands {
   }
 
   /** Returns the total height of the rows of link faults. */
-  double linkHeight() {
+  public double linkHeight() {
     return rows * ROW;
   }
 
   /** Hatches the node's own faults. */
-  Svg nodeBands(double top, double height) {
+  public Svg nodeBands(double top, double height) {
     Svg bands = Svg.group("faults");
-    for (AppliedFault fault : node) {
-      double x = axis.clamped(start(fault));
-      double width = axis.clamped(end(fault)) - x;
+    for (Band fault : node) {
+      double x = axis.clamped(fault.start());
+      double width = axis.clamped(fault.end()) - x;
       bands.with(
-          Svg.rect("band " + style(fault), x, top, Math.max(width, 2), height).tip(tip(fault)));
-      String label = "%s %s".formatted(fault.kind().word(), length(fault));
+          Svg.rect("band " + fault.style(), x, top, Math.max(width, 2), height).tip(tip(fault)));
+      String label = "%s %s".formatted(fault.word(), length(fault));
       if (width > label.length() * LETTER) {
         bands.with(Svg.text("fault-label", x + 5, top + 11.5, label));
       }
@@ -84,12 +94,12 @@ final class FaultBands {
   }
 
   /** Draws the rows of link faults, starting at {@code top}. */
-  Svg linkBands(double top) {
+  public Svg linkBands(double top) {
     Svg bands = Svg.group("faults");
     for (LinkBand band : links) {
       double y = top + band.row() * ROW;
       bands.with(
-          Svg.rect("band " + style(band.fault()), band.x(), y + 1, band.width(), ROW - 3)
+          Svg.rect("band " + band.fault().style(), band.x(), y + 1, band.width(), ROW - 3)
               .tip(tip(band.fault())));
       bands.with(
           Svg.text(
@@ -102,13 +112,13 @@ final class FaultBands {
   }
 
   /** Uses the first row in which neither the band nor its label overlaps another. */
-  private void place(List<AppliedFault> same) {
+  private void place(List<Band> same) {
     Set<String> receivers = new LinkedHashSet<>();
     same.forEach(fault -> receivers.add(fault.to()));
-    AppliedFault fault = same.getFirst();
-    double x = axis.clamped(start(fault));
-    double width = Math.max(axis.clamped(end(fault)) - x, 3);
-    String label = fault.kind().word() + " → " + String.join(", ", receivers);
+    Band fault = same.getFirst();
+    double x = axis.clamped(fault.start());
+    double width = Math.max(axis.clamped(fault.end()) - x, 3);
+    String label = fault.word() + " → " + String.join(", ", receivers);
     double letters = label.length() * LETTER;
     boolean inside = width > letters;
     boolean before = !inside && x + width + letters > axis.right();
@@ -128,31 +138,12 @@ final class FaultBands {
         .anyMatch(band -> band.row() == row && band.left() <= right && left <= band.right());
   }
 
-  private double start(AppliedFault fault) {
-    return recording.seconds(fault.startNanos());
+  private String length(Band fault) {
+    return Texts.number(Math.round((fault.end() - fault.start()) * 10) / 10.0) + " s";
   }
 
-  private double end(AppliedFault fault) {
-    return recording.seconds(fault.endNanos());
-  }
-
-  private String length(AppliedFault fault) {
-    return Texts.number(Math.round((end(fault) - start(fault)) * 10) / 10.0) + " s";
-  }
-
-  private String tip(AppliedFault fault) {
+  private String tip(Band fault) {
     return "%s (%s s to %s s)"
-        .formatted(fault.text(), Texts.number(start(fault)), Texts.number(end(fault)));
-  }
-
-  static String style(AppliedFault fault) {
-    return switch (fault.kind()) {
-      case PAUSE, USER_CODE -> "pause";
-      case CRASH, POWER_CUT, LEAVE, RECONFIGURE, OUTAGE -> "crash";
-      case DISK, BIT_ROT, BACKUP, EMPTY_DISK, OLD_DISK -> "disk";
-      case JUMP, DRIFT -> "clock";
-      case CUT, DROP, REFUSE, RESET -> "cut";
-      case SLOW, IDLE -> "slow";
-    };
+        .formatted(fault.text(), Texts.number(fault.start()), Texts.number(fault.end()));
   }
 }

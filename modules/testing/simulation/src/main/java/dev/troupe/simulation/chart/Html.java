@@ -1,4 +1,4 @@
-package dev.troupe.reports.html;
+package dev.troupe.simulation.chart;
 
 import static j2html.TagCreator.head;
 import static j2html.TagCreator.html;
@@ -18,12 +18,14 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.apiguardian.api.API;
 
 /** Builds self-contained pages without scripts or network access. They are also well-formed XML. */
-final class Html {
+@API(status = API.Status.INTERNAL)
+public final class Html {
   private Html() {}
 
-  static HtmlTag page(String title, DomContent body) {
+  public static HtmlTag page(String title, DomContent body) {
     return html(
             head(
                 meta().attr("charset", "utf-8"),
@@ -43,14 +45,14 @@ final class Html {
   /**
    * @throws UncheckedIOException naming the file if it cannot be written
    */
-  static void write(HtmlTag page, Path file) {
+  public static void write(HtmlTag page, Path file) {
     write(text(page), file);
   }
 
   /**
    * @throws UncheckedIOException naming the file if it cannot be written
    */
-  static void write(String text, Path file) {
+  public static void write(String text, Path file) {
     try {
       Files.writeString(file, text);
     } catch (IOException e) {
@@ -61,11 +63,11 @@ final class Html {
     }
   }
 
-  static String text(HtmlTag page) {
+  public static String text(HtmlTag page) {
     return "<!DOCTYPE html>\n" + xml(page);
   }
 
-  static String xml(Tag<?> element) {
+  public static String xml(Tag<?> element) {
     try {
       StringBuilder xml = new StringBuilder();
       element.render(FlatHtml.into(xml, Config.defaults().withEmptyTagsClosed(true)));
@@ -75,12 +77,30 @@ final class Html {
     }
   }
 
+  /** Returns the SVG patterns that the style sheet refers to. */
+  public static DomContent patterns() {
+    return rawHtml(
+        """
+        <svg xmlns="http://www.w3.org/2000/svg" width="0" height="0" class="defs" aria-hidden="true"><defs>\
+        <pattern id="h-pause" width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path class="h" d="M0 0v7"/></pattern>\
+        <pattern id="h-crash" width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path class="h" d="M0 0v7M0 0h7"/></pattern>\
+        <pattern id="h-clock" width="7" height="7" patternUnits="userSpaceOnUse"><path class="h" d="M0 4h3"/></pattern>\
+        <pattern id="h-disk" width="7" height="7" patternUnits="userSpaceOnUse"><path class="h" d="M4 0v3"/></pattern>\
+        <pattern id="h-cut" width="5" height="5" patternUnits="userSpaceOnUse" patternTransform="rotate(-45)"><path class="h" d="M0 0v5"/></pattern>\
+        <pattern id="h-slow" width="6" height="6" patternUnits="userSpaceOnUse"><circle class="hd" cx="2" cy="2" r="1"/></pattern>\
+        <linearGradient id="f-explained"><stop offset=".35" class="f-explained"/><stop offset="1" class="f-explained out"/></linearGradient>\
+        <linearGradient id="f-culprit"><stop offset=".35" class="f-culprit"/><stop offset="1" class="f-culprit out"/></linearGradient>\
+        <linearGradient id="f-context"><stop offset=".35" class="f-context"/><stop offset="1" class="f-context out"/></linearGradient>\
+        </defs></svg>
+        """);
+  }
+
   /** Returns the style sheet of pages, including that of plots. */
-  static String css() {
+  public static String css() {
     return css("plot.css") + css("report.css");
   }
 
-  static String css(String name) {
+  public static String css(String name) {
     try (InputStream css = Html.class.getResourceAsStream(name)) {
       return new String(css.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

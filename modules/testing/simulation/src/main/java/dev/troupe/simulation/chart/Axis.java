@@ -1,8 +1,9 @@
-package dev.troupe.reports.html;
+package dev.troupe.simulation.chart;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.apiguardian.api.API;
 
 /**
  * Maps time to pixels.
@@ -13,34 +14,35 @@ import java.util.Locale;
  * @param right pixel of the right edge
  * @param unit the suffix of each label
  */
-record Axis(double from, double to, double left, double right, String unit) {
+@API(status = API.Status.INTERNAL)
+public record Axis(double from, double to, double left, double right, String unit) {
   private static final int TICKS = 12;
 
   /** Creates an axis in seconds. */
-  Axis(double from, double to, double left, double right) {
+  public Axis(double from, double to, double left, double right) {
     this(from, to, left, right, " s");
   }
 
-  double x(double seconds) {
+  public double x(double seconds) {
     return left + (seconds - from) / (to - from) * (right - left);
   }
 
   /** Like {@link #x}, but clamped to the chart. */
-  double clamped(double seconds) {
+  public double clamped(double seconds) {
     return Math.max(left, Math.min(right, x(seconds)));
   }
 
-  boolean shows(double seconds) {
+  public boolean shows(double seconds) {
     return seconds >= from && seconds <= to;
   }
 
   /** Returns whether any part of this span is within the chart. */
-  boolean shows(double start, double end) {
+  public boolean shows(double start, double end) {
     return end >= from && start <= to;
   }
 
   /** Returns at most a dozen round times. */
-  List<Double> ticks() {
+  public List<Double> ticks() {
     double step = step();
     List<Double> ticks = new ArrayList<>();
     for (long i = (long) Math.ceil(from / step - 1e-9); i * step <= to + 1e-9; i++) {
@@ -50,7 +52,7 @@ record Axis(double from, double to, double left, double right, String unit) {
   }
 
   /** Formats a tick with the decimals that its step needs. */
-  String label(double tick) {
+  public String label(double tick) {
     int decimals = Math.max(0, (int) Math.ceil(-Math.log10(step()) - 1e-9));
     return String.format(Locale.ROOT, "%." + decimals + "f%s", tick, unit);
   }
