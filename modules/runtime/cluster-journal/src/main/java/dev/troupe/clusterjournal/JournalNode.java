@@ -310,7 +310,7 @@ final class JournalNode {
         spawn(
             fence.around(Replicator.create(node, group, () -> started, log, LOCAL_PLUGINS)),
             "member",
-            Props.empty());
+            ClusterJournalSettings.dispatcher(context.getSystem()));
     var growth = spawn(SplitDriver.create(replicator, splitter), "growth", Props.empty());
     var watches =
         spawn(

@@ -16,7 +16,7 @@ final class Nodes implements AutoCloseable {
 
   private static final String COMMON =
       """
-      include classpath("troupe-few-threads.conf")
+      include classpath("troupe-journal-threads.conf")
       pekko { loglevel = WARNING, actor.provider = cluster, coordinated-shutdown.exit-jvm = off }
       pekko.remote.artery.canonical.hostname = "127.0.0.1"
       pekko.cluster.downing-provider-class = "org.apache.pekko.cluster.sbr.SplitBrainResolverProvider"

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.PreRestart;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -138,7 +139,8 @@ public final class Replicator {
                       plugins.journal(),
                       plugins.snapshots(),
                       context.getSelf()),
-                  "store");
+                  "store",
+                  DispatcherSelector.sameAsParent());
           context.watchWith(store, new StoreEnded());
           return Behaviors.withStash(
               MAX_BEFORE_RECOVERY,

@@ -24,7 +24,6 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.Patterns;
@@ -80,7 +79,7 @@ public final class GroupClients implements GroupRequests {
             Behaviors.supervise(GroupClient.create(node, settings, placement, group))
                 .onFailure(SupervisorStrategy.resume()),
             name,
-            Props.empty());
+            ClusterJournalSettings.dispatcher(system));
     var config = system.settings().config();
     Supplier<Batches> queue =
         () ->

@@ -10,6 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.Props;
 import org.apiguardian.api.API;
 
 /**
@@ -138,5 +141,11 @@ public record ClusterJournalSettings(
     }
     var given = ConfigFactory.parseMap(own).atPath(LOG + ".groups." + group(group));
     return ReplicatedLogSettings.from(given.withFallback(config), group(group));
+  }
+
+  /** Returns the dispatcher of the replicas and their clients. */
+  public static Props dispatcher(ActorSystem<?> system) {
+    return DispatcherSelector.fromConfig(
+        system.settings().config().getString(PATH + ".replica-dispatcher"));
   }
 }

@@ -21,10 +21,10 @@ import java.util.stream.Stream;
 public final class ClusterJournalMain {
 
   /** On two cores, JIT compilation occupies one core for about this many rounds. */
-  private static final int WARMING_ROUNDS = 8;
+  private static final int WARMING_ROUNDS = 12;
 
-  private static final int ROUNDS = 11;
-  private static final int RESTARTS = 5;
+  private static final int ROUNDS = 9;
+  private static final int RESTARTS = 3;
   private static final List<String> TURNS =
       List.of("write 1", "write 16", "write 256", "create", "move");
   private static final String RECOVER = "recover";
@@ -56,7 +56,8 @@ public final class ClusterJournalMain {
         *New*: %d actors are started, 64 at a time, and each writes %d events. *Moved*: they recover on another node.
         *Restarted*: all of them recover after the nodes restart, %d times.
 
-        All nodes use `troupe-few-threads.conf`. Troupe has one group and a replication factor of 3. PostgreSQL is
+        The actors run on Pekko's default dispatcher with its default settings. Troupe's nodes include
+        `troupe-journal-threads.conf`, except in the row "untuned". Troupe has one group and a replication factor of 3. PostgreSQL is
         accessed through `pekko-persistence-jdbc`, with 20 connections per node and no snapshot store. With its
         synchronous standby, an acknowledged event is on two disks, as with Troupe; without the standby it is on one. A
         ratio whose range includes 1 shows no clear winner.
@@ -66,7 +67,9 @@ public final class ClusterJournalMain {
       super(HEAD, ClusterFork.ENTITIES, Load.EVENTS, RESTARTS);
     }
 
-    /** Prints the medians, and the per-round ratio of the first journal to the second. */
+    /**
+     * Prints the medians, and the per-round ratios of the first and the last journal to the second.
+     */
     void section(String title, List<Journal> journals) {
       var ours = journals.getFirst().figures();
       line("");
@@ -81,9 +84,12 @@ public final class ClusterJournalMain {
             journal.figures().values().stream().map(all -> format("%,.0f", median(all))));
       }
       var theirs = journals.get(1).figures();
-      row(
-          "ratio of the first two rows (min–max)",
-          ours.keySet().stream().map(turn -> ratio(ours.get(turn), theirs.get(turn))));
+      for (Journal journal : List.of(journals.getFirst(), journals.getLast())) {
+        row(
+            journal.title() + " ÷ " + journals.get(1).title() + " (min–max)",
+            ours.keySet().stream()
+                .map(turn -> ratio(journal.figures().get(turn), theirs.get(turn))));
+      }
     }
 
     private void row(String title, Stream<String> cells) {
@@ -116,13 +122,15 @@ public final class ClusterJournalMain {
     try (var copied = new Postgres(true);
         var alone = new Postgres(false);
         var ours = cluster(arguments[1], Nodes.OURS);
+        var untuned = cluster(arguments[1] + "/untuned", Nodes.UNTUNED);
         var onCopied = cluster(arguments[1], Nodes.database(copied.url()));
         var onAlone = cluster(arguments[1], Nodes.database(alone.url()))) {
       measure(
           List.of(
               new Journal("Troupe", ours),
               new Journal("PostgreSQL with a standby", onCopied),
-              new Journal("PostgreSQL alone", onAlone)),
+              new Journal("PostgreSQL alone", onAlone),
+              new Journal("Troupe, untuned", untuned)),
           table);
     }
     table.loadInTheEnd();

@@ -10,14 +10,14 @@ final class Nodes {
 
   private static final String NODE =
       """
-      include classpath("troupe-few-threads.conf")
       pekko { loglevel = WARNING, actor.provider = cluster, coordinated-shutdown.exit-jvm = off }
       pekko.remote.artery.canonical { hostname = "127.0.0.1", port = PORT }
       pekko.cluster.seed-nodes = ["pekko://benchmark@127.0.0.1:SEED"]
       pekko.cluster.downing-provider-class = "org.apache.pekko.cluster.sbr.SplitBrainResolverProvider"
       """;
 
-  static final String OURS =
+  /** The cluster journal on Pekko's default dispatchers. */
+  static final String UNTUNED =
       """
       pekko.persistence.journal.plugin = troupe.cluster-journal
       pekko.persistence.snapshot-store.plugin = troupe.cluster-snapshot-store
@@ -25,6 +25,8 @@ final class Nodes {
       troupe.journal.folder = "FOLDER/journal"
       troupe.snapshot-store.folder = "FOLDER/snapshots"
       """;
+
+  static final String OURS = UNTUNED + "include classpath(\"troupe-journal-threads.conf\")\n";
 
   private static final String THEIRS =
       """
