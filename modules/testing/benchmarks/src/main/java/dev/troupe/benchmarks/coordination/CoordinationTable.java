@@ -34,9 +34,9 @@ final class CoordinationTable extends Results {
     for (int i = 0; i < clients.size(); i++) {
       var of = rounds.get(i);
       line(
-          "| %d | %.0f | %.1f ms | %.1f ms | %d |",
+          "| %d | %s | %.1f ms | %.1f ms | %d |",
           clients.get(i),
-          Measured.median(of, Measured::perSecond),
+          Measured.rates(of),
           Measured.median(of, round -> round.millis(0.5)),
           Measured.median(of, round -> round.millis(0.99)),
           of.stream().mapToLong(Measured::failed).sum());

@@ -25,7 +25,8 @@ final class ShopTable extends Results {
         deliver to all of them.
       - **load**: each client places an order over HTTP, waits for it to finish (`GET /orders/...?await=end`), and
         places the next. The row with one client shows the latency at low load. At a fixed rate, an order's latency
-        counts from when it was due. Results are medians of %d rounds of %d s, after one warm-up round.
+        counts from when it was due. Results are medians of %d rounds of %d s, with the lowest and highest rate in
+        parentheses. New nodes first warm up for two minutes.
       - **p50, p99**: from sending the order until the client knows that it has finished, including both HTTP calls.
       - **fsyncs per saga**: the total of all three nodes according to `troupe_disk_forces` in `/metrics`, for the
         journals and, in parentheses, the snapshots. An orchestrated saga makes ten journal writes: one for its start, four for the
@@ -47,10 +48,10 @@ final class ShopTable extends Results {
   void row(String style, ShopRun.Row row) {
     double sagas = Math.max(1, row.sagas());
     line(
-        "| %s | %s | %.0f | %.1f ms | %.1f ms | %.1f (%.2f) | %.1f | %.2f + %.2f | %d |",
+        "| %s | %s | %s | %.1f ms | %.1f ms | %.1f (%.2f) | %.1f | %.2f + %.2f | %d |",
         style,
         row.load(),
-        Measured.median(row.rounds(), Measured::perSecond),
+        Measured.rates(row.rounds()),
         Measured.median(row.rounds(), round -> round.millis(0.5)),
         Measured.median(row.rounds(), round -> round.millis(0.99)),
         row.forces() / sagas,

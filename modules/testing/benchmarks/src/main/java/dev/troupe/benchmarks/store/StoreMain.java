@@ -12,10 +12,11 @@ public final class StoreMain {
   /** The store's default timeout. */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  private static final Duration WARM = Duration.ofSeconds(6);
-  private static final Duration COLD = Duration.ofSeconds(30);
-  private static final Duration ROUND = Duration.ofSeconds(4);
+  private static final Duration WARM = Duration.ofSeconds(3);
+  private static final Duration COLD = Duration.ofMinutes(1);
+  private static final Duration ROUND = Duration.ofSeconds(3);
   private static final Duration AT_FIRST = Duration.ofSeconds(5);
+  private static final Duration FIRST_ROUND = Duration.ofSeconds(10);
   private static final int ROUNDS = 5;
   private static final int VALUE_BYTES = 1024;
   private static final int KEYS = 100;
@@ -29,7 +30,9 @@ public final class StoreMain {
     Path folder = Path.of(arguments[1]);
     var table = new StoreTable(VALUE_BYTES, KEYS, ROUNDS, ROUND);
     try (var store = StoreRun.start(folder, MOST, KEYS, VALUE_BYTES, TIMEOUT, Jvms.FLAGS)) {
-      store.writes(MOST, COLD, 0, ROUND); // JIT warm-up
+      table.row("all up, cold", "write", MOST, store.writes(MOST, Duration.ZERO, 1, FIRST_ROUND));
+      store.reads(MOST, COLD.dividedBy(2), 0, ROUND); // JIT warm-up
+      store.writes(MOST, COLD.plus(COLD.dividedBy(2)), 0, ROUND);
       measure(store, "all up", table);
       store.pause();
       atFirst(store, "one paused, at first", table);

@@ -23,7 +23,9 @@ final class StoreTable extends Results {
       hint on disk.
 
       - **clients**: each sends a request, waits for the response and sends the next, rotating among the live nodes.
-        Results are medians of %d rounds of %d s, after one warm-up round.
+        Results are medians of %d rounds of %d s, with the lowest and highest rate in parentheses.
+      - **cold**: the first ten seconds of new JVMs, which spend much of their CPU time compiling. The next row follows
+        two minutes of warm-up.
       - **one paused, one dead**: by `SIGSTOP` and `kill -9`, measured from 8 s after the fault, when heartbeats have
         detected it. **at first**: one round that covers the first five seconds of the fault. Until the failure is
         detected, each write waits for the replica for `troupe.store.hint-after` (100 ms).
@@ -48,11 +50,11 @@ final class StoreTable extends Results {
 
   void row(String homes, String what, int clients, List<Measured> rounds) {
     line(
-        "| %s | %s | %d | %.0f | %.1f ms | %.1f ms | %.0f ms | %d |",
+        "| %s | %s | %d | %s | %.1f ms | %.1f ms | %.0f ms | %d |",
         homes,
         what,
         clients,
-        Measured.median(rounds, Measured::perSecond),
+        Measured.rates(rounds),
         Measured.median(rounds, round -> round.millis(0.5)),
         Measured.median(rounds, round -> round.millis(0.99)),
         rounds.stream().mapToDouble(round -> round.millis(1)).max().orElse(0),

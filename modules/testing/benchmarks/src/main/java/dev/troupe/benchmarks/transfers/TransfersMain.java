@@ -36,7 +36,7 @@ public final class TransfersMain {
       |---|---|---|---|---|
       """;
 
-  private static final Duration COLD = Duration.ofSeconds(30);
+  private static final Duration COLD = Duration.ofMinutes(2);
   private static final Duration WARM = Duration.ofSeconds(5);
   private static final Duration ROUND = Duration.ofSeconds(5);
   private static final int ROUNDS = 5;
@@ -50,9 +50,9 @@ public final class TransfersMain {
 
     void row(int clients, List<Measured> rounds) {
       line(
-          "| %d | %.0f | %.1f ms | %.1f ms | %d |",
+          "| %d | %s | %.1f ms | %.1f ms | %d |",
           clients,
-          Measured.median(rounds, Measured::perSecond),
+          Measured.rates(rounds),
           Measured.median(rounds, round -> round.millis(0.5)),
           Measured.median(rounds, round -> round.millis(0.99)),
           rounds.stream().mapToLong(Measured::failed).sum());
