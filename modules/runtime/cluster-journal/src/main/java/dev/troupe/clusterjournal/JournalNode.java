@@ -293,6 +293,11 @@ final class JournalNode {
           }
 
           @Override
+          public int group() {
+            return splitter.group();
+          }
+
+          @Override
           public boolean allowsBootstrap() {
             return shared.placement().bootstrapObstacle(splitter.group()).isEmpty();
           }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.clusterjournal.JournalAdmin.Recovery;
 import dev.troupe.clusterjournal.protocol.Failures;
+import dev.troupe.clusterjournal.protocol.Journal.Pass;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.node.NodeId;
@@ -164,6 +165,9 @@ class ForcedRecoveryTest {
       cluster.awaitRunning("n1");
       cluster.rewindTo(none);
       cluster.journal.await("app", ForcedRecoveryTest::force);
+      cluster.journal.await("app", on -> JournalGroups.in(on).change(0, Pass.CHECKPOINT));
+      cluster.sim.runFor(Duration.ofMinutes(3)); // until the files have been scrubbed
+      assertThat(cluster.exits).isEmpty();
       assertNoGapAndNoMissedEvent(cluster, seen);
     }
   }

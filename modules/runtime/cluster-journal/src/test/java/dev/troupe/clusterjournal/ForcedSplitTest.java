@@ -4,7 +4,10 @@ import static dev.troupe.clusterjournal.OperatedJournal.TIMEOUT;
 import static dev.troupe.clusterjournal.OperatedJournal.names;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.clusterjournal.protocol.Slices;
+import dev.troupe.clusterjournal.protocol.Split.Expect;
 import dev.troupe.clusterjournal.protocol.Split.ReadStanding;
+import dev.troupe.clusterjournal.protocol.Split.Share;
 import dev.troupe.clusterjournal.protocol.Split.Standing;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.simulation.disk.DiskSettings;
@@ -75,8 +78,8 @@ class ForcedSplitTest {
     }
   }
 
-  /** Leaves n4 with an incomplete copy of the slices. */
-  private static void crashN4DuringTheCopy(OperatedJournal cluster) {
+  /** Starts group 1, but not the split. */
+  private static void prepareSplit(OperatedJournal cluster) {
     cluster.audit();
     raiseGroups(cluster, "", "n5", "n2", "n3");
     cluster.journal.awaitHealth(1, TIMEOUT);
@@ -84,13 +87,18 @@ class ForcedSplitTest {
     raiseGroups(cluster, "", "n4");
     cluster.journal.awaitHealth("n5", 2, TIMEOUT);
     awaitStanding(cluster, "n5", 1, Standing.NONE::equals);
+  }
+
+  /** Crashes n4 once group 1 has received this many parcels. */
+  private static void crashN4DuringTheCopy(OperatedJournal cluster, int parcels) {
+    prepareSplit(cluster);
     for (String node : List.of("n3", "n4")) { // makes each step of the copy long enough to be seen
       var disk = cluster.sim.node(node).disk();
       disk.settings(disk.settings().withForce(Latency.fixed(Duration.ofMillis(300))));
     }
     cluster.journal.transferLeadership("n2");
     awaitStanding(
-        cluster, "n5", 1, it -> it.taking().filter(copy -> copy.parcels() > 0).isPresent());
+        cluster, "n5", 1, it -> it.taking().filter(copy -> copy.parcels() == parcels).isPresent());
     cluster.sim.node("n4").crash();
   }
 
@@ -109,7 +117,7 @@ class ForcedSplitTest {
   @Test
   void groupIsNotForcedWhileItsSlicesAreHalfCopied() {
     try (var cluster = new OperatedJournal(1, FOUR_NODES)) {
-      crashN4DuringTheCopy(cluster);
+      crashN4DuringTheCopy(cluster, 1);
       cluster.crash("n2", "n3", "n4");
       assertThat(failureOfForce(cluster, names("n2", "n3")))
           .hasMessageContainingAll("split", "restore a backup");
@@ -119,13 +127,48 @@ class ForcedSplitTest {
   @Test
   void forceFailsIfTheOnlyCompleteCopiesOfTheMovedSlicesAreLost() {
     try (var cluster = new OperatedJournal(1, FOUR_NODES)) {
-      crashN4DuringTheCopy(cluster);
+      crashN4DuringTheCopy(cluster, 1);
       awaitStanding(cluster, "n5", 0, it -> !it.given().isEmpty());
       cluster.pauseLoad();
       cluster.crash("n2", "n3", "n4");
       assertThat(failureOfForce(cluster, names("n2", "n3")))
           .isNotInstanceOf(RejectedException.class)
           .hasMessageContainingAll("split", "restore a backup");
+    }
+  }
+
+  @Test
+  void groupThatMissedItsWholeSplitDoesNotServeItsIdsAsEmpty() {
+    try (var cluster = new OperatedJournal(1, FOUR_NODES)) {
+      prepareSplit(cluster);
+      cluster.crash("n4");
+      cluster.journal.transferLeadership("n2");
+      awaitStanding(cluster, "n5", 0, it -> !it.given().isEmpty());
+      cluster.awaitWrites();
+      cluster.pauseLoad();
+      cluster.crash("n2", "n3");
+      assertThat(failureOfForce(cluster, names("n2", "n3")))
+          .hasMessageContaining("restore a backup");
+      long acknowledged = cluster.acknowledged().get(MOVED);
+      cluster.resumeLoad();
+      cluster.sim.runFor(Duration.ofSeconds(20));
+      assertThat(cluster.acknowledged()).containsEntry(MOVED, acknowledged);
+    }
+  }
+
+  @Test
+  void splitThatHasCopiedNothingResumesAfterTheForce() {
+    try (var cluster = new OperatedJournal(1, FOUR_NODES)) {
+      prepareSplit(cluster);
+      cluster.pauseLoad();
+      var first = new Expect(new Share(1, new Slices(512, 1023)), 1);
+      cluster.journal.await("n5", on -> JournalGroups.in(on).change(1, first));
+      cluster.crash("n2", "n3", "n4");
+      assertThat(failureOfForce(cluster, names("n2", "n3"))).isNull();
+      raiseGroups(cluster, "", "n1");
+      awaitStanding(cluster, "n5", 0, it -> !it.given().isEmpty());
+      cluster.resumeLoad();
+      cluster.audit();
     }
   }
 

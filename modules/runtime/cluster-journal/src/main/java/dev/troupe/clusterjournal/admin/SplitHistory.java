@@ -34,7 +34,10 @@ public record SplitHistory(SortedMap<Integer, Standing> standings) {
    * Returns a share that is partly copied from a group, perhaps with writes that the group lost.
    */
   public Optional<Share> inProgressFrom(int giver) {
-    return takenFrom(giver).filter(it -> !it.whole()).map(Taking::share).findFirst();
+    return takenFrom(giver)
+        .filter(it -> !it.whole() && it.parcels() > 0)
+        .map(Taking::share)
+        .findFirst();
   }
 
   /** Returns a share that one group has given up, although its new group lacks a part of it. */

@@ -25,7 +25,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class Consumers {
 
-  public static final byte[] KEY = {0, 0, 'c'};
+  public static final byte[] KEY = EntityKeys.ofGroup('c');
 
   // Together these bound the list, which a split sends with every parcel.
   static final int MAX_CONSUMERS = 100;

@@ -17,7 +17,7 @@ final class DownedMembers {
   /** Earlier decisions are kept up to this many members. Pekko has long removed any before them. */
   private static final int MAX_EARLIER = 64;
 
-  private static final byte[] KEY = {0, 0, 'w'};
+  private static final byte[] KEY = EntityKeys.ofGroup('w');
 
   private final LsmTree tree;
 

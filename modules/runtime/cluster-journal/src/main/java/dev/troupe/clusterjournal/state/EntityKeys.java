@@ -189,6 +189,14 @@ public final class EntityKeys {
     return letter(key) == 'a';
   }
 
+  /** Returns a key for data of the whole group. Such keys look like those of the empty id. */
+  static byte[] ofGroup(char letter) {
+    if ("adeijpqst".indexOf(letter) >= 0) {
+      throw new IllegalArgumentException("'%c' is the letter of an entity's key".formatted(letter));
+    }
+    return new byte[] {0, 0, (byte) letter};
+  }
+
   static boolean isState(byte[] key) {
     return letter(key) == 'd';
   }

@@ -50,6 +50,11 @@ public final class GroupFiles {
     /** Logs a warning. Any thread. */
     default void warn(String message) {}
 
+    /** Returns the number of the group. */
+    default int group() {
+      return 0;
+    }
+
     /** Returns whether the group is known not to exist yet. */
     default boolean allowsBootstrap() {
       return true;

@@ -227,7 +227,7 @@ public final class JournalMachine implements StateMachine {
       case SaveState state when chunks.wereErased(state) ->
           new Refused(state.id() + " was erased while its state was being written");
       case SaveState state -> {
-        Optional<Refused> other = layout.begin(state.groups());
+        Optional<Refused> other = beginServing(state.groups());
         yield other.isPresent() ? other.get() : states.save(state, featureLevel);
       }
       case Pass(long position) -> {
@@ -301,8 +301,16 @@ public final class JournalMachine implements StateMachine {
     return asked instanceof OfSlices it ? shares.obstacle(it.slices()) : Optional.empty();
   }
 
+  /** A group beyond the initial ones has slices only from a split, unless its log was lost. */
+  private Optional<Refused> beginServing(int initialGroups) {
+    boolean lacksSlices = helper.group() >= initialGroups && shares.standing().taking().isEmpty();
+    return layout
+        .begin(initialGroups)
+        .or(() -> Optional.of(new Refused(Shares.LOST)).filter(any -> lacksSlices));
+  }
+
   private Object claim(Claim claim) throws IOException {
-    Optional<Refused> other = layout.begin(claim.groups());
+    Optional<Refused> other = beginServing(claim.groups());
     if (other.isPresent()) {
       return other.get();
     }

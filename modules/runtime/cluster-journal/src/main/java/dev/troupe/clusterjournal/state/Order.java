@@ -34,13 +34,13 @@ final class Order {
     Optional<byte[]> of(String id, long number, long position) throws IOException;
   }
 
-  private static final byte[] COUNT = {0, 0, 'n'};
+  private static final byte[] COUNT = EntityKeys.ofGroup('n');
 
   /** The count to which a group without any write has skipped. */
-  private static final byte[] EMPTY_AT = {0, 0, 'e'};
+  private static final byte[] EMPTY_AT = EntityKeys.ofGroup('k');
 
   /** Stored as {@code Admin.Gaps}. */
-  static final byte[] GAPS = {0, 0, 'o'};
+  static final byte[] GAPS = EntityKeys.ofGroup('o');
 
   /** The limit of a reply, which must fit into a frame. A larger event is sent alone. */
   private static final int PAGE_BYTES = 100_000;

@@ -33,7 +33,7 @@ final class Restoring {
   static final String IN_PROGRESS =
       "a backup is being restored into this cluster: start the actors after the restore completes, and run it again if it was interrupted";
 
-  static final byte[] KEY = {0, 0, 'r'};
+  static final byte[] KEY = EntityKeys.ofGroup('r');
 
   private record Backup(long number, boolean hasEnded) {
 

@@ -34,7 +34,10 @@ import java.util.function.LongSupplier;
  */
 final class Shares {
 
-  static final byte[] KEY = {0, 0, 'm'};
+  static final byte[] KEY = EntityKeys.ofGroup('m');
+
+  static final String LOST =
+      "this id's group has lost the slices that it received in a split: stop all nodes, and restore a backup";
 
   private final LsmTree tree;
   private final Order order;

@@ -22,8 +22,8 @@ import java.util.stream.IntStream;
  */
 final class StoredLayout {
 
-  private static final byte[] INITIAL_GROUPS = {0, 0, 'g'};
-  private static final byte[] LAYOUT = {0, 0, 'l'};
+  private static final byte[] INITIAL_GROUPS = EntityKeys.ofGroup('g');
+  private static final byte[] LAYOUT = EntityKeys.ofGroup('l');
 
   private final LsmTree tree;
   private volatile int initialGroups;

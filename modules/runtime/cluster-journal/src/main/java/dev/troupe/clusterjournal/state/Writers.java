@@ -17,7 +17,7 @@ import java.nio.ByteBuffer;
  */
 final class Writers {
 
-  static final byte[] KEY = {0, 0, 'f'};
+  static final byte[] KEY = EntityKeys.ofGroup('f');
 
   /**
    * @param last the highest token that may have been issued; 0 if none was
