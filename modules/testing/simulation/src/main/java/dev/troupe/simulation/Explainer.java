@@ -97,7 +97,17 @@ final class Explainer {
                 : "; fewer may be enough, so raise -D" + SweepProperties.SHRINK_RUNS);
   }
 
+  /** A defect in the explanation must not hide the failure. */
   private SimulationFailure describe(Attempt replay, SimulationFailure failure, String heading) {
+    try {
+      return explained(replay, failure, heading);
+    } catch (RuntimeException defect) {
+      failure.addSuppressed(defect);
+      return failure;
+    }
+  }
+
+  private SimulationFailure explained(Attempt replay, SimulationFailure failure, String heading) {
     Simulation run = replay.recorded();
     var explanation =
         new Explanation(run.context().recorder(), failure.what(), failure.isOfLastStep());

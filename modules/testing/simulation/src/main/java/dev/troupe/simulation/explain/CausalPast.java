@@ -26,9 +26,16 @@ final class CausalPast {
   static Set<Entry> of(Collection<Entry> ends, List<Entry> all) {
     Set<Entry> past = new LinkedHashSet<>(ends);
     Map<String, Long> latestAction = new HashMap<>(); // by actor; never iterated
+    // The step that handled such a message is an action of its receiver.
+    for (Entry end : ends) {
+      if (end.wasHandledBy(Long.MAX_VALUE) && end.receiver() != null) {
+        latestAction.merge(end.receiver().identity(), end.completedAt(), Math::max);
+      }
+    }
     for (Entry entry : all.reversed()) {
       if (past.contains(entry)
-          || isOrdered(entry.actor) && latestAction.containsKey(entry.actor.identity())
+          || isOrdered(entry.actor)
+              && entry.at.nanos() <= latestAction.getOrDefault(entry.actor.identity(), -1L)
           || isOrdered(entry.receiver())
               && entry.wasHandledBy(latestAction.getOrDefault(entry.receiver().identity(), -1L))) {
         past.add(entry);
@@ -36,7 +43,7 @@ final class CausalPast {
           past.add(entry.cause);
         }
         if (entry.actor != null) {
-          latestAction.putIfAbsent(entry.actor.identity(), entry.at.nanos());
+          latestAction.merge(entry.actor.identity(), entry.at.nanos(), Math::max);
         }
       }
     }

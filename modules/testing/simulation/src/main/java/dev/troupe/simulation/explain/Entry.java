@@ -111,6 +111,10 @@ public final class Entry {
     return kind == Kind.MESSAGE && isCompleted() && completedAt <= nanos;
   }
 
+  long completedAt() {
+    return completedAt;
+  }
+
   boolean isCompleted() {
     return completedAt >= 0;
   }

@@ -15,7 +15,7 @@ public final class Explanation {
   private static final int MAX_CLUSTER_LINES = 14; // including the faults
   private static final int MAX_FAULT_LINES = 10;
   private static final String GUESS =
-      "No action of your actors failed the test at once, so the chain leads to the most suspicious one, in step %d.%n";
+      "The test noticed the failure later, so the end of the chain (step %d) is a guess.%n";
 
   private final Recorder recorder;
   private final List<Entry> actions;

@@ -51,6 +51,13 @@ class CausalPastTest {
   }
 
   @Test
+  void lastMessageDependsOnWhatItsReceiverHandledBefore() {
+    Entry earlier = send(CLIENT, CART, 1);
+    Entry last = send(OTHER_CART, CART, 2);
+    assertThat(CausalPast.of(List.of(last), all)).containsOnly(earlier, last);
+  }
+
+  @Test
   void unrelatedRequestsOfALibraryAreLeftOut() {
     send(LIBRARY, OTHER_CART, 1);
     Entry request = send(LIBRARY, CART, 2);

@@ -113,7 +113,7 @@ class ExplanationTest {
   @Test
   void failureAfterTheRunHasAChainThroughTheEarlierWritesOfTheActor() {
     assertThat(explain(sim -> charge(sim, "o1", ofSeconds(1))))
-        .contains("the chain leads to the most suspicious one")
+        .contains("is a guess")
         .containsPattern("\\* \\S+ persists event 1(?s:.*)\\* \\S+ persists event 2");
   }
 
