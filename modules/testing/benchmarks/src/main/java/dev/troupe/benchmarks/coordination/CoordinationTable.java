@@ -15,7 +15,7 @@ final class CoordinationTable extends Results {
 
       Three cluster nodes and their clients run in one JVM. Each node has its own actor system and disk folder
       (`fsync = always`), and the nodes communicate over TCP. Settings are the defaults. Results are medians of the
-      rounds.
+      rounds; rates have their range in parentheses.
       """;
 
   CoordinationTable() {

@@ -34,29 +34,6 @@ final class LogTable extends Results {
         and CPU time are nearly independent of other load on the machine.
       """;
 
-  private static final String BOUND =
-      """
-
-      ## What limits throughput
-
-      This section is based on one profile, taken on 2026-11-22 on two cores. `log-flame.html` in this folder is a
-      flame graph of Troupe at both concurrency levels. It shows Java frames only.
-
-      **With one command in flight**, the limit is CPU time, spread over many small steps. A commit takes 0.88 ms of
-      CPU across the three members: 0.53 ms in the nodes' event loops, 0.21 ms in the disk threads (not counting the
-      wait for fsync), and 0.10 ms in socket selectors. Of the event loops' time, two fifths is Artery's streams, a
-      fifth Pekko's TCP connections, a sixth Jackson, and an eighth the protocol. Each of the four messages wakes a
-      selector, then the node's event loop, and then the selector again to resume reading. jgroups-raft, whose threads
-      block on their sockets, takes 0.35 ms for the same three fsyncs.
-
-      **With 100 in flight**, the limit is CPU time divided by the batch size. A batch costs as much as a single
-      commit, plus about 10 µs per command. A burst of commands must therefore arrive as one batch. That is why an
-      actor may process 100 messages at a time, and why the leader forwards everything that arrived during its disk
-      write.
-
-      The remaining overhead is in Artery's streams and in Jackson serialization. A faster disk would gain little.
-      """;
-
   private final Map<String, List<Round>> rounds = new LinkedHashMap<>();
   private final Map<String, String> settings = new LinkedHashMap<>();
 
@@ -89,7 +66,8 @@ final class LogTable extends Results {
     }
     line("\n## Configuration of each library\n");
     settings.forEach((name, setting) -> line("- **%s**: %s.", name, setting));
-    line(BOUND.stripTrailing());
+    line(
+        "\nSee [what limits these rates](../LIMITS.md#the-replicated-log), and the [flame graph](log-flame.html).");
   }
 
   private static List<Round> at(int depth, List<Round> all) {

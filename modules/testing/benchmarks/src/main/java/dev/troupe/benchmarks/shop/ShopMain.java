@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 public final class ShopMain {
 
   private static final Duration WARM = Duration.ofSeconds(2);
-  private static final Duration COLD = Duration.ofMinutes(2);
+  private static final Duration COLD = Duration.ofMinutes(3);
   private static final List<Integer> CLIENTS = List.of(1, 16, 64);
   private static final Duration ROUND = Duration.ofSeconds(4);
   private static final int ROUNDS = 5;

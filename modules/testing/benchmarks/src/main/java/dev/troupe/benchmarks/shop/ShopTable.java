@@ -26,7 +26,7 @@ final class ShopTable extends Results {
       - **load**: each client places an order over HTTP, waits for it to finish (`GET /orders/...?await=end`), and
         places the next. The row with one client shows the latency at low load. At a fixed rate, an order's latency
         counts from when it was due. Results are medians of %d rounds of %d s, with the lowest and highest rate in
-        parentheses. New nodes first warm up for two minutes.
+        parentheses. New nodes first warm up for three minutes.
       - **p50, p99**: from sending the order until the client knows that it has finished, including both HTTP calls.
       - **fsyncs per saga**: the total of all three nodes according to `troupe_disk_forces` in `/metrics`, for the
         journals and, in parentheses, the snapshots. An orchestrated saga makes ten journal writes: one for its start, four for the

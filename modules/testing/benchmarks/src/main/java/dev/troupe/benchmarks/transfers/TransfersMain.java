@@ -30,7 +30,8 @@ public final class TransfersMain {
       Three nodes run as under `troupe up`, but with the C2 compiler. Each holds accounts and is a member of the group
       that records decisions. Each client repeatedly moves one cent between accounts on two different nodes with
       `POST /transfers`. No two clients share an account. Every vote, decision and result is on disk before it takes
-      effect. Results are medians of %d rounds of %d s, after one warm-up round.
+      effect. Results are medians of %d rounds of %d s, with the lowest and highest rate in parentheses,
+      after two minutes of warm-up.
 
       | clients | transfers/s | p50 | p99 | failed |
       |---|---|---|---|---|
