@@ -23,6 +23,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.japi.pf.ReceiveBuilder;
+import org.apache.pekko.persistence.SaveSnapshotFailure;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
@@ -70,7 +71,11 @@ public final class ClusterSnapshotStore extends SnapshotStore {
 
   @Override
   public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
-    if (!groups.restore().defers(message, self(), sender())) {
+    if (message instanceof SaveSnapshotFailure) {
+      // Pekko would delete every snapshot of this sequence number, including an acknowledged one.
+      // A failed save leaves nothing incomplete to load, so there is nothing to delete.
+      sender().tell(message, self());
+    } else if (!groups.restore().defers(message, self(), sender())) {
       super.aroundReceive(receive, message);
     }
   }

@@ -18,13 +18,16 @@ import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.event.Logging;
 import org.apache.pekko.event.LoggingAdapter;
+import org.apache.pekko.persistence.SaveSnapshotFailure;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.apache.pekko.persistence.snapshot.japi.SnapshotStore;
 import scala.Option;
+import scala.PartialFunction;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
+import scala.runtime.BoxedUnit;
 
 /**
  * The snapshot store plugin {@code troupe.snapshot-store}, configured in {@code reference.conf}.
@@ -65,6 +68,17 @@ public final class FileSnapshotStore extends SnapshotStore {
     }
     codec = new EventCodec(system);
     executor = system.dispatchers().lookup(own.getString("dispatcher"));
+  }
+
+  @Override
+  public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
+    if (message instanceof SaveSnapshotFailure) {
+      // Pekko would delete every snapshot of this sequence number, including an acknowledged one.
+      // A failed save leaves nothing incomplete to load, so there is nothing to delete.
+      sender().tell(message, self());
+    } else {
+      super.aroundReceive(receive, message);
+    }
   }
 
   @Override
