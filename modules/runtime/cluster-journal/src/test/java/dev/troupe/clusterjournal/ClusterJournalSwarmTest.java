@@ -56,7 +56,7 @@ class ClusterJournalSwarmTest {
 
   @SimulationTest(
       seeds = 5,
-      also = 9800928,
+      also = {9800928, 9900177},
       mustReach = {"deleted", "recovered from a snapshot"})
   @Tag("slow")
   void survivesEverything(long seed) throws IOException {

@@ -193,6 +193,7 @@ public final class JournalMachine implements StateMachine {
   private Object apply(Change change) throws IOException {
     if (change.equals(Pass.CHECKPOINT)) {
       order.pass(0); // rewrites a key, so that the snapshot has a file that reaches this entry
+      shares.dropCursor();
       files.requestSnapshot();
       return new Highest(applied);
     }

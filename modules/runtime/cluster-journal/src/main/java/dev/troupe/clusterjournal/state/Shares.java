@@ -122,6 +122,16 @@ final class Shares {
     return standing;
   }
 
+  /** The cursor of a completed split names a persistence id, which would outlive its erasure. */
+  void dropCursor() {
+    var done = standing.taking().filter(it -> it.whole() && it.next().key().length > 0);
+    if (done.isPresent()) {
+      var taking = done.map(it -> new Taking(it.share(), it.parcels(), Cursor.FIRST, true));
+      standing = new Standing(taking, standing.giving(), standing.given());
+      tree.put(KEY, Journal.CODEC.bytes(standing));
+    }
+  }
+
   private boolean isNext(long parcel) {
     return standing.taking().filter(it -> !it.whole() && it.parcels() == parcel).isPresent();
   }
