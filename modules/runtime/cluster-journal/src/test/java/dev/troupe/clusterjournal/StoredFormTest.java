@@ -38,8 +38,10 @@ import dev.troupe.clusterjournal.protocol.Split.Take;
 import dev.troupe.clusterjournal.replica.LayoutFile;
 import dev.troupe.clusterjournal.state.EntityKeys;
 import dev.troupe.clusterjournal.state.EntityKeys.Head;
+import dev.troupe.clusterjournal.state.GroupFiles;
 import dev.troupe.clusterjournal.state.JournalMachine;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
+import dev.troupe.log.lsm.LsmTree;
 import dev.troupe.log.storage.FileStorage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -180,7 +182,7 @@ class StoredFormTest {
       int level, List<Object> changes, String newest, String golden, Path folder)
       throws IOException {
     var written = FileStorage.open(folder.resolve("written"));
-    var machine = new JournalMachine(written, null, Duration.ZERO);
+    var machine = new JournalMachine(written, new NoHelper(), Duration.ZERO);
     machine.featureLevelIs(level);
     var entry = new Changes(changes.stream().map(Journal.CODEC::bytes).toList());
     machine.apply(5, Journal.CODEC.bytes(entry));
@@ -192,7 +194,8 @@ class StoredFormTest {
     assertThat(content).isEqualTo(HexFormat.of().parseHex(golden(newest)));
     Files.createDirectory(folder.resolve("read"));
     Files.write(folder.resolve("read").resolve(name), HexFormat.of().parseHex(golden(golden)));
-    var read = new JournalMachine(FileStorage.open(folder.resolve("read")), null, Duration.ZERO);
+    var read =
+        new JournalMachine(FileStorage.open(folder.resolve("read")), new NoHelper(), Duration.ZERO);
     read.restore(image.toByteArray());
     return read;
   }
@@ -298,5 +301,21 @@ class StoredFormTest {
 
     assertThat(content).isEqualTo(golden("member-1.txt"));
     assertThat(LayoutFile.read(storage, 1)).isEqualTo(LAYOUT);
+  }
+
+  /** Runs no merges, so the files stay as they were written. */
+  private static final class NoHelper implements GroupFiles.Helper {
+    @Override
+    public void fetch(List<String> files) {
+      throw new AssertionError("it lacks " + files);
+    }
+
+    @Override
+    public void merge(LsmTree.Writing writing) {}
+
+    @Override
+    public void damaged(GroupFiles files, IOException cause) {
+      throw new AssertionError(cause);
+    }
   }
 }
