@@ -109,20 +109,17 @@ record ForcedRecovery(ActorSystem<?> system, JournalGroups groups) {
             });
   }
 
+  /** Reads givers before takers, or a split that completes meanwhile would appear to be lost. */
   private CompletionStage<SplitHistory> splits(List<Integer> numbers) {
-    CompletionStage<SplitHistory> all =
-        CompletableFuture.completedStage(new SplitHistory(new TreeMap<>()));
+    var standings = new TreeMap<Integer, Standing>();
+    CompletionStage<Void> done = CompletableFuture.completedStage(null);
     for (int number : numbers) {
-      var standing = Failures.orIfOlder(groups.read(number, new ReadStanding()), Standing.NONE);
-      all =
-          all.thenCombine(
-              standing,
-              (history, it) -> {
-                history.standings().put(number, (Standing) it);
-                return history;
-              });
+      done =
+          done.thenCompose(
+                  any -> Failures.orIfOlder(groups.read(number, new ReadStanding()), Standing.NONE))
+              .thenAccept(standing -> standings.put(number, (Standing) standing));
     }
-    return all;
+    return done.thenApply(any -> new SplitHistory(standings));
   }
 
   private static void requireAllSlices(SplitHistory splits) {
