@@ -9,7 +9,7 @@ import java.util.List;
 /** Measures coordination. Arguments: the results file, and a data folder. */
 public final class CoordinationMain {
 
-  private static final Duration WARM = Duration.ofSeconds(15);
+  private static final Duration WARM = Duration.ofMinutes(1);
   private static final Duration ROUND = Duration.ofSeconds(4);
   private static final int ROUNDS = 5;
   private static final List<Integer> CLIENTS = List.of(1, 16, 64);

@@ -2,6 +2,7 @@ package dev.troupe.benchmarks.coordination;
 
 import dev.troupe.benchmarks.load.Measured;
 import dev.troupe.benchmarks.results.Results;
+import dev.troupe.benchmarks.results.Samples;
 import java.util.List;
 
 /** The results in Markdown. */
@@ -15,7 +16,7 @@ final class CoordinationTable extends Results {
 
       Three cluster nodes and their clients run in one JVM. Each node has its own actor system and disk folder
       (`fsync = always`), and the nodes communicate over TCP. Settings are the defaults. Results are medians of the
-      rounds; rates have their range in parentheses.
+      rounds after a warm-up, with the minimum and maximum in parentheses.
       """;
 
   CoordinationTable() {
@@ -50,10 +51,12 @@ final class CoordinationTable extends Results {
     line("A node renews all its leases with one log entry.");
     line("");
     table("| leases | entries/s | leases renewed/s | p99 of an entry |");
-    double entries = Measured.median(rounds, Measured::perSecond);
     line(
-        "| %,d | %.0f | %,.0f | %.1f ms |",
-        leases, entries, leases * entries, Measured.median(rounds, round -> round.millis(0.99)));
+        "| %,d | %s | %s | %.1f ms |",
+        leases,
+        Measured.rates(rounds),
+        Samples.of(rounds, round -> leases * round.perSecond()).format("%,.0f"),
+        Measured.median(rounds, round -> round.millis(0.99)));
   }
 
   void takeOvers(double lease, List<Double> seconds) {
@@ -61,11 +64,8 @@ final class CoordinationTable extends Results {
     line("## Lock failover after the holder crashes");
     line("");
     line(
-        "With a TTL of %.0f s, the next waiter gets the lock %.2f s after the holder was last active; the maximum was %.2f s in %d trials.",
-        lease,
-        seconds.stream().sorted().toList().get(seconds.size() / 2),
-        seconds.stream().mapToDouble(Double::doubleValue).max().orElseThrow(),
-        seconds.size());
+        "With a TTL of %.0f s, the next waiter gets the lock %s s after the holder was last active, in %d trials.",
+        lease, new Samples(seconds).format("%.2f"), seconds.size());
   }
 
   void watches(int watches, double bytes) {

@@ -1,9 +1,9 @@
 package dev.troupe.benchmarks.load;
 
+import dev.troupe.benchmarks.results.Samples;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -43,17 +43,12 @@ public record Measured(long[] nanos, long failed, Duration took) {
 
   /** Returns the median over the rounds. */
   public static <R> double median(List<R> rounds, ToDoubleFunction<R> of) {
-    double[] all = rounds.stream().mapToDouble(of).sorted().toArray();
-    return (all[(all.length - 1) / 2] + all[all.length / 2]) / 2;
+    return Samples.of(rounds, of).median();
   }
 
   /** Formats the median rate of the rounds, with the lowest and the highest in parentheses. */
   public static String rates(List<Measured> rounds) {
-    var all = rounds.stream().mapToDouble(Measured::perSecond).summaryStatistics();
-    String median = String.format(Locale.ROOT, "%,.0f", median(rounds, Measured::perSecond));
-    return rounds.size() == 1
-        ? median
-        : String.format(Locale.ROOT, "%s (%,.0f–%,.0f)", median, all.getMin(), all.getMax());
+    return Samples.of(rounds, Measured::perSecond).format("%,.0f");
   }
 
   static Measured of(List<Measured> clients, Duration took) {

@@ -3,13 +3,13 @@ package dev.troupe.benchmarks.log;
 import static dev.troupe.benchmarks.load.Measured.median;
 
 import dev.troupe.benchmarks.results.Results;
+import dev.troupe.benchmarks.results.Samples;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToDoubleFunction;
 
-/** The results in Markdown: the medians of the rounds, and their ratios to Troupe's. */
+/** The results in Markdown: the medians of the rounds, and Troupe's rate relative to each. */
 final class LogTable extends Results {
 
   private static final String HEAD =
@@ -26,6 +26,7 @@ final class LogTable extends Results {
       minimum and maximum in parentheses. The HTTP row runs each Troupe member in its own JVM, and includes the
       client, HTTP, and the launcher's proxy between the members.
 
+      - **Troupe ÷ this** compares the rates of the same round. A range that includes 1 shows no clear winner.
       - **fsyncs per commit** covers all three members. It counts `FileChannel.force` calls with the flight recorder
         (`jdk.FileForce`). For RocksDB, which is native code, it uses RocksDB's count of write-ahead log syncs, and
         for the HTTP row it uses the nodes' metrics.
@@ -60,7 +61,7 @@ final class LogTable extends Results {
     for (int depth : OneMain.DEPTHS) {
       line("%n## %d outstanding%n", depth);
       table(
-          "| | commits/s | vs. Troupe | p50 | p99 | vs. Troupe | fsyncs per commit | CPU per commit | context switches per commit | failed |");
+          "| | commits/s | Troupe ÷ this | p50, ms | p99, ms | fsyncs per commit | CPU per commit | context switches per commit | failed |");
       List<Round> ours = at(depth, rounds.get(Troupe.NAME));
       rounds.forEach((name, all) -> line(row(name, at(depth, all), ours)));
     }
@@ -75,29 +76,17 @@ final class LogTable extends Results {
   }
 
   private static String row(String name, List<Round> of, List<Round> ours) {
+    var rates = Samples.of(of, Round::perSecond);
     return format(
-        "| %s | %,.0f (%,.0f–%,.0f) | %.2f | %.2f ms | %.2f ms (%.2f–%.2f) | %.2f | %.2f | %,.0f µs | %.1f | %d |",
+        "| %s | %s | %s | %.2f | %s | %.2f | %,.0f µs | %.1f | %d |",
         name,
-        median(of, Round::perSecond),
-        least(of, Round::perSecond),
-        most(of, Round::perSecond),
-        median(of, Round::perSecond) / median(ours, Round::perSecond),
+        rates.format("%,.0f"),
+        Samples.of(ours, Round::perSecond).dividedBy(rates).format("%.2f"),
         median(of, Round::p50),
-        median(of, Round::p99),
-        least(of, Round::p99),
-        most(of, Round::p99),
-        median(of, Round::p99) / median(ours, Round::p99),
+        Samples.of(of, Round::p99).format("%.2f"),
         median(of, Round::forces),
         median(of, Round::cpuMicros),
         median(of, Round::switches),
         of.stream().mapToLong(Round::failed).sum());
-  }
-
-  private static double least(List<Round> rounds, ToDoubleFunction<Round> of) {
-    return rounds.stream().mapToDouble(of).min().orElseThrow();
-  }
-
-  private static double most(List<Round> rounds, ToDoubleFunction<Round> of) {
-    return rounds.stream().mapToDouble(of).max().orElseThrow();
   }
 }

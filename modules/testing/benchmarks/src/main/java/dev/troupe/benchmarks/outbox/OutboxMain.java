@@ -7,9 +7,9 @@ import java.util.List;
 /** Measures outboxes. Arguments: the results file, and a data folder. */
 public final class OutboxMain {
 
-  private static final Duration COLD = Duration.ofSeconds(20);
+  private static final Duration COLD = Duration.ofMinutes(2);
   private static final Duration ROUND = Duration.ofSeconds(5);
-  private static final int ROUNDS = 3;
+  private static final int ROUNDS = 5;
 
   private OutboxMain() {}
 

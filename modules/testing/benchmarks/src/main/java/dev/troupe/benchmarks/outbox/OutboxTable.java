@@ -1,6 +1,7 @@
 package dev.troupe.benchmarks.outbox;
 
 import dev.troupe.benchmarks.results.Results;
+import dev.troupe.benchmarks.results.Samples;
 import java.time.Duration;
 import java.util.List;
 
@@ -18,7 +19,7 @@ final class OutboxTable extends Results {
       bytes at a time and write the next batch once those are delivered. Each node's outbox sends them to a topic on
       the next node, which fsyncs every event before acknowledging it. Settings are the defaults, except for
       `troupe.outbox.max-in-flight`. Results are the total of all three nodes according to `GET /outboxes/NAME`, as
-      medians of %d rounds of %d s.
+      medians of %d rounds of %d s after two minutes of warm-up, with the minimum and maximum in parentheses.
       """;
 
   OutboxTable(int rounds, Duration round) {
@@ -28,6 +29,6 @@ final class OutboxTable extends Results {
   }
 
   void sent(int inFlight, List<Double> rounds) {
-    line("| %d | %,.0f |", inFlight, rounds.stream().sorted().toList().get(rounds.size() / 2));
+    line("| %d | %s |", inFlight, new Samples(rounds).format("%,.0f"));
   }
 }

@@ -1,12 +1,15 @@
 package dev.troupe.benchmarks.repair;
 
+import dev.troupe.benchmarks.repair.RepairRun.Repaired;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Measures anti-entropy. Arguments: the results file, and a data folder. */
 public final class RepairMain {
 
   private static final int KEYS = 1_000_000;
+  private static final int ROUNDS = 5;
   private static final List<Integer> DIFFERING = List.of(0, 1, 10, 1_000, 100_000);
 
   private RepairMain() {}
@@ -15,12 +18,19 @@ public final class RepairMain {
     try (var run = new RepairRun(Path.of(arguments[1]))) {
       System.err.println("Filling two replicas; this takes a few minutes");
       run.fill(KEYS);
-      var full = run.compareInFull();
-      var table = new RepairTable(KEYS, (int) (full.bytes() / full.keys()));
+      var full = new ArrayList<Repaired>();
+      for (int round = 0; round < ROUNDS; round++) {
+        full.add(run.compareInFull());
+      }
+      var table = new RepairTable(KEYS, (int) (full.getFirst().bytes() / KEYS), ROUNDS);
       int times = 2;
       run.repair(0, times); // the first run computes all tree hashes
       for (int differing : DIFFERING) {
-        table.repaired(differing, run.repair(differing, times++));
+        var rounds = new ArrayList<Repaired>();
+        for (int round = 0; round < ROUNDS; round++) {
+          rounds.add(run.repair(differing, times++));
+        }
+        table.repaired(differing, rounds);
       }
       table.inFull(full);
       table.loadInTheEnd();

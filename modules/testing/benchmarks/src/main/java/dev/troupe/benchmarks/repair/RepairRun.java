@@ -96,7 +96,7 @@ final class RepairRun implements AutoCloseable {
     var state = Siblings.<Content>none();
     for (int i = 1; i <= times; i++) {
       var value = Content.of(Bytes.of("%0100d".formatted(i)));
-      state = state.update(state.context(), value, new Dot("writer", 10L * number + i));
+      state = state.update(state.context(), value, new Dot("writer", 100L * number + i));
     }
     return new Stored("key-%07d".formatted(number), state);
   }

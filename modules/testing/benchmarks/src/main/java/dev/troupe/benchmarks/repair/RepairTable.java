@@ -2,6 +2,8 @@ package dev.troupe.benchmarks.repair;
 
 import dev.troupe.benchmarks.repair.RepairRun.Repaired;
 import dev.troupe.benchmarks.results.Results;
+import dev.troupe.benchmarks.results.Samples;
+import java.util.List;
 
 /** The results in Markdown. */
 final class RepairTable extends Results {
@@ -15,35 +17,44 @@ final class RepairTable extends Results {
       Two replicas hold %,d keys each, with 100-byte values in 64 partitions. They run in one JVM, communicate over
       TCP, and have separate disk folders. One replica has newer values for the given number of keys, and compares
       itself with the other. "Sent" is the traffic in both directions as Pekko counts it. By that count, one key's
-      state takes %d bytes.
+      state takes %d bytes. Results are medians of %d rounds, with the minimum and maximum in parentheses.
       """;
 
   private final int keyBytes;
 
-  RepairTable(int keys, int keyBytes) {
-    super(HEAD, keys, keyBytes);
+  RepairTable(int keys, int keyBytes, int rounds) {
+    super(HEAD, keys, keyBytes, rounds);
     this.keyBytes = keyBytes;
     line("");
-    table("| keys that differ | sent | relative to the size of the difference | time |");
+    table("| keys that differ | kB sent | relative to the size of the difference | seconds |");
   }
 
-  void repaired(int differing, Repaired repair) {
-    if (repair.keys() != differing) {
-      throw new IllegalStateException(
-          "%d keys differ, and %d were sent".formatted(differing, repair.keys()));
+  void repaired(int differing, List<Repaired> rounds) {
+    for (Repaired repair : rounds) {
+      if (repair.keys() != differing) {
+        throw new IllegalStateException(
+            "%d keys differ, and %d were sent".formatted(differing, repair.keys()));
+      }
     }
+    double difference = (double) keyBytes * differing;
     line(
-        "| %,d | %,d bytes | %s | %.2f s |",
+        "| %,d | %s | %s | %s |",
         differing,
-        repair.bytes(),
-        differing == 0 ? "" : format("%.1f", repair.bytes() / (double) keyBytes / differing),
-        repair.seconds());
+        kilobytes(rounds),
+        differing == 0 ? "" : Samples.of(rounds, it -> it.bytes() / difference).format("%.1f"),
+        Samples.of(rounds, Repaired::seconds).format("%.2f"));
   }
 
-  void inFull(Repaired full) {
+  void inFull(List<Repaired> rounds) {
     line("");
     line(
-        "For comparison, transferring all keys: %,d keys, %,d bytes, %.1f s.",
-        full.keys(), full.bytes(), full.seconds());
+        "For comparison, transferring all %,d keys takes %s kB and %s s.",
+        rounds.getFirst().keys(),
+        kilobytes(rounds),
+        Samples.of(rounds, Repaired::seconds).format("%.1f"));
+  }
+
+  private static String kilobytes(List<Repaired> rounds) {
+    return Samples.of(rounds, it -> it.bytes() / 1e3).format("%,.0f");
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.benchmarks.simulation;
 
+import dev.troupe.benchmarks.results.Samples;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,29 +27,13 @@ final class Measured {
     return figures.containsKey(name);
   }
 
-  double median(String name) {
-    List<Double> sorted = sorted(name);
-    int middle = sorted.size() / 2;
-    return sorted.size() % 2 == 1
-        ? sorted.get(middle)
-        : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
-  }
-
-  double least(String name) {
-    return sorted(name).getFirst();
-  }
-
-  double most(String name) {
-    return sorted(name).getLast();
-  }
-
-  private List<Double> sorted(String name) {
+  Samples samples(String name) {
     List<Double> values = figures.get(name);
     if (values == null) {
       throw new IllegalArgumentException(
           name + " was not measured; the measurements are " + figures.keySet());
     }
-    return values.stream().sorted().toList();
+    return new Samples(values);
   }
 
   List<String> lines() {

@@ -53,13 +53,6 @@ final class Table extends Results {
   }
 
   private static String figure(Measured measured, String name, String format) {
-    if (!measured.has(name)) {
-      return "";
-    }
-    String median = format.formatted(measured.median(name));
-    return measured.least(name) == measured.most(name)
-        ? median
-        : (median + " (" + format + "–" + format + ")")
-            .formatted(measured.least(name), measured.most(name));
+    return measured.has(name) ? measured.samples(name).format(format) : "";
   }
 }

@@ -2,6 +2,7 @@ package dev.troupe.benchmarks.store;
 
 import dev.troupe.benchmarks.load.Api;
 import dev.troupe.benchmarks.load.Jvms;
+import dev.troupe.benchmarks.results.Samples;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.cluster.NodeSpec;
 import java.io.IOException;
@@ -13,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /**
  * Two replicas of each key: one is killed, values are written to the other, and the first is
@@ -23,8 +26,8 @@ final class HintsRun {
   /**
    * The results of a run.
    *
-   * @param writing the time until all writes, and so their hints, were on disk
-   * @param replaying the time from the first acknowledged hint to the last
+   * @param storing the hints stored per second
+   * @param replaying the hints replayed per second, from the first that was acknowledged
    * @param forces the journal fsyncs of the node that holds the hints, while writing
    * @param replayForces the same, while replaying
    * @param heap that node's peak sampled heap use
@@ -34,8 +37,8 @@ final class HintsRun {
       long writes,
       long hints,
       long bytes,
-      Duration writing,
-      Duration replaying,
+      Samples storing,
+      Samples replaying,
       long expired,
       double forces,
       double replayForces,
@@ -93,20 +96,23 @@ final class HintsRun {
   private Outcome measure() {
     double before = forces();
     jvms.world().crash(TARGET);
-    while (done.get() == null) {
+    while (begun.get() == null) {
       look();
     }
+    Samples storing = rates(HintCounters::stored, now -> done.get() != null);
     double written = forces();
     HintCounters kept = hints();
     long disk = jvms.bytesOnDisk(KEEPER);
-    var writing = Duration.ofNanos((done.get().atMicros() - begun.get().atMicros()) * 1_000);
     jvms.world().restart(TARGET);
-    Duration replaying = replaying(kept);
+    while (hints().replayed() == 0) {
+      look();
+    }
+    Samples replaying = rates(HintCounters::replayed, now -> now.waiting() == 0);
     return new Outcome(
         done.get().number("writes"),
         kept.stored(),
         kept.bytes(),
-        writing,
+        storing,
         replaying,
         hints().expired(),
         written - before,
@@ -115,24 +121,21 @@ final class HintsRun {
         disk);
   }
 
-  private Duration replaying(HintCounters kept) {
-    while (hints().replayed() == 0) {
-      look();
-    }
-    long begin = System.nanoTime();
-    long first = hints().replayed();
+  /** Reads a counter at least twice, until the phase is over. */
+  private Samples rates(ToLongFunction<HintCounters> counter, Predicate<HintCounters> isOver) {
     long end = System.nanoTime() + LIMIT.toNanos();
+    var progress = new Progress();
     HintCounters now = hints();
-    while (now.waiting() > 0) {
+    progress.add(System.nanoTime(), counter.applyAsLong(now));
+    do {
       if (System.nanoTime() > end) {
-        throw new IllegalStateException("hints still wait after an hour: " + now);
+        throw new IllegalStateException("not finished after an hour: " + now);
       }
       look();
       now = hints();
-    }
-    long took = System.nanoTime() - begin;
-    // Extrapolate, because the hints replayed before the first sample were not timed.
-    return Duration.ofNanos((long) (took * (double) kept.stored() / (kept.stored() - first)));
+      progress.add(System.nanoTime(), counter.applyAsLong(now));
+    } while (!isOver.test(now));
+    return progress.rates();
   }
 
   private void look() {

@@ -17,7 +17,8 @@ final class HintsTable extends Results {
       killed. A writer inside the other node writes values of %d bytes at level `one` (%d in flight, %d keys). It uses
       the actor protocol, because a million HTTP requests would mostly measure HTTP. Each write is acknowledged when
       both it and its hint are on disk. Then the first node is restarted, and the hints are replayed to it. JVMs,
-      network, journals and disks are real. Settings are the defaults, except for the replay limit where noted.
+      network, journals and disks are real. Settings are the defaults, except for the replay limit where noted. Each
+      row is one run. Rates are the medians of its tenths, with the minimum and maximum in parentheses.
 
       - **stored/s**: acknowledged writes per second, with 500 in flight. Each is two journal writes: the value and
         the hint.
@@ -41,14 +42,13 @@ final class HintsTable extends Results {
   }
 
   void row(String limit, HintsRun.Outcome outcome) {
-    double replaying = outcome.replaying().toNanos() / 1e9;
     line(
-        "| %s | %d | %.0f | %.0f | %.1f | %.1f | %.1f | %.0f MB | %.0f MB | %.0f MB | %d |",
+        "| %s | %d | %s | %s | %.1f | %.1f | %.1f | %.0f MB | %.0f MB | %.0f MB | %d |",
         limit,
         outcome.hints(),
-        outcome.hints() / (outcome.writing().toNanos() / 1e9),
-        outcome.hints() / replaying,
-        outcome.bytes() / replaying / 1e6,
+        outcome.storing().format("%,.0f"),
+        outcome.replaying().format("%,.0f"),
+        outcome.replaying().median() * outcome.bytes() / outcome.hints() / 1e6,
         1_000 * outcome.forces() / outcome.hints(),
         1_000 * outcome.replayForces() / outcome.hints(),
         outcome.heap() / 1e6,

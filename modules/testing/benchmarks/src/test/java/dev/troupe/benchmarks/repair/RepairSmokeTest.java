@@ -3,6 +3,7 @@ package dev.troupe.benchmarks.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,8 +25,8 @@ class RepairSmokeTest {
       var repair = run.repair(1000, 2);
       assertThat(repair.keys()).isEqualTo(1000);
       assertThat(repair.bytes()).isBetween(full.bytes() / 10, 4 * full.bytes() / 10);
-      var table = new RepairTable(10_000, (int) (full.bytes() / full.keys()));
-      table.repaired(1000, repair);
+      var table = new RepairTable(10_000, (int) (full.bytes() / full.keys()), 1);
+      table.repaired(1000, List.of(repair));
       assertThat(table.toString()).contains("| 1,000 | ");
     }
   }

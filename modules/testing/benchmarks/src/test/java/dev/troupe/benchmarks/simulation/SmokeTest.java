@@ -14,10 +14,10 @@ class SmokeTest {
     Row row = new Row(Row.Kind.GOSSIP, 20, Messages.COPIED, Duration.ofMillis(500), 1, 3);
     assertThat(Row.of(row.arguments())).isEqualTo(row);
     Measured measured = Measured.parse(RowMain.measure(row).lines());
-    assertThat(measured.median(Measured.MESSAGES)).isPositive();
-    assertThat(measured.median(Measured.CROSSING))
-        .isBetween(
-            0.7 * measured.median(Measured.MESSAGES), 0.8 * measured.median(Measured.MESSAGES));
+    double messages = measured.samples(Measured.MESSAGES).median();
+    assertThat(messages).isPositive();
+    assertThat(measured.samples(Measured.CROSSING).median())
+        .isBetween(0.7 * messages, 0.8 * messages);
     Table table = new Table("-Xmx1g", 3);
     table.add(row, measured);
     assertThat(table.toString()).contains("Flags: `-Xmx1g`", "\n| gossip, 20 nodes | copied | ");

@@ -3,6 +3,7 @@ package dev.troupe.benchmarks.peers.clusterjournal;
 import dev.troupe.benchmarks.load.ChildJvm;
 import dev.troupe.benchmarks.peers.journal.Load;
 import dev.troupe.benchmarks.results.Results;
+import dev.troupe.benchmarks.results.Samples;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -81,7 +81,8 @@ public final class ClusterJournalMain {
       for (Journal journal : journals) {
         row(
             journal.title(),
-            journal.figures().values().stream().map(all -> format("%,.0f", median(all))));
+            journal.figures().values().stream()
+                .map(all -> format("%,.0f", new Samples(all).median())));
       }
       var theirs = journals.get(1).figures();
       for (Journal journal : List.of(journals.getFirst(), journals.getLast())) {
@@ -97,20 +98,7 @@ public final class ClusterJournalMain {
     }
 
     private static String ratio(List<Double> ours, List<Double> theirs) {
-      var all =
-          IntStream.range(0, ours.size())
-              .mapToObj(i -> ours.get(i) / theirs.get(i))
-              .sorted()
-              .toList();
-      return format(
-          all.size() == 1 ? "%.2f" : "%.2f (%.2f–%.2f)",
-          median(all),
-          all.getFirst(),
-          all.getLast());
-    }
-
-    private static double median(List<Double> all) {
-      return all.stream().sorted().toList().get(all.size() / 2);
+      return new Samples(ours).dividedBy(new Samples(theirs)).format("%.2f");
     }
   }
 

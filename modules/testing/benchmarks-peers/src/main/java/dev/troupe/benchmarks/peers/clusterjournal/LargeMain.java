@@ -3,6 +3,7 @@ package dev.troupe.benchmarks.peers.clusterjournal;
 import dev.troupe.benchmarks.load.ChildJvm;
 import dev.troupe.benchmarks.log.Loopback;
 import dev.troupe.benchmarks.results.Results;
+import dev.troupe.benchmarks.results.Samples;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +21,7 @@ public final class LargeMain {
   private static final List<String> FLAGS =
       List.of("-Xms" + HEAP, "-Xmx" + HEAP, "-XX:+ExitOnOutOfMemoryError");
 
-  /** The number of progress reports. */
+  /** The number of parts that are timed and reported separately. */
   private static final int STEPS = 20;
 
   /** The pause after every 1,000 entities written during the replacement, to limit disk use. */
@@ -38,13 +39,14 @@ public final class LargeMain {
 
         Three JVMs with `-Xmx%s` each share one disk, with one group and `troupe-journal-threads.conf`. Each actor is
         started, writes an event of %d bytes and is stopped, 64 at a time per node. The run fails if an actor fails or
-        recovers without its event. The results are from a single run.
+        recovers without its event. The results are from a single run. Rates are the medians of its %d parts, with the
+        minimum and maximum in parentheses. The heap is that of the largest node, after the step and a full GC.
         """;
 
     Table() {
-      super(HEAD, HEAP, LargeNode.BYTES);
+      super(HEAD, HEAP, LargeNode.BYTES, STEPS);
       line("");
-      table("| step | seconds | peak heap after GC |");
+      table("| step | seconds | actors/s | heap |");
     }
   }
 
@@ -85,7 +87,7 @@ public final class LargeMain {
     for (ChildJvm node : nodes) {
       node.ask("ready");
     }
-    row("%,d actors write".formatted(entities), visit("write", 1));
+    visit("%,d actors write".formatted(entities), "write", 1);
   }
 
   private void replace() throws Exception {
@@ -100,31 +102,36 @@ public final class LargeMain {
     }
     row(
         "a node is killed and replaced by an empty one, while %,d more write".formatted(more),
-        replaced.get());
+        replaced.get(),
+        "");
   }
 
   private void recover() throws IOException {
     nodes.remove(1).kill();
-    row(
+    visit(
         "a second node is killed, and one actor in %d recovers on the remaining two"
             .formatted(SAMPLE),
-        visit("recover", SAMPLE));
+        "recover",
+        SAMPLE);
   }
 
-  /** Splits the entities among the nodes, and returns the elapsed seconds. */
-  private double visit(String command, int every) throws IOException {
+  /** Splits the entities among the nodes, and adds a row. */
+  private void visit(String what, String command, int every) throws IOException {
     double seconds = 0;
+    var rates = new ArrayList<Double>();
     for (long step = 0; step < STEPS; step++) {
       long first = entities * step / STEPS;
       long end = entities * (step + 1) / STEPS;
-      seconds +=
+      double took =
           most(
               node ->
                   "%s %d %d %d"
                       .formatted(command, first + node * every, end, nodes.size() * every));
+      seconds += took;
+      rates.add((end - first) / took / every);
       System.err.printf("%s: at %,d after %.0f s%n", command, end, seconds);
     }
-    return seconds;
+    row(what, seconds, new Samples(rates).format("%,.0f"));
   }
 
   /** Sends a command to all nodes in parallel, and returns the largest reply. */
@@ -139,7 +146,7 @@ public final class LargeMain {
     return most;
   }
 
-  private void row(String what, double seconds) throws IOException {
-    table.line("| %s | %.0f | %.0f MB |", what, seconds, most(node -> "memory"));
+  private void row(String what, double seconds, String rate) throws IOException {
+    table.line("| %s | %.0f | %s | %.0f MiB |", what, seconds, rate, most(node -> "memory"));
   }
 }

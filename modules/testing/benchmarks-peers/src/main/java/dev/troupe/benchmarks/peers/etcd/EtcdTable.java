@@ -3,11 +3,11 @@ package dev.troupe.benchmarks.peers.etcd;
 import dev.troupe.benchmarks.load.Measured;
 import dev.troupe.benchmarks.peers.etcd.Series.Turn;
 import dev.troupe.benchmarks.results.Results;
+import dev.troupe.benchmarks.results.Samples;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.apache.zookeeper.Version;
 
 /** The page of results. */
@@ -61,22 +61,13 @@ final class EtcdTable extends Results {
   }
 
   private void ratio(String title, Series ours, Series theirs, ToDoubleFunction<Turn> figure) {
-    List<Double> rounds =
-        IntStream.range(0, ours.turns.size())
-            .mapToObj(
-                i ->
-                    figure.applyAsDouble(ours.turns.get(i))
-                        / figure.applyAsDouble(theirs.turns.get(i)))
-            .toList();
-    var range = rounds.stream().mapToDouble(it -> it).summaryStatistics();
+    var rounds = Samples.of(ours.turns, figure).dividedBy(Samples.of(theirs.turns, figure));
     line(
-        "| %s | %s | %.2f (%.2f–%.2f) | %s |",
+        "| %s | %s | %s | %s |",
         title,
         theirs.service.name(),
-        Measured.median(rounds, it -> it),
-        range.getMin(),
-        range.getMax(),
-        rounds.stream().map(it -> format("%.2f", it)).collect(Collectors.joining(" ")));
+        rounds.format("%.2f"),
+        rounds.values().stream().map(it -> format("%.2f", it)).collect(Collectors.joining(" ")));
   }
 
   private void details(List<Series> all) {

@@ -1,0 +1,55 @@
+package dev.troupe.benchmarks.results;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+
+/**
+ * Repeated measurements of one figure.
+ *
+ * @param values at least one, in the order of the rounds
+ */
+public record Samples(List<Double> values) {
+
+  public Samples {
+    if (values.isEmpty()) {
+      throw new IllegalArgumentException("nothing was measured");
+    }
+    values = List.copyOf(values);
+  }
+
+  /** Takes one figure from each round. */
+  public static <R> Samples of(List<R> rounds, ToDoubleFunction<R> figure) {
+    return new Samples(rounds.stream().map(figure::applyAsDouble).toList());
+  }
+
+  /** Returns the ratio in each round, which cancels changes of the machine between rounds. */
+  public Samples dividedBy(Samples other) {
+    if (other.values.size() != values.size()) {
+      throw new IllegalArgumentException(
+          "cannot compare %d rounds with %d".formatted(values.size(), other.values.size()));
+    }
+    return new Samples(
+        IntStream.range(0, values.size())
+            .mapToObj(round -> values.get(round) / other.values.get(round))
+            .toList());
+  }
+
+  public double median() {
+    List<Double> sorted = values.stream().sorted().toList();
+    return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
+  }
+
+  /**
+   * Formats the median, with the minimum and maximum in parentheses unless they read the same.
+   *
+   * @param pattern the format of one number
+   */
+  public String format(String pattern) {
+    String median = Results.format(pattern, median());
+    String min = Results.format(pattern, Collections.min(values));
+    String max = Results.format(pattern, Collections.max(values));
+    return min.equals(max) ? median : "%s (%s–%s)".formatted(median, min, max);
+  }
+}
