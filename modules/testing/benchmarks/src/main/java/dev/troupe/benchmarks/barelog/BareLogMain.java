@@ -2,8 +2,8 @@ package dev.troupe.benchmarks.barelog;
 
 import dev.troupe.benchmarks.barelog.TurnsMain.Turn;
 import dev.troupe.benchmarks.load.Forks;
-import dev.troupe.benchmarks.load.Measured;
 import dev.troupe.benchmarks.results.Results;
+import dev.troupe.benchmarks.results.Samples;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,27 +29,31 @@ public final class BareLogMain {
         number of bytes from the same thread, but has no checksums and no segment limit. `GroupCommit` needs no
         committer thread, because one of the writers commits for all.
 
-        The variants alternate in turns of 0.2 s, %d turns in each of %d warmed-up JVMs. Results are medians. CPU time
-        covers the whole JVM.
+        The variants alternate in turns of 0.2 s, %d turns in each of %d warmed-up JVMs. Results are medians. Ratios
+        compare neighboring turns, with the minimum and maximum in parentheses. CPU time covers the whole JVM.
         """;
 
     Table(int jvms, int turns) {
       super(HEAD, TurnsMain.RECORD_BYTES, turns, jvms);
       line("");
-      table(
-          "| writers | written to | records/s | vs. plain file | CPU per record | vs. plain file |");
+      table("| writers | written to | records/s | ÷ plain file | CPU per record | ÷ plain file |");
     }
 
     void rows(List<Turn> all) {
       for (int writers : TurnsMain.WRITERS) {
-        double plainRate = median(all, Contestant.PLAIN, writers, Turn::perSecond);
-        double plainCpu = median(all, Contestant.PLAIN, writers, Turn::cpuMicros);
+        var plainRate = samples(all, Contestant.PLAIN, writers, Turn::perSecond);
+        var plainCpu = samples(all, Contestant.PLAIN, writers, Turn::cpuMicros);
         for (Contestant contestant : Contestant.values()) {
-          double rate = median(all, contestant, writers, Turn::perSecond);
-          double cpu = median(all, contestant, writers, Turn::cpuMicros);
+          var rate = samples(all, contestant, writers, Turn::perSecond);
+          var cpu = samples(all, contestant, writers, Turn::cpuMicros);
           line(
-              "| %d | %s | %,.0f | %.0f %% | %.1f µs | %.0f %% |",
-              writers, contestant.title, rate, 100 * rate / plainRate, cpu, 100 * cpu / plainCpu);
+              "| %d | %s | %,.0f | %s | %.1f µs | %s |",
+              writers,
+              contestant.title,
+              rate.median(),
+              rate.dividedBy(plainRate).format("%.2f"),
+              cpu.median(),
+              cpu.dividedBy(plainCpu).format("%.2f"));
         }
       }
     }
@@ -74,12 +78,12 @@ public final class BareLogMain {
     table.write(Path.of(arguments[0]));
   }
 
-  private static double median(
+  private static Samples samples(
       List<Turn> all, Contestant contestant, int writers, ToDoubleFunction<Turn> of) {
     var turns =
         all.stream()
             .filter(one -> one.contestant() == contestant && one.writers() == writers)
             .toList();
-    return Measured.median(turns, of);
+    return Samples.of(turns, of);
   }
 }

@@ -5,6 +5,7 @@ import dev.troupe.benchmarks.load.ClosedLoop.Client;
 import dev.troupe.benchmarks.load.Measured;
 import dev.troupe.benchmarks.load.Nodes;
 import dev.troupe.benchmarks.results.Results;
+import dev.troupe.benchmarks.results.Samples;
 import dev.troupe.core.Bytes;
 import dev.troupe.replication.store.Replica;
 import dev.troupe.replication.store.Store;
@@ -50,7 +51,8 @@ public final class DistributedDataMain {
         Both run on the same three nodes in one JVM, over TCP and with separate disk folders, and are called through
         their actors. Each client overwrites its own %d keys in turn, with values of %d bytes. Troupe uses level
         `quorum` and `fsync = always`. Distributed Data uses `LWWRegister`, `WriteMajority` and `ReadMajority`, with all
-        keys durable (LMDB) and no write-behind. They alternate for %d rounds of %d s, and results are medians.
+        keys durable (LMDB) and no write-behind. They alternate for %d rounds of %d s, and results are medians. The ratio
+        compares the same round, with the minimum and maximum in parentheses.
         Distributed Data replies before its slowest disk has written and keeps writing afterwards, so each round starts
         only when the JVM is idle.
         """;
@@ -63,15 +65,15 @@ public final class DistributedDataMain {
     }
 
     void row(String what, int clients, List<Measured> ours, List<Measured> theirs) {
-      double our = Measured.median(ours, Measured::perSecond);
-      double their = Measured.median(theirs, Measured::perSecond);
+      var our = Samples.of(ours, Measured::perSecond);
+      var their = Samples.of(theirs, Measured::perSecond);
       line(
-          "| %s | %d | %.0f/s | %.0f/s | %.1f | %.1f ms | %.1f ms | %d and %d |",
+          "| %s | %d | %,.0f/s | %,.0f/s | %s | %.1f ms | %.1f ms | %d and %d |",
           what,
           clients,
-          our,
-          their,
-          our / their,
+          our.median(),
+          their.median(),
+          our.dividedBy(their).format("%.1f"),
           Measured.median(ours, round -> round.millis(0.99)),
           Measured.median(theirs, round -> round.millis(0.99)),
           ours.stream().mapToLong(Measured::failed).sum(),

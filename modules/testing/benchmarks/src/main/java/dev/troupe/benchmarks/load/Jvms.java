@@ -145,6 +145,14 @@ public final class Jvms implements AutoCloseable {
     }
   }
 
+  /** Returns the CPU time that the running nodes have used so far. */
+  public Duration cpu() {
+    return ProcessHandle.current()
+        .descendants()
+        .flatMap(node -> node.info().totalCpuDuration().stream())
+        .reduce(Duration.ZERO, Duration::plus);
+  }
+
   /** Returns the size of a node's files. */
   public long bytesOnDisk(String node) {
     try (Stream<Path> files = Files.walk(folder.resolve(node).resolve("data"))) {

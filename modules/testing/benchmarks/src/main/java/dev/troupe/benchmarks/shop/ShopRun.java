@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** A shop on three JVMs. Each orchestrates orders and hosts one of the services. */
 final class ShopRun implements AutoCloseable {
@@ -113,8 +112,8 @@ final class ShopRun implements AutoCloseable {
     double forces = figure("troupe_disk_forces_total{folder=\"journal\"}");
     double snapshots = figure("troupe_disk_forces_total{folder=\"snapshots\"}");
     double written = figure("troupe_disk_written_bytes_total");
-    Duration nodeCpu = cpu(ProcessHandle.current().descendants());
-    Duration ownCpu = cpu(Stream.of(ProcessHandle.current()));
+    Duration nodeCpu = jvms.cpu();
+    Duration ownCpu = ownCpu();
     List<Measured> measured = new ArrayList<>();
     for (int i = 0; i < rounds; i++) {
       measured.add(jvms.during(() -> run.apply(round)));
@@ -125,14 +124,12 @@ final class ShopRun implements AutoCloseable {
         figure("troupe_disk_forces_total{folder=\"journal\"}") - forces,
         figure("troupe_disk_forces_total{folder=\"snapshots\"}") - snapshots,
         figure("troupe_disk_written_bytes_total") - written,
-        cpu(ProcessHandle.current().descendants()).minus(nodeCpu),
-        cpu(Stream.of(ProcessHandle.current())).minus(ownCpu));
+        jvms.cpu().minus(nodeCpu),
+        ownCpu().minus(ownCpu));
   }
 
-  private static Duration cpu(Stream<ProcessHandle> processes) {
-    return processes
-        .flatMap(it -> it.info().totalCpuDuration().stream())
-        .reduce(Duration.ZERO, Duration::plus);
+  private static Duration ownCpu() {
+    return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
   }
 
   private double figure(String line) {

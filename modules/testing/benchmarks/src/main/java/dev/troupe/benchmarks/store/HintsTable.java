@@ -18,11 +18,12 @@ final class HintsTable extends Results {
       the actor protocol, because a million HTTP requests would mostly measure HTTP. Each write is acknowledged when
       both it and its hint are on disk. Then the first node is restarted, and the hints are replayed to it. JVMs,
       network, journals and disks are real. Settings are the defaults, except for the replay limit where noted. Each
-      row is one run. Rates are the medians of its tenths, with the minimum and maximum in parentheses.
+      row is one run. Rates are the medians of its tenths, with the minimum and maximum in parentheses;
+      the first tenth includes the warm-up.
 
       - **stored/s**: acknowledged writes per second, with 500 in flight. Each is two journal writes: the value and
         the hint.
-      - **replayed/s**: measured from the first to the last hint that the restarted replica acknowledged as durable.
+      - **replayed/s**: hints that the restarted replica acknowledged as durable.
       - **replay limit**: only larger values reach 10 MiB/s; see the MB/s column.
       - **fsyncs**: on the node that holds the hints, per thousand hints.
       - **heap**: that node's peak heap use, including garbage, sampled four times per second. `-Xmx` caps it.

@@ -39,6 +39,7 @@ public final class StoreMain {
       store.notice();
       measure(store, "one paused", table);
       store.resume();
+      measure(store, "all up again", table);
       store.kill();
       atFirst(store, "one dead, at first", table);
       store.notice();

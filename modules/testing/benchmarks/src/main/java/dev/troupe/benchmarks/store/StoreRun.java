@@ -18,6 +18,13 @@ import java.util.stream.Stream;
 /** A store on three JVMs with a replication factor of 3. One node is paused, and later killed. */
 final class StoreRun implements AutoCloseable {
 
+  /**
+   * The results for one load.
+   *
+   * @param cpu the CPU time of the running nodes in all rounds
+   */
+  record Row(List<Measured> rounds, Duration cpu) {}
+
   static final String VICTIM = "node-3";
   private static final List<String> NODES = List.of("node-1", "node-2", VICTIM);
   private static final Duration REPLAYED = Duration.ofMinutes(5);
@@ -67,11 +74,11 @@ final class StoreRun implements AutoCloseable {
     return run;
   }
 
-  List<Measured> writes(int clients, Duration warm, int rounds, Duration round) {
+  Row writes(int clients, Duration warm, int rounds, Duration round) {
     return rounds(storeClients(clients).map(StoreClient::writing).toList(), warm, rounds, round);
   }
 
-  List<Measured> reads(int clients, Duration warm, int rounds, Duration round) {
+  Row reads(int clients, Duration warm, int rounds, Duration round) {
     return rounds(storeClients(clients).map(StoreClient::reading).toList(), warm, rounds, round);
   }
 
@@ -79,14 +86,14 @@ final class StoreRun implements AutoCloseable {
     return storeClients.stream().limit(clients);
   }
 
-  private List<Measured> rounds(
-      List<ClosedLoop.Client> clients, Duration warm, int rounds, Duration round) {
+  private Row rounds(List<ClosedLoop.Client> clients, Duration warm, int rounds, Duration round) {
     jvms.during(() -> ClosedLoop.run(clients, warm));
+    Duration before = jvms.cpu();
     List<Measured> measured = new ArrayList<>();
     for (int i = 0; i < rounds; i++) {
       measured.add(jvms.during(() -> ClosedLoop.run(clients, round)));
     }
-    return measured;
+    return new Row(measured, jvms.cpu().minus(before));
   }
 
   /** Pauses one replica, and directs the clients to the other two. */

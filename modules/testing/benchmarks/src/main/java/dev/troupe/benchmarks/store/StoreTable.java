@@ -29,13 +29,15 @@ final class StoreTable extends Results {
       - **one paused, one dead**: by `SIGSTOP` and `kill -9`, measured from 8 s after the fault, when heartbeats have
         detected it. **at first**: one round that covers the first five seconds of the fault. Until the failure is
         detected, each write waits for the replica for `troupe.store.hint-after` (100 ms).
+      - **all up again**: between the two faults. It shows how much the JVMs have warmed up meanwhile.
+      - **CPU**: of all running nodes, per request.
       - **failed**: requests that did not get the expected response.
 
       All nodes compete for the same cores, so stopping one frees CPU for the other two. Do not read the rows with a
       fault as the behavior of separate machines.
 
-      | replicas | | clients | requests/s | p50 | p99 | slowest | failed |
-      |---|---|---|---|---|---|---|---|
+      | replicas | | clients | requests/s | p50 | p99 | slowest | CPU | failed |
+      |---|---|---|---|---|---|---|---|---|
       """;
 
   StoreTable(int valueBytes, int keys, int rounds, Duration round) {
@@ -48,9 +50,10 @@ final class StoreTable extends Results {
         round.toSeconds());
   }
 
-  void row(String homes, String what, int clients, List<Measured> rounds) {
+  void row(String homes, String what, int clients, StoreRun.Row row) {
+    List<Measured> rounds = row.rounds();
     line(
-        "| %s | %s | %d | %s | %.1f ms | %.1f ms | %.0f ms | %d |",
+        "| %s | %s | %d | %s | %.1f ms | %.1f ms | %.0f ms | %.2f ms | %d |",
         homes,
         what,
         clients,
@@ -58,6 +61,7 @@ final class StoreTable extends Results {
         Measured.median(rounds, round -> round.millis(0.5)),
         Measured.median(rounds, round -> round.millis(0.99)),
         rounds.stream().mapToDouble(round -> round.millis(1)).max().orElse(0),
+        row.cpu().toNanos() / 1e6 / rounds.stream().mapToLong(Measured::count).sum(),
         rounds.stream().mapToLong(Measured::failed).sum());
   }
 }

@@ -2,11 +2,9 @@ package dev.troupe.benchmarks.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.benchmarks.load.Measured;
 import dev.troupe.harness.cluster.ClusterSpec;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,8 +39,9 @@ class StoreSmokeTest {
     }
   }
 
-  private static void answered(List<Measured> rounds) {
-    assertThat(rounds).allMatch(round -> round.count() > 0 && round.failed() == 0);
+  private static void answered(StoreRun.Row row) {
+    assertThat(row.cpu()).isPositive();
+    assertThat(row.rounds()).allMatch(round -> round.count() > 0 && round.failed() == 0);
   }
 
   @Test

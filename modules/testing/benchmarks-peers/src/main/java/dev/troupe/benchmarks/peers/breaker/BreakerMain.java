@@ -23,7 +23,7 @@ public final class BreakerMain {
 
       JMH measures an empty call through a breaker with a sliding window of 100 calls. Results are medians of 15
       iterations of one second in three JVMs, with the minimum and maximum in parentheses. The libraries run one after
-      another, and the ratio pairs their iterations in order. The last column is for a breaker that two threads share.
+      another, so the ratio is that of the medians. The last column is for a breaker that two threads share.
       """;
 
   private static final class Table extends Results {
@@ -39,10 +39,10 @@ public final class BreakerMain {
       one.forEach(
           (name, figures) ->
               line(
-                  "| %s | %s | %s | %.0f | %s |",
+                  "| %s | %s | %.1f | %.0f | %s |",
                   name,
                   figures.nanos().format("%.0f"),
-                  figures.nanos().dividedBy(ours).format("%.1f"),
+                  figures.nanos().median() / ours.median(),
                   figures.bytes(),
                   two.get(name).nanos().format("%.0f")));
     }
