@@ -297,8 +297,8 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
   }
 
   /**
-   * The first attempt skips the forwarder, which starts an actor per request. A member replies
-   * within the same timeout.
+   * The first attempt skips the forwarder, which starts an actor per request. The forwarder would
+   * ask the same member, which replies within the same timeout once it has recovered.
    */
   private void submit(Pending pending, Request request) {
     pending.skippedForwarder = member.isPresent() && !pending.wasSubmitted;

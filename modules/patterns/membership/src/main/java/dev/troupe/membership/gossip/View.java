@@ -23,7 +23,7 @@ public final class View {
   private static final int BITS = 4;
   private static final int DEEPEST = Long.SIZE / BITS;
 
-  // With 10,000 members, a leaf holds about 40 entries, and an unshared view takes 60 KiB.
+  // With 10,000 members, a leaf holds about 40 entries, and an unshared view takes 55 KiB.
   private static final int LEAF = 64;
 
   private sealed interface Node {

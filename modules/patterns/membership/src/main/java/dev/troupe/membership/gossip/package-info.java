@@ -59,9 +59,9 @@
  * list of all versions and with ten-bit Bloom filters that are salted per exchange. With 10,000
  * members and ten differences, ranges take a sixteenth of the list's bytes and a quarter of the
  * filters', in seven messages instead of three. With no differences they take one message of 130
- * bytes, and filters take 25 KB. When at least one entry in ten differs, or among 100 members,
- * filters are up to a third cheaper (a few hundred bytes), but may need another exchange. Rumours
- * usually leave no differences, which favors ranges.
+ * bytes, and filters take 25 KB. With 1 to 10 differences among 100 members, or 10 to 90 among
+ * 1,000, filters are up to a third cheaper (a few hundred bytes), but may need another exchange.
+ * Rumours usually leave no differences, which favors ranges.
  *
  * <p><b>Signatures</b> travel with what they sign, so relays need not be trusted. An entry is
  * signed by its origin, and an accusation by its accuser. A DOWN entry has no signature; it is
