@@ -145,7 +145,7 @@ public final class Jvms implements AutoCloseable {
     }
   }
 
-  /** Returns the CPU time that the running nodes have used so far. */
+  /** Returns the CPU time of the live child processes; it falls when a node exits. */
   public Duration cpu() {
     return ProcessHandle.current()
         .descendants()

@@ -36,6 +36,7 @@ public record Samples(List<Double> values) {
             .toList());
   }
 
+  /** Returns the middle value, or the mean of the two in the middle. */
   public double median() {
     List<Double> sorted = values.stream().sorted().toList();
     return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;

@@ -96,17 +96,13 @@ final class HintsRun {
   private Outcome measure() {
     double before = forces();
     jvms.world().crash(TARGET);
-    while (begun.get() == null) {
-      look();
-    }
+    jvms.until("the writes begin", LIMIT, () -> begun.get() != null);
     Samples storing = rates(HintCounters::stored, now -> done.get() != null);
     double written = forces();
     HintCounters kept = hints();
     long disk = jvms.bytesOnDisk(KEEPER);
     jvms.world().restart(TARGET);
-    while (hints().replayed() == 0) {
-      look();
-    }
+    jvms.until("the replay begins", LIMIT, () -> HintCounters.at(api).replayed() > 0);
     Samples replaying = rates(HintCounters::replayed, now -> now.waiting() == 0);
     return new Outcome(
         done.get().number("writes"),

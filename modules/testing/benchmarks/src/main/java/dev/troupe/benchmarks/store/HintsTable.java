@@ -17,11 +17,12 @@ final class HintsTable extends Results {
       killed. A writer inside the other node writes values of %d bytes at level `one` (%d in flight, %d keys). It uses
       the actor protocol, because a million HTTP requests would mostly measure HTTP. Each write is acknowledged when
       both it and its hint are on disk. Then the first node is restarted, and the hints are replayed to it. JVMs,
-      network, journals and disks are real. Settings are the defaults, except for the replay limit where noted. Each
-      row is one run. Rates are the medians of its tenths, with the minimum and maximum in parentheses;
-      the first tenth includes the warm-up.
+      network, journals and disks are real. Settings are the defaults, except for the replay limit where noted.
 
-      - **stored/s**: acknowledged writes per second, with 500 in flight. Each is two journal writes: the value and
+      Each row is one run, timed in ten parts. Rates are the medians of the parts, with the minimum and maximum in
+      parentheses. The second run is shorter, so more of it is warm-up.
+
+      - **stored/s**: hints stored per second, one for each write. A write is two journal writes: the value and
         the hint.
       - **replayed/s**: hints that the restarted replica acknowledged as durable.
       - **replay limit**: only larger values reach 10 MiB/s; see the MB/s column.
