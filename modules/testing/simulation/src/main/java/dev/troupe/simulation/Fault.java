@@ -42,7 +42,8 @@ public enum Fault {
   /**
    * The nodes shut down gracefully and restart one by one, as in a deployment. Each waits until the
    * previous one is up again. A node that has not exited after 30 s is killed. The fault's duration
-   * is the time for which each node stays down.
+   * is the time for which each node stays down, even if an {@code onExit} listener restarts it. A
+   * rolling restart that is due during another is skipped.
    */
   ROLLING_RESTART,
   /** A node that hosts singletons or shard coordinators is killed, paused or isolated. */

@@ -34,6 +34,7 @@ final class FaultInjector {
   private Duration end;
   private Duration suspendedFor = Duration.ZERO;
   private Duration suspendedUntil = Duration.ZERO;
+  private boolean isRolling;
   private boolean isOver;
 
   FaultInjector(Nemesis nemesis, Simulation simulation) {
@@ -197,7 +198,7 @@ final class FaultInjector {
               () -> network.hold(victim.id(), other),
               () -> network.release(victim.id(), other));
       case CLOCK_JUMP -> victim.clocks().jump(Duration.ofMillis(detail % 60_000));
-      case ROLLING_RESTART -> restartFrom(0, time);
+      case ROLLING_RESTART -> startRollingRestart(time);
       case SINGLETON_LOST -> loseSingleton(detail, time);
       case SEEDS_RESTART -> restartSeeds(time);
     }
@@ -234,24 +235,35 @@ final class FaultInjector {
     }
   }
 
+  private void startRollingRestart(Duration startTime) {
+    if (!isRolling) {
+      isRolling = true;
+      restartFrom(0, startTime);
+    }
+  }
+
   /** Like an orchestrator, restarts the next node only when this one has rejoined the cluster. */
   private void restartFrom(int first, Duration startTime) {
     if (first >= simulation.registry().servers().size()) {
+      isRolling = false;
       return;
     }
     SimulatedNode node = simulation.registry().servers().get(first);
     if (mayStop(node)) {
       Incarnation old = node.incarnation();
       unavailable.add(node.id());
+      node.blockRestart(true); // or the test's onExit would restart it at once
+      Runnable unblock = atTheEnd(() -> node.blockRestart(false));
       node.stop();
       during(GRACE, () -> end(node, old));
       poll(
-          () -> node.incarnation() != old || !node.isUp(),
+          () -> !old.alive(),
           () -> {
             during(
                 startTime,
                 () -> {
                   unavailable.remove(node.id());
+                  unblock.run();
                   node.restart();
                 });
             poll(

@@ -46,6 +46,7 @@ public final class SimulatedNode implements NodeContext {
   private boolean movesAtNextStart;
   private boolean isRemoved;
   private boolean isKeptDown;
+  private boolean isRestartBlocked;
 
   SimulatedNode(
       Simulation simulation,
@@ -206,6 +207,11 @@ public final class SimulatedNode implements NodeContext {
     isKeptDown = true;
   }
 
+  /** Sets whether {@link #restart} does nothing, because a fault decides when the node returns. */
+  void blockRestart(boolean blocked) {
+    isRestartBlocked = blocked;
+  }
+
   /** Returns whether the node would pass a readiness probe: it runs, and is a cluster member. */
   boolean isReady() {
     return simulation.registry().isCluster()
@@ -221,9 +227,12 @@ public final class SimulatedNode implements NodeContext {
     return isRemoved;
   }
 
-  /** Starts the node on its existing disk. Does nothing if it is up or has been removed. */
+  /**
+   * Starts the node on its existing disk. Does nothing if it is up or has been removed, or while
+   * {@link Fault#ROLLING_RESTART} keeps it down.
+   */
   public void restart() {
-    if (!isUp() && !isKeptDown) {
+    if (!isUp() && !isKeptDown && !isRestartBlocked) {
       simulation.fault("start", id.name());
       start();
     }

@@ -40,6 +40,22 @@ class ClusterNemesisTest {
     return sim;
   }
 
+  @Test
+  void rollingRestartKeepsANodeDownAlthoughOnExitRestartsIt() {
+    var world =
+        Simulation.seeded(1)
+            .nodes(3, node -> Behaviors.empty())
+            .config("pekko.actor.provider = cluster");
+    try (var sim = world.onExit((node, reason) -> node.restart()).start()) {
+      Shop.awaitWholeCluster(sim);
+      var rolling = Nemesis.cluster().with(Fault.ROLLING_RESTART).every(Duration.ofSeconds(2));
+      sim.nemesis(rolling.lasting(Duration.ofDays(1)).until(Duration.ofSeconds(40)));
+      sim.runFor(Duration.ofSeconds(39)).mustReach("ended");
+      assertThat(sim.timesReached("start")).isZero();
+      assertThat(up(sim.runUntilFaultsEnd())).isEqualTo(3);
+    }
+  }
+
   @Tag("slow")
   @Test
   void rollingRestartRestartsOneNodeAtATime() {
