@@ -23,9 +23,13 @@ public final class SimulationFailure extends AssertionError {
    */
   record Reason(String what, String kind, boolean isOfLastStep) {
 
-    /** Returns a reason whose kind is its text without numbers and lists. */
+    /**
+     * Returns a reason whose kind is its text without identity hashes, UUIDs, numbers and lists.
+     */
     static Reason of(String what, boolean isOfLastStep) {
-      String kind = what.replaceAll("\\d+(\\.\\d+)?|\\[[^]]*]|\\{[^}]*}", "#");
+      String kind =
+          what.replaceAll("@\\p{XDigit}+\\b|\\p{XDigit}{8}-[\\p{XDigit}-]{27}", "#")
+              .replaceAll("\\d+(\\.\\d+)?|\\[[^]]*]|\\{[^}]*}", "#");
       return new Reason(what, kind, isOfLastStep);
     }
   }

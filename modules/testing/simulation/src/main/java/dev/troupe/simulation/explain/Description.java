@@ -15,6 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorRef;
 import org.apiguardian.api.API;
 
@@ -82,11 +83,12 @@ public record Description(String text, Set<String> values) {
       case TimeoutException timeout -> name(timeout);
       case Throwable thrown -> name(thrown) + "(" + shorten(thrown.getMessage(), 60) + ")";
       case Optional<?> some -> some.map(it -> text(it, field, depth, values)).orElse("empty");
-      case Object deep when depth == MAX_DEPTH -> name(deep);
-      case Map.Entry<?, ?> pair ->
-          text(pair.getKey(), field, depth, values)
-              + ": "
-              + text(pair.getValue(), field, depth, values);
+      case Map.Entry<?, ?> pair when depth <= MAX_DEPTH ->
+          Stream.of(pair.getKey(), pair.getValue())
+              .map(it -> text(it, field, it instanceof Map.Entry ? depth + 1 : depth, values))
+              .collect(Collectors.joining(": "));
+      case Object deep when depth >= MAX_DEPTH ->
+          deep instanceof Collection || deep instanceof Map ? "[...]" : name(deep);
       case Map<?, ?> map -> text(map.entrySet(), field, depth, values);
       case Collection<?> all ->
           all.stream()

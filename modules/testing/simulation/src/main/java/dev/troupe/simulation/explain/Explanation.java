@@ -12,6 +12,12 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class Explanation {
 
+  /** Marks the entry of a node that has joined itself. */
+  public static final String NEW_CLUSTER = "forms a NEW cluster";
+
+  /** Marks the start of a singleton or entity that has not stopped on another node. */
+  public static final String STILL_RUNNING = "STILL RUNNING";
+
   private static final int MAX_CLUSTER_LINES = 14; // including the faults
   private static final int MAX_FAULT_LINES = 10;
   private static final String GUESS =
@@ -33,21 +39,23 @@ public final class Explanation {
     this.actions = recorder.entries();
     this.clusterEvents = recorder.cluster().entries();
     List<Entry> last = isOfLastStep ? recorder.ofLastStep() : List.of();
-    this.selection = new Selection(actions, last, failure, recorder.end());
+    this.selection = new Selection(actions, last, isOfLastStep, failure, recorder.end());
   }
 
   /** Returns the faults, cluster events and selected actions in order, on about 35 lines. */
   public String text() {
     List<Entry> sinceFault = clusterEvents.stream().dropWhile(it -> it.kind != Kind.FAULT).toList();
     List<Entry> cluster =
-        Stream.concat(ofKind(Kind.FAULT, sinceFault), ofKind(Kind.CLUSTER, sinceFault))
+        Stream.of(splitBrain(), ofKind(Kind.FAULT, sinceFault), ofKind(Kind.CLUSTER, sinceFault))
+            .flatMap(entries -> entries)
+            .distinct()
             .limit(MAX_CLUSTER_LINES)
             .toList();
     List<Entry> lines = inOrder(cluster, selection.shown());
     if (lines.isEmpty()) {
       return "No fault occurred, and no actor of the application sent a message or persisted.";
     }
-    int omitted = sinceFault.size() - cluster.size();
+    long omitted = sinceFault.stream().filter(entry -> !cluster.contains(entry)).count();
     return "What happened (* causal chain, ! fault, ~ cluster event%s):%n%s%10s %8s%n%s"
         .formatted(
             omitted == 0
@@ -57,6 +65,22 @@ public final class Explanation {
             "seconds",
             "step",
             lines.stream().map(this::line).collect(Collectors.joining(System.lineSeparator())));
+  }
+
+  /** Returns the first and the latest of the further clusters, and of the actors that ran twice. */
+  private Stream<Entry> splitBrain() {
+    return Stream.of(
+            saying(NEW_CLUSTER, clusterEvents.stream()).skip(1).toList(),
+            saying(STILL_RUNNING, clusterEvents.stream()).toList(),
+            saying(STILL_RUNNING, actions.stream().filter(it -> it.kind == Kind.START))
+                .limit(1)
+                .toList())
+        .filter(entries -> !entries.isEmpty())
+        .flatMap(entries -> Stream.of(entries.getFirst(), entries.getLast()));
+  }
+
+  private Stream<Entry> saying(String mark, Stream<Entry> entries) {
+    return entries.filter(entry -> entry.text(recorder.end()).contains(mark));
   }
 
   /** Latest first. */

@@ -42,9 +42,11 @@ final class Selection {
 
   /**
    * @param ofFailedStep the entries of the step that failed; empty if no step did
+   * @param hasStepFailed if so, and the step has no entries, there is no chain
    * @param failure the text of the failure
    */
-  Selection(List<Entry> all, List<Entry> ofFailedStep, String failure, long end) {
+  Selection(
+      List<Entry> all, List<Entry> ofFailedStep, boolean hasStepFailed, String failure, long end) {
     this.all = all;
     this.end = end;
     for (Entry last : latest(ofFailedStep, 3).reversed()) {
@@ -68,7 +70,7 @@ final class Selection {
       latest(where(it -> it.isLost(end) && it.actors().anyMatch(actors::contains)), 2)
           .forEach(this::show);
     }
-    guess = chain.isEmpty() ? lastShownAction(focus) : Optional.empty();
+    guess = hasStepFailed ? Optional.empty() : lastShownAction(focus);
     guess.ifPresent(chain::add);
     Set<Entry> past = CausalPast.of(chain, all);
     shown.stream().filter(past::contains).forEach(chain::add);
@@ -82,7 +84,7 @@ final class Selection {
         .max(Comparator.comparingLong(it -> it.at.index()));
   }
 
-  /** Returns the end of the chain if no action of the application belongs to the failed step. */
+  /** Returns the end of the chain if the test noticed the failure later. */
   Optional<Entry> guess() {
     return guess;
   }

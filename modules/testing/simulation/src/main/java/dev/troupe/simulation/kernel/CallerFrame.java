@@ -1,6 +1,8 @@
 package dev.troupe.simulation.kernel;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /** Finds the line of application code in a stack trace. */
@@ -21,24 +23,37 @@ public final class CallerFrame {
           "dev.troupe.simulation.pekko.",
           "dev.troupe.simulation.network.",
           "dev.troupe.simulation.disk.",
+          "dev.troupe.simulation.database.",
+          "dev.troupe.simulation.explain.Recorder",
           "dev.troupe.simulation.Simulat");
 
   private CallerFrame() {}
 
-  /** Returns the innermost frame outside libraries, as {@code class.method(File.java:line)}. */
+  /** Like {@link #find}, but names a library's frame if there is none of the application. */
   public static String of(StackTraceElement[] stack) {
-    for (StackTraceElement frame : stack) {
-      if (LIBRARIES.stream().noneMatch(frame.getClassName()::startsWith)) {
-        return frame.getClassName()
-            + "."
-            + frame.getMethodName()
-            + "("
-            + frame.getFileName()
-            + ":"
-            + frame.getLineNumber()
-            + ")";
-      }
-    }
-    return "a library: " + (stack.length > 2 ? stack[2] : "unknown");
+    return find(stack).orElseGet(() -> "a library: " + (stack.length > 2 ? stack[2] : "unknown"));
+  }
+
+  /**
+   * Returns the innermost frame outside libraries, as {@code class.method(File.java:line)}. The
+   * search ends where the step began, since the code that drives the loop is not the caller.
+   */
+  public static Optional<String> find(StackTraceElement[] stack) {
+    return Stream.of(stack)
+        .takeWhile(frame -> !beginsStep(frame))
+        .filter(frame -> LIBRARIES.stream().noneMatch(frame.getClassName()::startsWith))
+        .findFirst()
+        .map(
+            it ->
+                "%s.%s(%s:%s)"
+                    .formatted(
+                        it.getClassName(),
+                        it.getMethodName(),
+                        it.getFileName(),
+                        it.getLineNumber()));
+  }
+
+  private static boolean beginsStep(StackTraceElement frame) {
+    return frame.getClassName().equals(Loop.class.getName()) && frame.getMethodName().equals("as");
   }
 }

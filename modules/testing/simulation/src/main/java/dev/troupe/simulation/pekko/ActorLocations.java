@@ -7,17 +7,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.apache.pekko.actor.ActorCell;
 import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.LocalActorRef;
 import org.apiguardian.api.API;
 
-/** Tracks on which nodes singletons and sharded entities run, by their actor paths. */
+/** Tracks on which nodes singletons and sharded entities run. */
 @API(status = API.Status.INTERNAL)
 public final class ActorLocations {
 
   private static final String MANAGER = "singletonManager";
   private static final String SHARDING = "sharding";
   private static final String COORDINATOR = "Coordinator";
-  private static final String REMEMBERS = "RememberEntitiesStore";
+  private static final String SHARDING_PACKAGE = "org.apache.pekko.cluster.sharding.";
 
   /** For each singleton, the incarnations in which it has started and not stopped, newest last. */
   private final Map<String, List<Incarnation>> singletons = new TreeMap<>();
@@ -29,10 +31,11 @@ public final class ActorLocations {
 
   ActorLocations() {}
 
-  void began(Incarnation incarnation, ActorPath actor) {
+  void began(Incarnation incarnation, ActorCell cell) {
+    ActorPath actor = cell.self().path();
     if (isSingleton(actor)) {
       add(singletons, singleton(actor), incarnation);
-    } else if (isEntity(actor)) {
+    } else if (isEntity(cell)) {
       String entity = entity(actor);
       if (add(entities, entity, incarnation) > 1) {
         several.add(entity);
@@ -40,10 +43,11 @@ public final class ActorLocations {
     }
   }
 
-  void ended(Incarnation incarnation, ActorPath actor) {
+  void ended(Incarnation incarnation, ActorCell cell) {
+    ActorPath actor = cell.self().path();
     if (isSingleton(actor)) {
       remove(singletons, singleton(actor), incarnation);
-    } else if (isEntity(actor)) {
+    } else if (isEntity(cell)) {
       remove(entities, entity(actor), incarnation);
     }
   }
@@ -79,11 +83,21 @@ public final class ActorLocations {
     return isCoordinator(actor.parent()) ? actor.parent().name() : actor.name();
   }
 
-  static boolean isEntity(ActorPath actor) {
+  static boolean isShard(ActorCell actor) {
+    return actor.props().actorClass().getName().equals(SHARDING_PACKAGE + "Shard");
+  }
+
+  /** A shard also has helpers of Pekko's as children, and an entity can have any of their names. */
+  static boolean isEntity(ActorCell actor) {
+    return actor.parent() instanceof LocalActorRef parent
+        && isShard(parent.underlying())
+        && !actor.props().actorClass().getName().startsWith(SHARDING_PACKAGE);
+  }
+
+  /** For the recipient of an application's message, of which only the path is known. */
+  static boolean isEntityPath(ActorPath actor) {
     ActorPath region = actor.parent().parent();
-    return region.parent().name().equals(SHARDING)
-        && !isCoordinator(region)
-        && !actor.name().equals(REMEMBERS);
+    return region.parent().name().equals(SHARDING) && !isCoordinator(region);
   }
 
   static String entity(ActorPath actor) {

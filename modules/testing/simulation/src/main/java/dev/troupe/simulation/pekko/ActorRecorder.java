@@ -92,7 +92,7 @@ public final class ActorRecorder {
   }
 
   void started(Incarnation node, ActorCell cell) {
-    Actor actor = actorAt(cell.self().path(), node.name());
+    Actor actor = actorAt(cell.self().path(), ActorLocations.isEntity(cell), node.name());
     Class<?> type = cell.props().actorClass();
     boolean isRelay = type != ActorAdapter.class && type.getName().startsWith("org.apache.pekko.");
     actors.put(cell, new Known(actor, isRelay ? null : new JournalRecorder(journals, actor)));
@@ -106,12 +106,12 @@ public final class ActorRecorder {
     }
   }
 
-  private static Actor actorAt(ActorPath path, String node) {
+  private static Actor actorAt(ActorPath path, boolean isEntity, String node) {
     if (ActorLocations.isSingleton(path)) {
       String singleton = ActorLocations.singleton(path);
       return new Actor(singleton, node, true, singleton.startsWith("troupe-"));
     }
-    if (ActorLocations.isEntity(path)) {
+    if (isEntity) {
       return new Actor(ActorLocations.entity(path), node, true, false);
     }
     String name = path.toStringWithoutAddress();
@@ -201,7 +201,7 @@ public final class ActorRecorder {
   /** Returns the delivery of a message to another node, which then continues its cause. */
   Runnable sentAcross(Incarnation from, Object message, ActorPath to, Runnable delivery) {
     Payload payload = Payload.of(message);
-    Actor receiver = actorAt(to, nodeAt(from, to.address()));
+    Actor receiver = actorAt(to, ActorLocations.isEntityPath(to), nodeAt(from, to.address()));
     boolean isToAsk = receiver.name().equals(Actor.ASK);
     boolean isReply = isToAsk && isApplicationRunning() && running.usesApplicationMessages;
     if (payload.value() == null || !isReply && !isOfApplication(payload, receiver)) {

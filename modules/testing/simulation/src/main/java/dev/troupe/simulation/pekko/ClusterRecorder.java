@@ -3,6 +3,7 @@ package dev.troupe.simulation.pekko;
 import dev.troupe.simulation.explain.Actor;
 import dev.troupe.simulation.explain.Description;
 import dev.troupe.simulation.explain.Entry.Kind;
+import dev.troupe.simulation.explain.Explanation;
 import dev.troupe.simulation.explain.Recorder;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,7 +19,6 @@ import org.apache.pekko.cluster.MemberStatus;
 /** Records changes of membership, and where shards, entities and singletons start. */
 final class ClusterRecorder {
 
-  private static final String SHARD = "org.apache.pekko.cluster.sharding.Shard";
   private static final String EVENT = "org.apache.pekko.cluster.ClusterEvent$";
 
   private final Recorder recorder;
@@ -33,7 +33,7 @@ final class ClusterRecorder {
 
   void started(Incarnation node, ActorCell cell, Actor actor) {
     ActorPath path = cell.self().path();
-    if (cell.props().actorClass().getName().equals(SHARD)) {
+    if (ActorLocations.isShard(cell)) {
       String before = latestNodes.put(actor.name(), node.name());
       if (before != null && !before.equals(node.name())) {
         recorder.clusterEvent(
@@ -47,7 +47,7 @@ final class ClusterRecorder {
       boolean runsTwice = other != null && other.alive();
       String origin =
           runsTwice
-              ? " (STILL RUNNING on " + other.name() + ")"
+              ? " (%s on %s)".formatted(Explanation.STILL_RUNNING, other.name())
               : before == null ? "" : " (previously on " + before + ")";
       if (ActorLocations.isSingleton(path)) {
         recorder.clusterEvent(
@@ -85,7 +85,9 @@ final class ClusterRecorder {
             cluster.recorder.clusterEvent("leaving the cluster: {1}", node.name(), "");
         case ClusterEvent.MemberUp up when isNews(cluster, node, "up", up.member()) ->
             cluster.recorder.clusterEvent(
-                up.member().upNumber() == 1 ? "{1} forms a NEW cluster" : "joined the cluster: {1}",
+                up.member().upNumber() == 1
+                    ? node.name() + " " + Explanation.NEW_CLUSTER
+                    : "joined the cluster: {1}",
                 node.name(),
                 "");
         default -> {

@@ -99,12 +99,12 @@ public final class Failures extends Logging.StandardOutLogger {
       return;
     }
     loop.fail(
-        "%s of %s failed, and no supervisor restarts or resumes it: %s, at %s. If this is expected, add allowFailure(%s.class)"
+        "%s of %s failed, and no supervisor restarts or resumes it: %s%s. If this is expected, add allowFailure(%s.class)"
             .formatted(
                 actor,
                 node,
                 thrown,
-                CallerFrame.of(thrown.getStackTrace()),
+                CallerFrame.find(thrown.getStackTrace()).map(", at "::concat).orElse(""),
                 thrown.getClass().getSimpleName()),
         thrown);
   }

@@ -186,7 +186,7 @@ final class LoopDispatcher extends Dispatcher {
     }
     states.put(actor, state);
     cachedCell = null;
-    incarnation.node().sharedState().locations().began(incarnation, actor.self().path());
+    incarnation.node().sharedState().locations().began(incarnation, actor);
     if (recorder != null) {
       recorder.started(incarnation, actor);
     }
@@ -210,7 +210,7 @@ final class LoopDispatcher extends Dispatcher {
   public void unregister(ActorCell actor) {
     states.remove(actor);
     cachedCell = null;
-    incarnation.node().sharedState().locations().ended(incarnation, actor.self().path());
+    incarnation.node().sharedState().locations().ended(incarnation, actor);
     if (recorder != null) {
       recorder.stopped(incarnation, actor);
     }

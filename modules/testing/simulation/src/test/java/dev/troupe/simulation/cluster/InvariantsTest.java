@@ -9,6 +9,10 @@ import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.Cluster;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
 import org.junit.jupiter.api.Test;
@@ -113,6 +117,68 @@ class InvariantsTest {
   void clusterQueryFailsWithoutACluster() {
     try (var sim = Simulation.seeded(1).nodes(1, node -> Behaviors.empty()).start()) {
       assertThatThrownBy(sim::cluster).hasMessageContaining("pekko.actor.provider = cluster");
+    }
+  }
+
+  /** Starts an entity for each message. An entity takes 20 ms to stop, so handoffs overlap. */
+  private static Behavior<String> slowEntities(String type) {
+    Behavior<String> entity =
+        Behaviors.withTimers(
+            timers ->
+                Behaviors.receiveMessage(
+                    message -> {
+                      if (message.equals("stop")) {
+                        timers.startSingleTimer("saved", Duration.ofMillis(20));
+                      }
+                      return message.equals("saved") ? Behaviors.stopped() : Behaviors.same();
+                    }));
+    var key = EntityTypeKey.create(String.class, type);
+    return Behaviors.setup(
+        context -> {
+          var sharding = ClusterSharding.get(context.getSystem());
+          sharding.init(Entity.of(key, it -> entity).withStopMessage("stop"));
+          return Behaviors.receiveMessage(
+              id -> {
+                sharding.entityRefFor(key, id).tell("start");
+                return Behaviors.same();
+              });
+        });
+  }
+
+  @Test
+  void helpersOfShardsAreNotEntities() {
+    var world =
+        Simulation.seeded(1)
+            .nodes(2, node -> slowEntities("cart"))
+            .config("pekko { actor.provider = cluster, cluster.sharding.remember-entities = on }");
+    try (var sim = world.start()) {
+      sim.always("no cart runs twice", () -> sim.cluster().entitiesRunningTwice().isEmpty());
+      Shop.awaitWholeCluster(sim);
+      sim.runFor(Duration.ofSeconds(5));
+      for (int cart = 0; cart < 12; cart++) {
+        sim.node("n1").tell("c" + cart);
+      }
+      sim.runFor(Duration.ofSeconds(5));
+      sim.node("n2").stop();
+      sim.eventually(Duration.ofSeconds(30), "n2 exits", () -> !sim.node("n2").isUp());
+    }
+  }
+
+  @Test
+  void entitiesWithTheNamesOfPekkosActorsAreTracked() {
+    var world =
+        Simulation.seeded(1)
+            .nodes(2, node -> slowEntities("tripCoordinator"))
+            .config("pekko { actor.provider = cluster, cluster.seed-nodes = [] }");
+    try (var sim = world.start()) {
+      for (var node : sim.nodes()) {
+        node.call("form a cluster", it -> Cluster.get(it).join(it.address()));
+        List.of("HandOffStopper", "RememberEntitiesStore").forEach(node::tell);
+      }
+      sim.runFor(Duration.ofSeconds(10));
+      assertThat(sim.cluster().entitiesRunningTwice())
+          .containsOnlyKeys(
+              "tripCoordinator/HandOffStopper", "tripCoordinator/RememberEntitiesStore");
     }
   }
 }

@@ -32,4 +32,10 @@ class DescriptionTest {
     cyclic.add(cyclic);
     assertThat(Description.of(cyclic).text()).hasLineCount(1).hasSizeLessThan(130);
   }
+
+  @Test
+  void collectionsAtTheDepthLimitShowNoJdkClassNames() {
+    assertThat(Description.of(List.of(List.of(Map.of("tea", 1), List.of(List.of(2))))).text())
+        .isEqualTo("[[[\"tea\": 1], [[...]]]]");
+  }
 }
