@@ -37,7 +37,7 @@ public enum Fault {
   /** A node's wall clock jumps by up to a minute, forward or back. The jump is not undone. */
   CLOCK_JUMP,
 
-  // The following apply only to nodes that form a Pekko Cluster, and are ignored elsewhere.
+  // The next three apply only to nodes that form a Pekko Cluster, and are ignored elsewhere.
 
   /**
    * The nodes shut down gracefully and restart one by one, as in a deployment. Each waits until the
@@ -53,10 +53,20 @@ public enum Fault {
    * together. They can form a second cluster that never merges with the first. {@link
    * Nemesis#cluster()} does not include this fault.
    */
-  SEEDS_RESTART;
+  SEEDS_RESTART,
+
+  /**
+   * Packets are dropped silently: those of one node, across a partition, on one link or on all
+   * links. After the repair, each link waits for its next TCP retransmission, which can take as
+   * long again as the fault, up to 120 s, and can come after the nemesis has ended. Neither {@link
+   * Nemesis#chaos()} nor {@link Nemesis#cluster()} includes this fault.
+   *
+   * @see dev.troupe.simulation.network.Network#blackhole
+   */
+  BLACKHOLE;
 
   boolean needsCluster() {
-    return compareTo(CLOCK_JUMP) > 0;
+    return this == ROLLING_RESTART || this == SINGLETON_LOST || this == SEEDS_RESTART;
   }
 
   boolean affectsOneNode() {

@@ -17,7 +17,8 @@ final class FaultDescriptions {
           Fault.HELD_LINK,
           Fault.ROLLING_RESTART,
           Fault.SINGLETON_LOST,
-          Fault.SEEDS_RESTART);
+          Fault.SEEDS_RESTART,
+          Fault.BLACKHOLE);
 
   private FaultDescriptions() {}
 
@@ -39,6 +40,7 @@ final class FaultDescriptions {
       case PAUSE -> node + " is paused" + lasting;
       case SLOW_CPU -> "the processor of " + node + " is slow" + lasting;
       case PARTITION -> "the network is partitioned" + lasting;
+      case BLACKHOLE -> "the network silently drops packets" + lasting;
       case ONE_WAY_CUT -> link + " is cut" + lasting;
       case SLOW_LINK -> link + " is slow" + lasting;
       case HELD_LINK -> link + " holds its messages back" + lasting;

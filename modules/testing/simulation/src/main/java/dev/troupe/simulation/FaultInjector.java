@@ -201,6 +201,10 @@ final class FaultInjector {
       case ROLLING_RESTART -> startRollingRestart(time);
       case SINGLETON_LOST -> loseSingleton(detail, time);
       case SEEDS_RESTART -> restartSeeds(time);
+      case BLACKHOLE -> {
+        var scope = BlackholeScope.choose(nodes, detail);
+        during(time, network.blackhole(scope.one(), scope.other())::heal);
+      }
     }
   }
 

@@ -21,8 +21,8 @@ public record Nemesis(
     Set<Fault> kinds, Duration interval, Duration lasting, Duration until, int mostDown) {
 
   /**
-   * Returns a nemesis with all faults that do not need a Pekko Cluster. It runs for 30 s; on
-   * average each kind occurs every 5 s and lasts 2 s.
+   * Returns a nemesis with all faults that do not need a Pekko Cluster, except {@link
+   * Fault#BLACKHOLE}. It runs for 30 s; on average each kind occurs every 5 s and lasts 2 s.
    */
   public static Nemesis chaos() {
     return new Nemesis(

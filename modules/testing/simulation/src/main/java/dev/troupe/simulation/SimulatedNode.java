@@ -309,6 +309,7 @@ public final class SimulatedNode implements NodeContext {
 
   void start() {
     if (incarnation != null) {
+      simulation.network().reconnect(id);
       incarnation.notifyWatchers(); // a new incarnation tells the cluster that the old one is gone
     }
     if (movesAtNextStart) {

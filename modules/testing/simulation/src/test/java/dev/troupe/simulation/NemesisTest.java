@@ -91,6 +91,7 @@ class NemesisTest {
       case PARTITION, ONE_WAY_CUT -> new String[] {"link cut n", "link opened n"};
       case SLOW_LINK -> new String[] {"link settings n", "link settings n"};
       case HELD_LINK -> new String[] {"link held n", "link opened n"};
+      case BLACKHOLE -> new String[] {"link blackholed n", "link opened n"};
       case CLOCK_JUMP -> new String[] {"fault clock n", "fault clock n"};
       case ROLLING_RESTART, SINGLETON_LOST, SEEDS_RESTART ->
           throw new IllegalArgumentException("ClusterNemesisTest has " + kind);
@@ -99,6 +100,7 @@ class NemesisTest {
 
   @ParameterizedTest
   @EnumSource(to = "CLOCK_JUMP")
+  @EnumSource(names = "BLACKHOLE")
   void everyKindHappensAndEnds(Fault kind) {
     List<String> trace = new ArrayList<>();
     try (Simulation sim = five(1)) {

@@ -29,7 +29,12 @@ final class ClusterHistory {
           "resume", " resumes");
 
   private static final Map<String, String> LINK_FAULTS =
-      Map.of("cut", "network cut", "held", "network stalls", "opened", "network heals");
+      Map.of(
+          "cut", "network cut",
+          "held", "network stalls",
+          "blackholed", "network drops packets",
+          "repaired", "packet loss ends, but TCP waits to retransmit",
+          "opened", "network heals");
 
   /** These and the constants of environment faults reach the recorder with a description. */
   private static final String DESCRIBED_ELSEWHERE = "cpu|clock|ended|sometimes|[A-Z_]+";

@@ -19,6 +19,8 @@ final class OutageHistory {
           "remove", "removed",
           "pause", "paused",
           "cut", "cut",
+          "blackholed", "packets dropped",
+          "repaired", "TCP backoff",
           "held", "stalled");
 
   private record Outage(String from, String to, String label, long start) {

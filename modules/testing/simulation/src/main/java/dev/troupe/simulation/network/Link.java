@@ -1,6 +1,7 @@
 package dev.troupe.simulation.network;
 
 import dev.troupe.core.node.NodeId;
+import dev.troupe.simulation.kernel.Alarm;
 import dev.troupe.simulation.kernel.Host;
 import dev.troupe.simulation.kernel.Label;
 import dev.troupe.simulation.kernel.Lane;
@@ -29,6 +30,7 @@ final class Link extends Label implements Route {
   private boolean held;
   private Deque<Packet> queued; // null when empty, since most links are never held
   private Set<Cut> cutBy; // null when empty, since most links are never cut
+  private Stall stall; // null unless a blackhole is active or its backlog still waits
 
   Link(Network network, Loop loop, NodeId from, NodeId to, RandomGenerator random, String name) {
     super(loop, name);
@@ -61,7 +63,10 @@ final class Link extends Label implements Route {
     boolean twice = random.nextDouble() < settings.duplication();
     long latency = settings.latency().nanos(random);
     boolean cut = cutBy != null;
-    if (held || cut && packet.reliable()) {
+    if (stall != null && !cut) {
+      enqueue(packet);
+      stall.startTimer();
+    } else if (held || cut && packet.reliable()) {
       enqueue(packet);
     } else if (cut || lost && !packet.reliable()) {
       note("lost", packet);
@@ -80,7 +85,7 @@ final class Link extends Label implements Route {
 
   @Override
   public boolean isOpen() {
-    return !held && cutBy == null;
+    return !held && cutBy == null && stall == null;
   }
 
   private void enqueue(Packet packet) {
@@ -144,13 +149,39 @@ final class Link extends Label implements Route {
     loop.note("link", "cut", this);
   }
 
+  void blackhole(Cut by) {
+    if (stall == null) {
+      stall = new Stall();
+    }
+    if (stall.blackholes.add(by)) {
+      loop.note("link", "blackholed", this);
+    }
+  }
+
+  /** Called when a node at either end restarts. */
+  void reconnect() {
+    if (stall != null) {
+      stall.reconnect();
+    }
+  }
+
   void heal(Cut by) {
+    if (stall != null) {
+      stall.repair(Set.of(by));
+    }
     if (cutBy != null && cutBy.remove(by) && cutBy.isEmpty()) {
-      healAll();
+      removeCuts();
     }
   }
 
   void healAll() {
+    if (stall != null) {
+      stall.repair(Set.copyOf(stall.blackholes));
+    }
+    removeCuts();
+  }
+
+  private void removeCuts() {
     if (cutBy != null) {
       cutBy = null;
       open();
@@ -171,11 +202,80 @@ final class Link extends Label implements Route {
 
   /** Resends the buffered messages. Those that must still wait are buffered again. */
   private void open() {
+    if (stall != null) {
+      return;
+    }
     openSince = loop.nanos();
     loop.note("link", "opened", this);
     int waiting = queued == null ? 0 : queued.size();
     for (int i = 0; i < waiting; i++) {
       send(queued.remove());
+    }
+  }
+
+  /** The TCP connection, from the start of a blackhole until a retransmission gets through. */
+  private final class Stall {
+    private final Set<Cut> blackholes = new HashSet<>(); // its order has no effect
+    private boolean isEstablished = isUp(from) && isUp(to);
+    private Alarm timer; // null until a packet is dropped
+
+    void startTimer() {
+      if (timer == null) {
+        schedule(
+            isEstablished
+                ? Retransmission.ofData(loop.nanos(), random)
+                : Retransmission.ofHandshake(loop.nanos()));
+      }
+    }
+
+    private void schedule(Retransmission backoff) {
+      var retry = new Task(network.world(), "retransmit", Link.this, () -> retransmit(backoff));
+      timer = loop.at(backoff.next(loop.nanos()), retry);
+    }
+
+    private void retransmit(Retransmission backoff) {
+      if (!isUp(from)) {
+        reconnect();
+      } else if (blackholes.isEmpty()) {
+        end();
+      } else {
+        schedule(backoff);
+      }
+    }
+
+    void repair(Set<Cut> healed) {
+      if (blackholes.removeAll(healed) && blackholes.isEmpty()) {
+        if (timer == null) {
+          end();
+        } else {
+          loop.note("link", "repaired", Link.this);
+        }
+      }
+    }
+
+    /** Discards the backoff and the backlog, except for the messages that Pekko resends. */
+    void reconnect() {
+      isEstablished = false;
+      if (timer != null) {
+        timer.cancel();
+        timer = null;
+        queued.stream().filter(it -> !it.reliable()).forEach(it -> note("lost", it));
+        queued.removeIf(it -> !it.reliable());
+      }
+      if (blackholes.isEmpty()) {
+        end();
+      }
+    }
+
+    private void end() {
+      stall = null;
+      if (isOpen()) {
+        open();
+      }
+    }
+
+    private boolean isUp(NodeId node) {
+      return network.incarnation(node).isPresent();
     }
   }
 }

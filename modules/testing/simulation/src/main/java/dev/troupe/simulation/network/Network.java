@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -18,8 +19,8 @@ import org.apiguardian.api.API;
 
 /**
  * All links between nodes. {@code cut}, {@code hold} and their opposites affect one direction, and
- * {@link #partition} both. {@link Cut#heal} undoes one cut; {@link #heal} undoes all cuts of a
- * direction.
+ * {@link #partition} and {@link #blackhole} both. {@link Cut#heal} undoes one cut; {@link #heal}
+ * undoes all cuts of a direction.
  */
 public final class Network {
 
@@ -122,11 +123,39 @@ public final class Network {
 
   /** Drops all messages in one direction, including those in flight. */
   public Cut cut(NodeId from, NodeId to) {
-    return cut(List.of(new Direction(from, to)));
+    return cut(List.of(new Direction(from, to)), Link::cut);
   }
 
   /** Cuts all links between the two sides, in both directions. */
   public Cut partition(Collection<NodeId> one, Collection<NodeId> other) {
+    return cut(between(one, other), Link::cut);
+  }
+
+  /**
+   * Silently drops all further packets between the two sides, in both directions. Pass all nodes as
+   * both sides to affect all links.
+   *
+   * <p>Unlike in a {@link #partition}, messages wait and are retransmitted as by TCP: about 0.2,
+   * 0.4 and 0.8 s after the first was dropped, and so on, at most 120 s apart. After healing, each
+   * direction delivers its backlog in order at its next retransmission. In a Pekko Cluster, the
+   * backlog is limited by {@code outbound-message-queue-size}. A restart at either end discards the
+   * backlog and the backoff.
+   */
+  public Cut blackhole(Collection<NodeId> one, Collection<NodeId> other) {
+    return cut(between(one, other), Link::blackhole);
+  }
+
+  /** Replaces the connections from and to a node that restarts. */
+  @API(status = API.Status.INTERNAL)
+  public void reconnect(NodeId node) {
+    links.get(node).values().forEach(Link::reconnect);
+    links.values().stream()
+        .map(from -> from.get(node))
+        .filter(Objects::nonNull)
+        .forEach(Link::reconnect);
+  }
+
+  private static List<Direction> between(Collection<NodeId> one, Collection<NodeId> other) {
     List<Direction> directions = new ArrayList<>();
     for (NodeId from : one) {
       for (NodeId to : other) {
@@ -136,18 +165,18 @@ public final class Network {
         }
       }
     }
-    return cut(directions);
+    return directions;
   }
 
-  private Cut cut(List<Direction> directions) {
+  private Cut cut(List<Direction> directions, BiConsumer<Link, Cut> fault) {
     List<Link> concerned = directions.stream().map(d -> link(d.from(), d.to())).toList();
     directions.forEach(d -> beforeSilence.accept(d.from(), d.to()));
     Cut cut = new Cut(concerned);
-    concerned.forEach(link -> link.cut(cut));
+    concerned.forEach(link -> fault.accept(link, cut));
     return cut;
   }
 
-  /** Undoes all cuts of one direction. */
+  /** Undoes all cuts and blackholes of one direction. */
   public void heal(NodeId from, NodeId to) {
     link(from, to).healAll();
   }
@@ -163,7 +192,7 @@ public final class Network {
     link(from, to).release();
   }
 
-  /** Undoes all cuts and releases all held links. */
+  /** Undoes all cuts and blackholes, and releases all held links. */
   public void healAll() {
     everyLink(Link::healAll);
     everyLink(Link::release);

@@ -7,7 +7,8 @@
  * <p><b>Guarantee.</b> A {@link dev.troupe.simulation.network.Network} has one link per ordered
  * pair of nodes. Each has its own latency and loss, and can be cut or held. A link keeps the order
  * of its messages, as Pekko guarantees, unless it is set to reorder. A cut loses the messages in
- * flight. Each {@link dev.troupe.simulation.network.Cut} heals independently, so cuts can overlap.
+ * flight. A blackhole delays messages until the first TCP retransmission after it has healed. Each
+ * {@link dev.troupe.simulation.network.Cut} heals independently, so cuts can overlap.
  *
  * <p><b>Classes.</b> {@link dev.troupe.simulation.network.LinkSettings} and {@link
  * dev.troupe.simulation.network.Latency} describe a link; {@link
