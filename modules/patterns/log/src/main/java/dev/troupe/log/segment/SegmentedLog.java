@@ -251,7 +251,8 @@ public final class SegmentedLog implements Closeable {
   }
 
   /**
-   * Deletes a segment durably.
+   * Deletes a segment durably. The caller must ensure that its records are no longer needed, for
+   * example because they are below the low-water mark.
    *
    * @throws IllegalArgumentException if there is no such segment, or it is the active one
    */

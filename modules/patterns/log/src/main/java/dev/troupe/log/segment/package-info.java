@@ -1,5 +1,6 @@
 /**
- * Segmented Log: an unbounded log in files of bounded size.
+ * Segmented Log and Low-Water Mark: an unbounded log in files of bounded size, of which the
+ * obsolete ones are deleted.
  *
  * <p><b>Problem.</b> A single growing file cannot drop its oldest records, and cannot be checked in
  * bounded time at startup.
@@ -11,6 +12,12 @@
  * dev.troupe.log.segment.LogVerifier} detects it. Data above the last durable mark is rewritten and
  * fsynced at startup, because an fsync that failed in an earlier process may have left it only in
  * the page cache. Any segment but the last can be deleted.
+ *
+ * <p><b>Low-Water Mark.</b> This is the offset below which no record is needed any more: a durable
+ * snapshot covers those records, and every consumer has read them. The log knows neither snapshots
+ * nor consumers, so its caller computes the mark and calls {@link
+ * dev.troupe.log.segment.SegmentedLog#deleteSegment} for each sealed segment that ends at or below
+ * it. For event-sourced actors, see {@code dev.troupe.core.retention}.
  *
  * <p><b>Contents.</b> {@code SegmentedLog} (append, commit, scan), {@link
  * dev.troupe.log.segment.LogReader} (read by address), {@link dev.troupe.log.segment.GroupCommit}
@@ -37,7 +44,8 @@
  * <p><b>Limits.</b> Gaps between segments are legal, so a file that was removed by hand is noticed
  * only by a caller that holds an address in it.
  *
- * <p><b>Scenario.</b> {@code long-history}.
+ * <p><b>Scenarios.</b> {@code long-history}; for the low-water mark, {@code snapshot-crash} and
+ * {@code slow-consumer}.
  *
  * <p><b>Sources.</b> Rosenblum and Ousterhout, "The Design and Implementation of a Log-Structured
  * File System", TOCS 1992; Kafka's log layout (segments named by base offset).

@@ -19,8 +19,9 @@ import org.apache.pekko.serialization.Serializers;
 import org.apiguardian.api.API;
 
 /**
- * Keeps the last two snapshots of an event-sourced actor, and the events since the older one. Most
- * actors get it from {@link PersistentActor}. The actor must not define {@code RetentionCriteria}.
+ * Maintains the low-water mark of an event-sourced actor: keeps its last two snapshots, and the
+ * events since the older one. Most actors get it from {@link PersistentActor}. The actor must not
+ * define {@code RetentionCriteria}.
  */
 @API(status = API.Status.INTERNAL)
 public final class Retention {
@@ -114,9 +115,9 @@ public final class Retention {
   }
 
   /**
-   * Reports a snapshot that the actor saved by itself while it kept persisting events. The previous
-   * snapshot and the events since then are kept as a fallback. A snapshot older than the last one
-   * is ignored.
+   * Reports a snapshot that the actor saved by itself while it kept persisting events. The
+   * low-water mark moves to the previous snapshot; that snapshot and the events since then are kept
+   * as a fallback. A snapshot older than the last one is ignored.
    *
    * @param last the sequence number of the latest event
    */
