@@ -11,7 +11,7 @@ import java.util.Optional;
  * A realistic bug, stored as a patch.
  *
  * @param name the pattern's directory and the file's name, such as {@code
- *     fencing-token/forgotten-in-a-crash}
+ *     fencing-token/token-not-in-snapshot}
  * @param pattern the pattern whose guarantee it breaks, as the catalog names it
  * @param breaks the bug in one sentence
  * @param hangs the time after which a hanging killer counts as having caught it; empty if a hang

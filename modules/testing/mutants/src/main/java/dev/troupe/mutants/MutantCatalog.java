@@ -1,11 +1,14 @@
 package dev.troupe.mutants;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Properties;
 import java.util.Random;
 
 /** All mutants of the project, by pattern. */
@@ -56,14 +59,29 @@ public final class MutantCatalog {
   }
 
   /**
-   * Returns the mutants of a pattern or the mutant with this name, or an empty list.
+   * Returns the mutants of a pattern or the mutant with this name, or an empty list. Former names
+   * are accepted too.
    *
    * @param wanted {@code fencing-token}, {@code "Fencing Token"} or {@code fencing-token/NAME}
    */
   public List<Mutant> named(String wanted) {
+    Properties renamed = renamed();
+    String name = renamed.getProperty(wanted, wanted);
+    String folder = renamed.getProperty(Mutant.slug(wanted), Mutant.slug(wanted));
     return mutants.stream()
-        .filter(m -> m.name().equals(wanted) || m.folder().equals(Mutant.slug(wanted)))
+        .filter(m -> m.name().equals(name) || m.folder().equals(folder))
         .toList();
+  }
+
+  /** Returns the current name for each former name of a mutant or a pattern's directory. */
+  static Properties renamed() {
+    try (var in = MutantCatalog.class.getResourceAsStream("renamed.properties")) {
+      var names = new Properties();
+      names.load(in);
+      return names;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Returns a random sample of at most {@code size} mutants, determined by the seed. */

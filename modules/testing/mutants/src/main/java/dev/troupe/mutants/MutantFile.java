@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
  *
  * <pre>
  * pattern: Fencing Token
- * breaks: the ledger takes a booking of an older token
- * killer: LedgerStateTest#whatASuccessorRaisedRefusesEverythingOlder in coordination
+ * breaks: the ledger accepts a booking with a lower token
+ * killer: SomeTest#itsMethod in coordination
  * hangs: 30 s
  * </pre>
  *

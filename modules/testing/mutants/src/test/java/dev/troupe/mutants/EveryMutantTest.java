@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -11,7 +12,8 @@ import org.junit.jupiter.api.Test;
 /** Each patch of this repository, without running it. */
 class EveryMutantTest {
 
-  private static final List<Mutant> ALL = MutantCatalog.of(ProjectCopy.HOME).all();
+  private static final MutantCatalog CATALOG = MutantCatalog.of(ProjectCopy.HOME);
+  private static final List<Mutant> ALL = CATALOG.all();
 
   @Test
   void patchThatNoLongerAppliesIsReported() {
@@ -49,6 +51,26 @@ class EveryMutantTest {
   @Test
   void mutantNamesAreUnique() {
     assertThat(ALL.stream().map(Mutant::name)).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void formerNameSelectsTheRenamedMutantOrPattern() {
+    assertThat(CATALOG.named("leader-election/disloyal"))
+        .extracting(Mutant::name)
+        .containsExactly("leader-election/no-leader-stickiness");
+    assertThat(CATALOG.named("Group judges"))
+        .isNotEmpty()
+        .isEqualTo(CATALOG.named("group-checkers"));
+  }
+
+  @Test
+  void everyFormerNameLeadsToACurrentOneAndHidesNone() {
+    var current = new HashSet<Object>(CATALOG.patterns());
+    ALL.forEach(mutant -> current.add(mutant.name()));
+    assertThat(MutantCatalog.renamed().entrySet())
+        .as("entries of renamed.properties")
+        .filteredOn(it -> current.contains(it.getKey()) || !current.contains(it.getValue()))
+        .isEmpty();
   }
 
   private static void hasItsKiller(Mutant mutant) throws Exception {
