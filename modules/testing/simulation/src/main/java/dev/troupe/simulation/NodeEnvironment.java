@@ -26,8 +26,8 @@ record NodeEnvironment(Simulation simulation, SimulatedNode node)
   }
 
   @Override
-  public void log(String level, String line) {
-    simulation.runLog().line(node.id(), level, line);
+  public String log(String level, String line) {
+    return simulation.runLog().line(node.id(), level, line);
   }
 
   @Override

@@ -68,6 +68,11 @@ final class NodeNames {
         : with(mapped, JOURNAL_NAME, id.name());
   }
 
+  /** Discards the name that a main method has chosen, so that {@link #apply} maps it. */
+  Config withoutOwnName(Config config) {
+    return common.withOnlyPath(JOURNAL_NAME).withFallback(config);
+  }
+
   /** A list that has a simulated node's id is taken literally. Other names are mapped in order. */
   private void assign(String key, List<String> names) {
     long ids = names.stream().filter(idsByHost::containsValue).count();

@@ -33,6 +33,7 @@ final class NodeRegistry {
     names = new NodeNames(common);
     ids.forEach(id -> names.add(id, settings.clients.contains(id.name())));
     settings.guardians.forEach(this::create);
+    settings.nodeConfigs.forEach(it -> byId.get(it.getKey()).configure(it.getValue()));
     present = List.copyOf(byId.values());
     names.apply(common, ids.iterator().next()); // rejects bad settings before any node starts
   }
@@ -90,6 +91,25 @@ final class NodeRegistry {
             && !seedHosts.equals(SystemConfig.seedHosts(common))
             && SystemConfig.seedHosts(own).equals(SystemConfig.seedHosts(common));
     return names.apply(followsSeeds ? SystemConfig.withSeeds(own, seedHosts) : own, id);
+  }
+
+  /**
+   * Returns what a node has instead of {@link #common} if its main method passes a configuration.
+   */
+  Config insteadOfCommon(Config ofMain) {
+    var hosts = present.stream().map(SimulatedNode::systemName).toList();
+    Config own = SystemConfig.ofMain(simulation.settings().config, ofMain, hosts);
+    if (SystemConfig.isCluster(own) != isCluster) {
+      simulation
+          .loop()
+          .fail(
+              "a main method sets another pekko.actor.provider than the test, which must know before any node starts whether they form a cluster: add config(\"pekko.actor.provider = %s\")"
+                  .formatted(isCluster ? "local" : "cluster"),
+              null);
+      throw simulation.loop().problem();
+    }
+    simulation.context().sharedState().database().useFor(own);
+    return names.withoutOwnName(own);
   }
 
   Config common() {

@@ -7,23 +7,37 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.simulation.pekko.ReleaseClassLoader;
 import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.japi.function.Effect;
+import org.apache.pekko.japi.function.Procedure;
 import org.apiguardian.api.API;
 
 /**
- * One version of an application: its guardian, its settings and, optionally, its own classes. It
- * can be used wherever a guardian can, so old and new code can run in one cluster. Immutable; load
- * it once for all seeds.
+ * One version of an application: its guardian or main method, its settings and, optionally, its own
+ * classes. It can be used wherever a guardian can, so old and new code can run in one cluster.
+ * Immutable; load it once for all seeds.
  */
 @API(status = API.Status.EXPERIMENTAL)
 public final class Release implements Function<NodeContext, Behavior<?>> {
 
   private static final String VERSION = "pekko.cluster.app-version";
+
+  /** Takes the place of the guardian, which only the main method knows. */
+  private record Main(Procedure<NodeContext> method) implements Function<NodeContext, Behavior<?>> {
+    @Override
+    public Behavior<?> apply(NodeContext node) {
+      throw new IllegalStateException(
+          "this release creates its own ActorSystem, so it has no guardian: give the node the Release itself, not a function that calls it");
+    }
+  }
 
   private final Function<NodeContext, Behavior<?>> guardian;
   private final Config settings;
@@ -45,8 +59,60 @@ public final class Release implements Function<NodeContext, Behavior<?>> {
     var release =
         guardian instanceof Release other
             ? other
-            : new Release(guardian, ConfigFactory.empty(), Release.class.getClassLoader());
+            : new Release(guardian, ConfigFactory.empty(), ReleaseClassLoader.ofTest());
     return release.withVersion(version);
+  }
+
+  /**
+   * Returns a release whose nodes run a main method at every start, such as {@code () ->
+   * Main.main(args)}. The one ActorSystem that it creates, typed or classic, becomes the node's. A
+   * {@code Config} that it passes takes the place of {@code application.conf}.
+   *
+   * <p>The method runs as one step, and ends where it waits for the system's termination. It may
+   * bind Pekko HTTP, which opens no port, and add shutdown hooks, which are ignored. The run fails
+   * if it throws, exits, or waits for something that takes time.
+   */
+  public static Release ofMain(String version, Effect main) {
+    return ofMainPerNode(version, node -> main.apply());
+  }
+
+  /** Like {@link #ofMain}, for arguments or stand-ins that depend on the node. */
+  public static Release ofMainPerNode(String version, Procedure<NodeContext> main) {
+    return of(version, new Main(main));
+  }
+
+  /**
+   * Returns a release whose nodes have a classic ActorSystem.
+   *
+   * @param start creates the top-level actors, at every start of a node
+   */
+  public static Release ofClassic(String version, Procedure<ActorSystem> start) {
+    return ofMain(version, () -> start.apply(ActorSystem.create()));
+  }
+
+  /**
+   * Like {@link #load}, for a build that starts as described at {@link #ofMain}.
+   *
+   * @throws IllegalArgumentException if there is no such class, or it has no main method
+   */
+  public static Release loadMain(
+      String version, Path classes, String mainClass, String... arguments) {
+    var loader = new ReleaseClassLoader(classes, mainClass);
+    try {
+      Class<?> type = loader.loadClass(mainClass);
+      var main =
+          MethodHandles.privateLookupIn(type, MethodHandles.lookup())
+              .findStatic(type, "main", MethodType.methodType(void.class, String[].class));
+      Effect call =
+          MethodHandleProxies.asInterfaceInstance(Effect.class, main.bindTo(arguments.clone()));
+      return new Release(new Main(node -> call.apply()), ConfigFactory.empty(), loader)
+          .withVersion(version);
+    } catch (ReflectiveOperationException absent) {
+      throw new IllegalArgumentException(
+          "%s has no 'static void main(String[])' in the class %s (%s): name the class that starts the application"
+              .formatted(classes, mainClass, absent),
+          absent);
+    }
   }
 
   /**
@@ -96,10 +162,18 @@ public final class Release implements Function<NodeContext, Behavior<?>> {
     return settings.getString(VERSION);
   }
 
-  /** Creates the guardian. */
+  /**
+   * Creates the guardian.
+   *
+   * @throws IllegalStateException if this release is classic, or has a main method instead
+   */
   @Override
   public Behavior<?> apply(NodeContext node) {
     return guardian.apply(node);
+  }
+
+  Optional<Procedure<NodeContext>> main() {
+    return guardian instanceof Main(var method) ? Optional.of(method) : Optional.empty();
   }
 
   Config settingsOver(Config node) {

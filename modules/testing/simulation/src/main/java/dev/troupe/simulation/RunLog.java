@@ -34,9 +34,10 @@ final class RunLog {
     return List.copyOf(events);
   }
 
-  void line(NodeId node, String level, String text) {
+  String line(NodeId node, String level, String text) {
     double seconds = run.time().toMillis() / 1e3;
     lines.add(String.format(Locale.ROOT, "%7.3f %s %-5s %s", seconds, node, level, text));
+    return lines.getLast();
   }
 
   List<String> lines() {

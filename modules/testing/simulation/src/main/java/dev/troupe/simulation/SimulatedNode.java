@@ -13,7 +13,10 @@ import dev.troupe.simulation.kernel.Task;
 import dev.troupe.simulation.pekko.Incarnation;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -34,6 +37,7 @@ public final class SimulatedNode implements NodeContext {
   private String systemName;
   private Function<NodeContext, Behavior<?>> guardian;
   private Config config;
+  private final List<Config> changes = new ArrayList<>(); // already applied to config
   private final Clocks clocks;
   private final SimulatedDisk disk;
   private final Directory.View discovery;
@@ -163,7 +167,9 @@ public final class SimulatedNode implements NodeContext {
    *     the simulation has replaced
    */
   public void configure(String hocon) {
-    config = ConfigFactory.parseString(hocon).withFallback(config).resolve();
+    Config change = ConfigFactory.parseString(hocon);
+    config = change.withFallback(config).resolve();
+    changes.add(change);
   }
 
   /**
@@ -283,7 +289,7 @@ public final class SimulatedNode implements NodeContext {
 
   /**
    * Sends a message to the guardian from within the node. The message is lost if the node is down.
-   * Its type is not checked.
+   * Its type is not checked. A classic system has no such guardian: use {@link #call}.
    */
   public <M> void tell(M message) {
     if (isUp()) {
@@ -326,15 +332,36 @@ public final class SimulatedNode implements NodeContext {
         new Incarnation(
             simulation.loop(), new NodeEnvironment(simulation, this), systemName, stream("pekko"));
     incarnation.nanosPerStep(nanosPerStep);
-    Config own = config;
     if (guardian instanceof Release release) {
-      own = release.settingsOver(config);
-      incarnation.useClasses(release.classes());
-      if (simulation.context().recorder() != null) {
-        simulation.context().recorder().startsRelease(id.name(), release.version());
-      }
+      startRelease(release);
+    } else {
+      incarnation.start(guardian.apply(this), simulation.registry().settingsOf(id, config));
     }
-    incarnation.start(guardian.apply(this), simulation.registry().settingsOf(id, own));
+  }
+
+  private void startRelease(Release release) {
+    incarnation.useClasses(release.classes());
+    if (simulation.context().recorder() != null) {
+      simulation.context().recorder().startsRelease(id.name(), release.version());
+    }
+    Function<Optional<Config>, Config> settings =
+        own ->
+            simulation
+                .registry()
+                .settingsOf(id, release.settingsOver(own.map(this::adapt).orElse(config)));
+    release
+        .main()
+        .ifPresentOrElse(
+            main -> incarnation.startMain(() -> main.apply(this), settings),
+            () -> incarnation.start(release.apply(this), settings.apply(Optional.empty())));
+  }
+
+  private Config adapt(Config ofMain) {
+    Config all = simulation.registry().insteadOfCommon(ofMain);
+    for (Config change : changes) {
+      all = change.withFallback(all).resolve();
+    }
+    return all;
   }
 
   private RandomGenerator stream(String purpose) {

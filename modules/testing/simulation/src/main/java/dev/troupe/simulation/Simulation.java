@@ -149,7 +149,8 @@ public final class Simulation implements AutoCloseable {
 
   /**
    * Returns the lines that {@code Monitoring} would log through SLF4J on real nodes, in order. Each
-   * starts with the simulated time in seconds, the node and the level.
+   * starts with the simulated time in seconds, the node and the level. Pekko's own log is included
+   * if the test sets {@code pekko.loglevel}.
    */
   @API(status = API.Status.EXPERIMENTAL)
   public List<String> log() {

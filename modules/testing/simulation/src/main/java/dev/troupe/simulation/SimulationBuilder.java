@@ -2,6 +2,7 @@ package dev.troupe.simulation;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.trace.TraceEvent;
@@ -19,6 +20,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 
 /** Configures a simulation, which {@link #start()} then starts. */
@@ -26,6 +28,7 @@ public final class SimulationBuilder {
 
   final long seed;
   final Map<NodeId, Function<NodeContext, Behavior<?>>> guardians = new LinkedHashMap<>();
+  final List<Map.Entry<NodeId, String>> nodeConfigs = new ArrayList<>();
   final List<String> virtualised = new ArrayList<>();
   final List<Class<? extends Throwable>> allowedFailures = new ArrayList<>();
   final Set<String> clients = new TreeSet<>();
@@ -162,11 +165,34 @@ public final class SimulationBuilder {
 
   /**
    * Adds HOCON settings for the nodes' ActorSystems. They override those of the class path, after
-   * its substitutions are resolved: a key that is a copy of another keeps its value.
+   * its substitutions are resolved: a key that is a copy of another keeps its value. Pekko's log is
+   * off unless {@code pekko.loglevel} is set here or as a system property.
    */
   public SimulationBuilder config(String hocon) {
     config = ConfigFactory.parseString(hocon).withFallback(config);
     return this;
+  }
+
+  /**
+   * Adds HOCON settings for one node, such as its data center, as {@link SimulatedNode#configure}
+   * does later. They override those of {@link #config}.
+   *
+   * @throws IllegalArgumentException if the node has not been added yet
+   */
+  public SimulationBuilder nodeConfig(String id, String hocon) {
+    if (!guardians.containsKey(new NodeId(id))) {
+      throw new IllegalArgumentException(
+          "no node '%s'; there are %s: add the node before its settings"
+              .formatted(id, guardians.keySet()));
+    }
+    nodeConfigs.add(Map.entry(new NodeId(id), hocon));
+    return this;
+  }
+
+  /** Sets {@code pekko.cluster.roles} of one node; see {@link #nodeConfig}. */
+  public SimulationBuilder roles(String id, String... roles) {
+    return nodeConfig(
+        id, "pekko.cluster.roles = " + Stream.of(roles).map(ConfigUtil::quoteString).toList());
   }
 
   /**

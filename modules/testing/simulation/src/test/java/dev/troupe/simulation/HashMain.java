@@ -18,6 +18,9 @@ final class HashMain {
   }
 
   static List<String> results(String runs) {
+    if (runs.equals("first")) {
+      return Stream.of(1L, 2L, 1L).map(FirstRun::hash).toList();
+    }
     return runs.equals("deployed")
         ? DeployedRun.hashesAndExplanation()
         : Stream.of(3, 4).flatMap(seed -> hashes(seed).stream()).toList();

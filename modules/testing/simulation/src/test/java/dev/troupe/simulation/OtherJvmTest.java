@@ -19,6 +19,12 @@ import org.junit.jupiter.api.Timeout;
 class OtherJvmTest {
 
   @Test
+  void firstRunOfAJvmEqualsTheSameSeedAfterAnother() throws Exception {
+    List<String> hashes = sameInBothJvms("first");
+    assertThat(hashes.getFirst()).isEqualTo(hashes.getLast()).isNotEqualTo(hashes.get(1));
+  }
+
+  @Test
   void anotherCollectorCompilerAndIdentityHashGiveTheSameTrace() throws Exception {
     assertThat(sameInBothJvms("faults")).hasSize(4);
   }

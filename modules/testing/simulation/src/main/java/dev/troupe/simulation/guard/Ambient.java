@@ -81,6 +81,14 @@ public final class Ambient {
     }
   }
 
+  /** A main method may create a thread as a shutdown hook. Starting it is still forbidden. */
+  public static void refuseThread(String what) {
+    Loop loop = Loop.running();
+    if (loop != null && !loop.host().isInMain()) {
+      refuse(what);
+    }
+  }
+
   private static String caller() {
     return StackWalker.getInstance()
         .walk(
@@ -95,7 +103,7 @@ public final class Ambient {
   /** Replaces the JVM-wide generator of {@code scala.util.Random}. */
   public static Random self(scala.util.Random chance) {
     return Loop.running() != null && chance == scala.util.Random$.MODULE$
-        ? NodeRandom.INSTANCE
+        ? (Random) Loop.running().statics().substitute(chance, NodeRandom::new)
         : chance.self();
   }
 
@@ -144,7 +152,10 @@ public final class Ambient {
   /** Inside a step, returns a number that is unique within the run. */
   public static int identityHashCode(Object object) {
     Loop loop = Loop.running();
-    return loop == null || object == null ? System.identityHashCode(object) : loop.number(object);
+    if (loop == null || object == null) {
+      return System.identityHashCode(object);
+    }
+    return loop.statics().isInitializing() ? generator(loop).nextInt() >>> 1 : loop.number(object);
   }
 
   public static SecureRandom getInstanceStrong() throws NoSuchAlgorithmException {
@@ -157,18 +168,24 @@ public final class Ambient {
 
   public static long nanoTime() {
     Loop loop = Loop.running();
-    return loop == null ? System.nanoTime() : loop.host().monotonicNanos();
+    if (loop == null) {
+      return System.nanoTime();
+    }
+    return loop.statics().isInitializing() ? 0 : loop.host().monotonicNanos();
   }
 
   public static long currentTimeMillis() {
     Loop loop = Loop.running();
-    return loop == null ? System.currentTimeMillis() : loop.host().wallMillis();
+    if (loop == null) {
+      return System.currentTimeMillis();
+    }
+    return loop.statics().isInitializing() ? Loop.EPOCH_MILLIS : loop.host().wallMillis();
   }
 
   /** Pekko's always-increasing clock is JVM-wide, so runs would affect each other through it. */
   public static long currentTimeMillis(WallClock clock) {
     Loop loop = Loop.running();
-    return loop == null ? clock.currentTimeMillis() : loop.host().wallMillis();
+    return loop == null ? clock.currentTimeMillis() : currentTimeMillis();
   }
 
   /** Counts from 1 in each run, instead of continuing the JVM-wide counter. */
@@ -187,6 +204,11 @@ public final class Ambient {
     return loop == null ? counter.getAndIncrement() : loop.count(counter);
   }
 
+  /** Replaces the JVM-wide counter of Distributed Data's version vectors, in which 0 means none. */
+  public static long nextVersion(AtomicLong counter) {
+    return getAndIncrement(counter) + (Loop.running() == null ? 0 : 1);
+  }
+
   public static Instant now() {
     return Instant.ofEpochMilli(currentTimeMillis());
   }
@@ -200,16 +222,16 @@ public final class Ambient {
     if (loop == null) {
       return UUID.randomUUID();
     }
-    RandomGenerator random = loop.host().ambient();
+    RandomGenerator random = generator(loop);
     long high = random.nextLong() & ~0xF000L | 0x4000L; // version 4
     long low = random.nextLong() & ~(3L << 62) | 1L << 63; // variant 2
     return new UUID(high, low);
   }
 
-  /** Returns the seed for {@code new Random()}. */
+  /** Returns the seed for {@code new SplittableRandom()}, or for a subclass of {@link Random}. */
   public static long seed() {
     Loop loop = Loop.running();
-    return loop == null ? ThreadLocalRandom.current().nextLong() : loop.host().ambient().nextLong();
+    return loop == null ? ThreadLocalRandom.current().nextLong() : generator(loop).nextLong();
   }
 
   /** Returns the executor for continuations that specify none. */
@@ -222,9 +244,14 @@ public final class Ambient {
     return source(ThreadLocalRandom.current()).nextDouble();
   }
 
+  static RandomGenerator generator(Loop loop) {
+    RandomGenerator ofInitializer = loop.statics().ofInitializer();
+    return ofInitializer == null ? loop.host().ambient() : ofInitializer;
+  }
+
   private static RandomGenerator source(RandomGenerator real) {
     Loop loop = Loop.running();
-    return loop == null ? real : loop.host().ambient();
+    return loop == null ? real : generator(loop);
   }
 
   public static int nextInt(Random real) {
@@ -269,15 +296,6 @@ public final class Ambient {
 
   public static void nextBytes(Random real, byte[] bytes) {
     source(real).nextBytes(bytes);
-  }
-
-  private static final class NodeRandom extends Random {
-    private static final NodeRandom INSTANCE = new NodeRandom();
-
-    @Override
-    protected int next(int bits) {
-      return Loop.running().host().ambient().nextInt() >>> (32 - bits);
-    }
   }
 
   private static final class NodeClock extends Clock {

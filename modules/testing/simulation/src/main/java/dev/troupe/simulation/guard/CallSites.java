@@ -1,8 +1,6 @@
 package dev.troupe.simulation.guard;
 
-import static org.objectweb.asm.Opcodes.ASM9;
 import static org.objectweb.asm.Opcodes.DUP;
-import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 
 import java.util.List;
 import java.util.Set;
@@ -13,7 +11,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /** Rewrites the calls of one class. */
-final class CallSites extends ClassVisitor {
+final class CallSites extends Sites {
 
   private static final String FORBIDDEN_REFERENCES =
       "dev/troupe/simulation/guard/ForbiddenReferences";
@@ -61,9 +59,12 @@ final class CallSites extends ClassVisitor {
   /** Pekko classes that generate names from a JVM-wide counter. */
   private static final List<String> COUNTING =
       List.of(
+          "org/apache/pekko/event/ActorClassificationUnsubscriber",
           "org/apache/pekko/event/EventStreamUnsubscriber",
           "org/apache/pekko/persistence/",
           "org/apache/pekko/stream/impl/SeqActorName");
+
+  private static final String VERSION_VECTORS = "org/apache/pekko/cluster/ddata/.*VersionVector";
 
   private static final Set<String> INCREMENTS =
       Set.of(
@@ -71,7 +72,6 @@ final class CallSites extends ClassVisitor {
           "java/util/concurrent/atomic/AtomicInteger.incrementAndGet",
           "java/util/concurrent/atomic/AtomicLong.getAndIncrement");
 
-  private final boolean usersOwn;
   private String parent;
   private boolean canLink;
   private boolean counts;
@@ -79,19 +79,13 @@ final class CallSites extends ClassVisitor {
   private boolean startsPlugins;
   private boolean isReadBackCheck;
   private boolean isShutdownPhase;
-  private boolean changed;
 
   /**
    * @param usersOwn true for application code, whose nondeterministic calls fail the run; false for
    *     libraries, which silently get simulated values
    */
   CallSites(ClassVisitor writer, boolean usersOwn) {
-    super(ASM9, writer);
-    this.usersOwn = usersOwn;
-  }
-
-  boolean changed() {
-    return changed;
+    super(writer, usersOwn);
   }
 
   @Override
@@ -108,18 +102,17 @@ final class CallSites extends ClassVisitor {
   }
 
   @Override
-  public MethodVisitor visitMethod(
-      int access, String name, String descriptor, String signature, String[] exceptions) {
-    return new Body(super.visitMethod(access, name, descriptor, signature, exceptions));
+  Code rewrite(MethodVisitor next, String method, String parameters) {
+    return new Body(next);
   }
 
-  private final class Body extends MethodVisitor {
+  private final class Body extends Code {
 
     private boolean isMadeElsewhere;
     private boolean isCopied;
 
     private Body(MethodVisitor writer) {
-      super(ASM9, writer);
+      super(writer);
     }
 
     /** Drops the DUP after a NEW that was removed. */
@@ -157,14 +150,20 @@ final class CallSites extends ClassVisitor {
         super.visitInvokeDynamicInsn(name, descriptor, LINK_OF);
       } else if (isUnseeded(owner, name, descriptor)) {
         refuse("new " + owner);
-        ambient("seed", "()J");
-        super.visitMethodInsn(opcode, owner, name, "(J)V", false);
+        if (made(owner).equals(owner)) {
+          ambient("seed", "()J");
+          super.visitMethodInsn(opcode, owner, name, "(J)V", false);
+        } else {
+          super.visitMethodInsn(opcode, made(owner), name, descriptor, false);
+        }
       } else if (opcode == Opcodes.INVOKEVIRTUAL && isRandom(owner, name, descriptor)) {
         ambient(name, withReceiver("java/util/Random", descriptor));
       } else if (isUnplaced(owner, name, descriptor)) {
         refuse(method);
         ambient("executor", "()" + EXECUTOR);
         super.visitMethodInsn(opcode, owner, name, placed(descriptor), isInterface);
+      } else if (INCREMENTS.contains(method) && type.matches(VERSION_VECTORS)) {
+        ambient("nextVersion", withReceiver(owner, descriptor));
       } else if (counts && INCREMENTS.contains(method)) {
         ambient(name, withReceiver(owner, descriptor));
       } else if (!usersOwn && method.equals("scala/concurrent/Await$.result")) {
@@ -214,7 +213,7 @@ final class CallSites extends ClassVisitor {
     private void before(String owner, String name) {
       String call = name.equals("<init>") ? "new " + owner : owner + "." + name;
       if (ForbiddenCalls.contains(owner, name)) {
-        refuse(call);
+        refuse(call, call.equals("new java/lang/Thread") ? "refuseThread" : "refuse");
       } else if (usersOwn && ForbiddenCalls.opensSocket(owner, name)) {
         super.visitLdcInsn(call.replace('/', '.'));
         call(EscapeSites.ESCAPES, "ownSocket", "(Ljava/lang/String;)V");
@@ -284,11 +283,6 @@ final class CallSites extends ClassVisitor {
 
     private void ambient(String name, String descriptor) {
       call(Replacement.AMBIENT, name, descriptor);
-    }
-
-    private void call(String owner, String name, String descriptor) {
-      changed = true;
-      super.visitMethodInsn(INVOKESTATIC, owner, name, descriptor, false);
     }
 
     private void refuse(String what) {

@@ -1,9 +1,7 @@
 package dev.troupe.simulation.guard;
 
 import static org.objectweb.asm.Opcodes.ALOAD;
-import static org.objectweb.asm.Opcodes.ASM9;
 import static org.objectweb.asm.Opcodes.ASTORE;
-import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 
 import java.util.Map;
 import java.util.Set;
@@ -15,7 +13,7 @@ import org.objectweb.asm.MethodVisitor;
  * methods are checked on entry, which covers all their callers while the application's line is
  * still on the stack. Pekko Management's HTTP calls go to the simulated network instead.
  */
-final class EscapeSites extends ClassVisitor {
+final class EscapeSites extends Sites {
 
   static final String ESCAPES = "dev/troupe/simulation/guard/Escapes";
 
@@ -53,40 +51,22 @@ final class EscapeSites extends ClassVisitor {
           "newHostConnectionPool",
           "newHostConnectionPoolHttps");
 
-  private final boolean usersOwn;
-  private String type;
-  private boolean changed;
-
   EscapeSites(ClassVisitor next, boolean usersOwn) {
-    super(ASM9, next);
-    this.usersOwn = usersOwn;
-  }
-
-  boolean changed() {
-    return changed;
+    super(next, usersOwn);
   }
 
   @Override
-  public void visit(
-      int version, int access, String name, String signature, String parent, String[] interfaces) {
-    type = name;
-    super.visit(version, access, name, signature, parent, interfaces);
+  Code rewrite(MethodVisitor next, String method, String parameters) {
+    return new Body(next, method, parameters);
   }
 
-  @Override
-  public MethodVisitor visitMethod(
-      int access, String name, String descriptor, String signature, String[] exceptions) {
-    var next = super.visitMethod(access, name, descriptor, signature, exceptions);
-    return new Body(next, name, descriptor);
-  }
-
-  private final class Body extends MethodVisitor {
+  private final class Body extends Code {
 
     private final String method;
     private final String parameters;
 
     private Body(MethodVisitor next, String method, String parameters) {
-      super(ASM9, next);
+      super(next);
       this.method = method;
       this.parameters = parameters;
     }
@@ -144,11 +124,6 @@ final class EscapeSites extends ClassVisitor {
     private void refuse(String what) {
       super.visitLdcInsn(what);
       call(ESCAPES, "socket", "(Ljava/lang/String;)V");
-    }
-
-    private void call(String owner, String name, String descriptor) {
-      changed = true;
-      super.visitMethodInsn(INVOKESTATIC, owner, name, descriptor, false);
     }
   }
 }

@@ -151,9 +151,17 @@ public final class Guard implements ClassFileTransformer {
     ClassReader reader = new ClassReader(file);
     ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
     boolean usersOwn = LIBRARIES.stream().noneMatch(name::startsWith);
-    CallSites sites = new CallSites(writer, usersOwn);
-    EscapeSites escapes = new EscapeSites(sites, usersOwn);
-    reader.accept(escapes, 0);
-    return sites.changed() || escapes.changed() ? writer.toByteArray() : null;
+    Sites sites = new EscapeSites(new CallSites(writer, usersOwn), usersOwn);
+    if (isVisibleTo(loader)) { // these calls go into most classes, also those of a build tool
+      sites = new ProcessSites(new StaticSites(sites, usersOwn), usersOwn);
+    }
+    reader.accept(sites, 0);
+    return sites.changed() ? writer.toByteArray() : null;
+  }
+
+  /** Returns whether a class loader is the simulation's, or descends from it. */
+  public static boolean isVisibleTo(ClassLoader loader) {
+    return loader != null
+        && (loader == Guard.class.getClassLoader() || isVisibleTo(loader.getParent()));
   }
 }

@@ -23,7 +23,7 @@ public final class NodeSecureRandom extends SecureRandom {
     if (loop == null) {
       super.nextBytes(bytes);
     } else {
-      loop.host().ambient().nextBytes(bytes);
+      Ambient.generator(loop).nextBytes(bytes);
     }
   }
 

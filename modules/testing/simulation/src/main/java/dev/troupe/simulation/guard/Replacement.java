@@ -36,7 +36,11 @@ final class Replacement {
       Set.of("java/util/stream/Collectors.toMap", "java/util/stream/Collectors.groupingBy");
 
   private static final Map<String, String> CLASSES_EVERYWHERE =
-      Map.of("java/security/SecureRandom", "dev/troupe/simulation/guard/NodeSecureRandom");
+      Map.of(
+          "java/security/SecureRandom",
+          "dev/troupe/simulation/guard/NodeSecureRandom",
+          "java/util/Random",
+          "dev/troupe/simulation/guard/NodeRandom");
 
   /** Classes whose iteration order would expose identity hash codes, such as those of enums. */
   private static final Map<String, String> CLASSES_OF_USERS =

@@ -46,23 +46,37 @@
  *       packages.
  *   <li>The tasks of a phase of Pekko's coordinated shutdown: they start in the order of their
  *       registration.
+ *   <li>A static initializer that runs in a step: it gets a fixed time, and randomness that depends
+ *       only on its class.
+ *   <li>A random generator in a static field, even a seeded one: steps use the node's instead.
+ *   <li>Pekko's static counters, and a static {@code AtomicInteger} or {@code AtomicLong} of a
+ *       virtualised package: they start again in each run. The latter keeps its value once the test
+ *       uses it outside a step, or two concurrent runs do.
+ *   <li>{@code System.exit} and {@code Runtime.halt} in a node: only the node exits. Its shutdown
+ *       hooks are ignored.
+ *   <li>In a node of {@code Release.ofMain}: the creation of the ActorSystem, the waits of the main
+ *       method, and binding Pekko HTTP, which succeeds without a port ({@code ProcessSites}).
  *   <li>Any message, timer or task from another thread, no matter what created the thread.
  *   <li>A step that exceeds a limit of real time, for any reason.
  * </ul>
  *
  * <p><b>What is not detected.</b> Calls by reflection; calls inside the JDK; {@code Set.of} with
- * two or more elements as a method reference; sets and {@code SecureRandom}s in static fields that
- * were initialized before the JVM's first simulation; the order of {@code ConcurrentHashMap},
- * {@code IdentityHashMap} and subclasses of {@code HashMap} for keys with identity hash codes; such
- * a hash code used as a number; the methods of {@code java.io.File}. To find these, run one seed in
- * two JVMs and compare {@code trace().hash()}.
+ * two or more elements as a method reference; other mutable static state, such as a cache, an
+ * {@code int} or a lazily created id; a time or random value that a static initializer stored
+ * outside a step; sets in static fields that were initialized before the JVM's first simulation;
+ * the order of {@code ConcurrentHashMap}, {@code IdentityHashMap} and subclasses of {@code HashMap}
+ * for keys with identity hash codes; such a hash code used as a number; the methods of {@code
+ * java.io.File}. To find these, run one seed in two JVMs and compare {@code trace().hash()}. The
+ * hash covers the classes, recipients and times of messages, but not their contents; to compare a
+ * value, report it to {@code NodeContext.trace()}.
  *
  * <p><b>Classes.</b> {@link dev.troupe.simulation.guard.Guard} installs a class file transformer.
  * {@code CallSites} rewrites calls according to {@code Replacement} and {@code ForbiddenCalls}.
  * {@code EscapeSites} routes sockets and pools to {@link dev.troupe.simulation.guard.Escapes}.
- * {@link dev.troupe.simulation.guard.Ambient} and {@link
- * dev.troupe.simulation.guard.OrderedCollections} implement the replacements, and {@link
- * dev.troupe.simulation.guard.Watchdog} detects blocked steps.
+ * {@code StaticSites} routes static state to {@link dev.troupe.simulation.guard.Statics}. {@link
+ * dev.troupe.simulation.guard.Ambient} and {@link dev.troupe.simulation.guard.OrderedCollections}
+ * implement the replacements, and {@link dev.troupe.simulation.guard.Watchdog} detects blocked
+ * steps.
  */
 @API(status = API.Status.INTERNAL)
 package dev.troupe.simulation.guard;

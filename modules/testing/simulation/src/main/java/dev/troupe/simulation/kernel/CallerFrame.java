@@ -39,8 +39,7 @@ public final class CallerFrame {
    * search ends where the step began, since the code that drives the loop is not the caller.
    */
   public static Optional<String> find(StackTraceElement[] stack) {
-    return Stream.of(stack)
-        .takeWhile(frame -> !beginsStep(frame))
+    return ofStep(stack)
         .filter(frame -> LIBRARIES.stream().noneMatch(frame.getClassName()::startsWith))
         .findFirst()
         .map(
@@ -51,6 +50,11 @@ public final class CallerFrame {
                         it.getMethodName(),
                         it.getFileName(),
                         it.getLineNumber()));
+  }
+
+  /** Returns the frames of the innermost step, innermost first. */
+  public static Stream<StackTraceElement> ofStep(StackTraceElement[] stack) {
+    return Stream.of(stack).takeWhile(frame -> !beginsStep(frame));
   }
 
   private static boolean beginsStep(StackTraceElement frame) {

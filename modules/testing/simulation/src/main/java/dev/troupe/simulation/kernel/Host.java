@@ -19,6 +19,11 @@ public interface Host {
   /** A paused host runs its steps later. */
   boolean paused();
 
+  /** Returns whether the caller is the application's main method. */
+  default boolean isInMain() {
+    return false;
+  }
+
   /** Defers a step until the pause ends. */
   void hold(Task task);
 

@@ -33,6 +33,7 @@ public final class Loop {
   private final List<String> virtualised = new ArrayList<>();
   private final Map<Object, Integer> counters = new IdentityHashMap<>(); // never iterated
   private final Map<Object, Integer> numbers = new IdentityHashMap<>(); // never iterated
+  private final RunStatics statics = new RunStatics();
   private StepObserver observer; // null unless the run is recorded
   private BiPredicate<String, Double> rarePaths = (name, probability) -> false;
   private long breakAt; // no step has the number 0
@@ -47,6 +48,7 @@ public final class Loop {
   private final AtomicLong steps = new AtomicLong();
   private final AtomicBoolean inStep = new AtomicBoolean();
   private volatile Problem problem;
+  private volatile boolean isOver;
 
   /**
    * @param schedule chooses among the ready tasks
@@ -129,6 +131,15 @@ public final class Loop {
             + " actors and dispatchers instead",
         new Throwable("the foreign thread was here"));
     return false;
+  }
+
+  public RunStatics statics() {
+    return statics;
+  }
+
+  /** Returns whether the run has finished. Thread-safe. */
+  public boolean isOver() {
+    return isOver;
   }
 
   /** Returns how often this run has called this method with the key before. */
@@ -372,6 +383,7 @@ public final class Loop {
 
   /** Releases the thread's reference to a finished run. */
   public void leave() {
+    isOver = true;
     if (entered) {
       RUNNING.remove();
       entered = false;

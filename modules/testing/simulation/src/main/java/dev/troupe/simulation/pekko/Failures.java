@@ -5,7 +5,9 @@ import dev.troupe.simulation.kernel.Loop;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ActorSystemImpl;
 import org.apache.pekko.actor.LocalActorRef;
 import org.apache.pekko.actor.typed.DeathPactException;
 import org.apache.pekko.actor.typed.internal.UnstashException;
@@ -31,6 +33,7 @@ public final class Failures extends Logging.StandardOutLogger {
   private final transient Set<String> restarted = new HashSet<>(); // never iterated
   private final List<Class<? extends Throwable>> allowed;
   private transient Throwable newest;
+  private boolean hasExited;
 
   /**
    * @param allowed exceptions that may stop actors, whether thrown directly or as a cause
@@ -84,28 +87,53 @@ public final class Failures extends Logging.StandardOutLogger {
         && local.underlying().props().actorClass().getName().startsWith(CLUSTER);
   }
 
+  /** Ignores the rest of a step that has called {@code System.exit}, which really never returns. */
+  void exited() {
+    hasExited = true;
+  }
+
   /** Receives the logged errors. */
   @Override
   public void $bang(Object event, ActorRef sender) {
     if (event instanceof Logging.Error error
         && error.cause() != Logging.noCause()
-        && !restarted.contains(error.logSource())) {
+        && !restarted.contains(error.logSource())
+        && !dependsOnLogLevel()) {
       report(error.logSource(), error.cause());
     }
   }
 
+  /** Turning the log on must not fail a run. A logging adapter publishes only while it is on. */
+  private static boolean dependsOnLogLevel() {
+    return CallerFrame.ofStep(new Throwable().getStackTrace())
+        .anyMatch(it -> it.getClassName().matches("org.apache.pekko.event.\\w*LoggingAdapter"));
+  }
+
+  private static String remedy(Throwable thrown) {
+    boolean isTopLevelActor =
+        Stream.of(thrown, thrown.getCause())
+            .filter(UnsupportedOperationException.class::isInstance)
+            .flatMap(it -> Stream.of(it.getStackTrace()).limit(1))
+            .anyMatch(it -> it.getClassName().equals(ActorSystemImpl.class.getName()));
+    if (isTopLevelActor) {
+      return "Start a classic application with Release.ofClassic or Release.ofMain, or use Adapter.actorOf(context, ...) in a guardian";
+    }
+    return "If this is expected, add allowFailure(%s.class)"
+        .formatted(thrown.getClass().getSimpleName());
+  }
+
   private void report(String actor, Throwable thrown) {
-    if (isOfChild(thrown, actor) || isAllowed(thrown)) {
+    if (hasExited || isOfChild(thrown, actor) || isAllowed(thrown)) {
       return;
     }
     loop.fail(
-        "%s of %s failed, and no supervisor restarts or resumes it: %s%s. If this is expected, add allowFailure(%s.class)"
+        "%s of %s failed, and no supervisor restarts or resumes it: %s%s. %s"
             .formatted(
                 actor,
                 node,
                 thrown,
                 CallerFrame.find(thrown.getStackTrace()).map(", at "::concat).orElse(""),
-                thrown.getClass().getSimpleName()),
+                remedy(thrown)),
         thrown);
   }
 

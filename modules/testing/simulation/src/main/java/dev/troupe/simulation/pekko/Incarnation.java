@@ -4,15 +4,8 @@ import com.typesafe.config.Config;
 import dev.troupe.core.Wire;
 import dev.troupe.core.clock.ClockStamp;
 import dev.troupe.core.clock.HybridClock;
-import dev.troupe.core.extension.NodeSetup;
-import dev.troupe.core.live.ClockSetup;
-import dev.troupe.core.live.ClusterDiscovery;
-import dev.troupe.core.live.LiveNode;
-import dev.troupe.core.monitoring.LogSetup;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.journal.JournalFailureSetup;
-import dev.troupe.journal.JournalStorageSetup;
 import dev.troupe.log.storage.Storage;
 import dev.troupe.simulation.kernel.Cpu;
 import dev.troupe.simulation.kernel.Host;
@@ -28,9 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.ActorRef;
-import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.InternalActorRef;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
@@ -38,19 +31,16 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.receptionist.Receptionist;
-import org.apache.pekko.actor.typed.receptionist.ReceptionistSetup;
 import org.apache.pekko.dispatch.sysmsg.SystemMessage;
 import org.apache.pekko.event.Logging;
+import org.apache.pekko.japi.function.Effect;
 import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializationExtension;
-import org.apache.pekko.serialization.jackson.JacksonObjectMapperProviderSetup;
 import org.apiguardian.api.API;
 
 /** One incarnation of a node: an ActorSystem from its start until it crashes or exits. */
 @API(status = API.Status.INTERNAL)
 public final class Incarnation extends Label implements Host {
-
-  private static final ClassLoader QUIET = new QuietClassLoader(Incarnation.class.getClassLoader());
 
   /** What an incarnation needs from its node and the world. */
   public interface Environment {
@@ -68,8 +58,8 @@ public final class Incarnation extends Label implements Host {
 
     Storage folder(String name);
 
-    /** Records a line of this node's operator log. */
-    void log(String level, String line);
+    /** Records a line of this node's operator log, and returns it with time and node. */
+    String log(String level, String line);
 
     /** Returns the state that all nodes of the run share. */
     SharedState sharedState();
@@ -99,11 +89,12 @@ public final class Incarnation extends Label implements Host {
   private final RandomGenerator ambient;
   private final Codec codec;
   private final Failures failures;
+  private final SystemSetup setup;
   private final List<Task> held = new ArrayList<>();
   private final Watches watches = new Watches(this);
   private Map<ActorRef, String> systemSpawnSites; // never iterated; null until first used
   private Cpu cpu; // null unless the node has been slowed down
-  private ClassLoader classes = QUIET;
+  private MainMethod main; // null if the node was given a guardian
   private boolean dead;
   private boolean paused;
   private ActorSystem<?> system;
@@ -122,60 +113,45 @@ public final class Incarnation extends Label implements Host {
     this.systemName = systemName;
     this.ambient = ambient;
     this.codec = node.sharedState().codec();
+    this.setup = new SystemSetup(this, node);
     this.failures = new Failures(loop, node.id().name(), node.sharedState().allowedFailures());
   }
 
   /** Gives this incarnation the classes and serializers of a release. Call it before the start. */
   public void useClasses(ClassLoader ofRelease) {
-    classes = new QuietClassLoader(ofRelease);
+    setup.useClasses(ofRelease);
     codec.stopSharingSerializers();
   }
 
   /** Starts the ActorSystem. */
   public void start(Behavior<?> guardian, Config config) {
-    boolean isInCluster = SystemConfig.isCluster(config);
-    ActorSystemSetup common =
-        ActorSystemSetup.create(
-            BootstrapSetup.create(ManagementConfig.at(systemName, config)).withClassloader(classes),
-            JacksonObjectMapperProviderSetup.create(
-                classes == QUIET
-                    ? node.sharedState().mappers(config)
-                    : node.sharedState().mappers(config, classes.getParent())),
-            new JournalStorageSetup(plugin -> folder(folderOf(plugin)), node::monotonicNanos),
-            new ClockSetup(node::monotonicNanos),
-            new NodeSetup(made -> isInCluster ? withClusterDiscovery(made) : node.context()),
-            new LogSetup((level, event, line) -> node.log(level.name(), line)),
-            new DiskSetup(this::folder),
-            node.sharedState().database(),
-            new JournalFailureSetup(cause -> node.ended(this, "its journal failed: " + cause)));
-    ActorSystemSetup setup =
-        isInCluster ? common : common.and(new ReceptionistSetup(node::receptionist));
-    loop.as(this, () -> start(guardian, isInCluster ? SystemConfig.CLUSTER : systemName, setup));
-  }
-
-  /** In a cluster, Troupe's extensions find each other through Pekko, as they do on real nodes. */
-  private NodeContext withClusterDiscovery(ActorSystem<?> made) {
-    var own = node.context();
-    return new LiveNode(
-        own.id(), own.monotonic(), own.wall(), new ClusterDiscovery(made, own.id()), own.trace());
+    ActorSystemSetup all = setup.over(ActorSystemSetup.empty(), config);
+    loop.as(this, () -> started(ActorSystem.create(guardian, setup.systemName(config), all)));
   }
 
   /**
-   * A step that continues after its node crashed must not reach the disk of the next incarnation.
+   * Runs a main method, which creates the ActorSystem.
+   *
+   * @param settings returns the node's configuration, given any that the main method passes
    */
-  private Storage folder(String name) {
-    if (dead) {
-      throw new IllegalStateException(node.id() + " is down, and so is its disk");
-    }
-    return node.folder(name);
+  public void startMain(Effect method, Function<Optional<Config>, Config> settings) {
+    main = new MainMethod(this, setup, settings);
+    loop.as(this, () -> main.run(method));
   }
 
-  private static String folderOf(String plugin) {
-    return switch (plugin) {
-      case "troupe.journal" -> "journal";
-      case "troupe.snapshot-store" -> "snapshots";
-      default -> plugin; // a second journal
-    };
+  MainMethod main() {
+    return main;
+  }
+
+  @Override
+  public boolean isInMain() {
+    return main != null && main.isCaller();
+  }
+
+  /** Returns the incarnation whose step is running on this thread, or {@code null}. */
+  static Incarnation running() {
+    Loop loop = Loop.running();
+    return loop != null && loop.host() instanceof Incarnation node ? node : null;
   }
 
   /** Called while the ActorSystem is being created, before any actor can send. */
@@ -184,9 +160,10 @@ public final class Incarnation extends Label implements Host {
     remoting = made;
   }
 
-  private void start(Behavior<?> guardian, String name, ActorSystemSetup setup) {
-    system = ActorSystem.create(guardian, name, setup);
+  void started(ActorSystem<?> created) {
+    system = created;
     classic.eventStream().subscribe(failures, Logging.Error.class);
+    PekkoLog.subscribe(this);
     system.getWhenTerminated().thenRun(() -> node.ended(this, "its guardian stopped"));
   }
 

@@ -84,10 +84,10 @@ final class LoopDispatcher extends Dispatcher {
     }
   }
 
-  /** The failure listener never terminates, so Pekko need not watch it. */
+  /** These listeners never terminate, so Pekko need not watch them. */
   private static boolean isNeedless(Object message) {
     return message instanceof EventStreamUnsubscriber.Register subscription
-        && subscription.actor() instanceof Failures;
+        && (subscription.actor() instanceof Failures || subscription.actor() instanceof PekkoLog);
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.troupe.simulation.pekko;
 
-import dev.troupe.simulation.kernel.Loop;
 import dev.troupe.simulation.network.Packet;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -49,15 +48,10 @@ public final class ManagementHttp implements Extension {
 
   private ManagementHttp() {}
 
-  private static Incarnation running() {
-    Loop loop = Loop.running();
-    return loop != null && loop.host() instanceof Incarnation node ? node : null;
-  }
-
   /** Opens the node's management port. */
   public static Future<Http.ServerBinding> bind(
       ServerBuilder real, Function1<HttpRequest, Future<HttpResponse>> routes) {
-    Incarnation node = running();
+    Incarnation node = Incarnation.running();
     if (node == null) {
       return real.bind(routes);
     }
@@ -82,7 +76,7 @@ public final class ManagementHttp implements Extension {
       HttpsConnectionContext https,
       ConnectionPoolSettings pool,
       LoggingAdapter log) {
-    Incarnation client = running();
+    Incarnation client = Incarnation.running();
     if (client == null) {
       return real.singleRequest(request, https, pool, log);
     }
@@ -136,12 +130,12 @@ public final class ManagementHttp implements Extension {
 
   /** Keeps every simulated node from loading the JVM's trust store. */
   public static HttpsConnectionContext https(HttpExt real) {
-    return running() == null ? real.defaultClientHttpsContext() : null;
+    return Incarnation.running() == null ? real.defaultClientHttpsContext() : null;
   }
 
   /** Returns the time by which Cluster Bootstrap measures its stable margin. */
   public static LocalDateTime now() {
-    Incarnation node = running();
+    Incarnation node = Incarnation.running();
     return node == null
         ? LocalDateTime.now()
         : LocalDateTime.ofInstant(Instant.ofEpochMilli(node.wallMillis()), ZoneOffset.UTC);

@@ -1,5 +1,6 @@
 package dev.troupe.simulation.pekko;
 
+import dev.troupe.simulation.guard.Guard;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -20,12 +21,20 @@ public final class ReleaseClassLoader extends URLClassLoader {
    * @param mainClass a class in the application's top package
    */
   public ReleaseClassLoader(Path classes, String mainClass) {
-    super(new URL[] {url(classes)}, ReleaseClassLoader.class.getClassLoader());
+    super(new URL[] {url(classes)}, ofTest());
     if (!mainClass.contains(".")) {
       throw new IllegalArgumentException(
           "the class '%s' has no package: give its fully qualified name".formatted(mainClass));
     }
     prefix = mainClass.substring(0, mainClass.lastIndexOf('.') + 1);
+  }
+
+  /**
+   * Returns the loader of the test's classes, which the source launcher keeps off the class path.
+   */
+  public static ClassLoader ofTest() {
+    ClassLoader context = Thread.currentThread().getContextClassLoader();
+    return Guard.isVisibleTo(context) ? context : ReleaseClassLoader.class.getClassLoader();
   }
 
   private static URL url(Path classes) {

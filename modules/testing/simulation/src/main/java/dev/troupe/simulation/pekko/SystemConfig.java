@@ -79,19 +79,33 @@ public final class SystemConfig {
    */
   public static synchronized Config of(Config users, List<String> hosts) {
     if (!users.equals(newestUsers)) { // a sweep repeats the same settings for every seed
-      newest = make(users);
+      if (classPath == null || !REUSE) {
+        classPath =
+            ConfigFactory.load(); // parses again, because each node's start clears its cache
+      }
+      newest = make(users, classPath);
       newestUsers = users;
     }
-    boolean needsSeeds = isCluster(newest) && !hasSeeds(newest) && !joinsByItself(users);
-    return needsSeeds ? withSeeds(newest, hosts) : newest;
+    return withAnySeeds(newest, users, hosts);
+  }
+
+  /** Like {@link #of}, with the configuration of a main method instead of the class path's. */
+  public static Config ofMain(Config users, Config own, List<String> hosts) {
+    return withAnySeeds(
+        make(users, own.withFallback(ConfigFactory.defaultReference())), users, hosts);
+  }
+
+  private static Config withAnySeeds(Config all, Config users, List<String> hosts) {
+    boolean needsSeeds = isCluster(all) && !hasSeeds(all) && !joinsByItself(all, users);
+    return needsSeeds ? withSeeds(all, hosts) : all;
   }
 
   /** The application uses Troupe's formation or Cluster Bootstrap, or the test wants no seeds. */
-  private static boolean joinsByItself(Config users) {
-    return newest.getStringList(SEEDS).isEmpty()
+  private static boolean joinsByItself(Config all, Config users) {
+    return all.getStringList(SEEDS).isEmpty()
         && (users.hasPath(SEEDS)
-            || newest.getBoolean("troupe.cluster.formation")
-            || ManagementConfig.usesBootstrap(newest));
+            || all.getBoolean("troupe.cluster.formation")
+            || ManagementConfig.usesBootstrap(all));
   }
 
   private static boolean hasSeeds(Config config) {
@@ -121,13 +135,11 @@ public final class SystemConfig {
     return config.getString(PROVIDER).equals("cluster");
   }
 
-  private static Config make(Config users) {
-    if (classPath == null || !REUSE) {
-      classPath = ConfigFactory.load(); // parses again, because each node's start clears its cache
-    }
-    Config all = users.withFallback(FAILING).withFallback(classPath).resolve();
+  private static Config make(Config users, Config application) {
+    Config all = users.withFallback(FAILING).withFallback(application).resolve();
     Map<String, Object> overrides = new TreeMap<>();
     dispatchers("", all.root(), overrides);
+    logging(all, application, overrides);
     ManagementConfig.addOverrides(all, overrides);
     boolean isInCluster = isCluster(all);
     if (isInCluster && !all.hasPath(SEEDS)) {
@@ -150,6 +162,20 @@ public final class SystemConfig {
             .resolve();
     Config merged = withJacksonMerged(config);
     return isInCluster ? merged : withoutUnbound(merged);
+  }
+
+  /**
+   * Only the test turns the log on. With the application's own level, every seed would print it.
+   */
+  private static void logging(Config all, Config application, Map<String, Object> found) {
+    for (String key : List.of("pekko.loglevel", "pekko.log-dead-letters")) {
+      ConfigValue value = all.getValue(key);
+      if (System.getProperty(key) != null) {
+        found.put(key, System.getProperty(key));
+      } else if (value.origin().url() == null && value != application.getValue(key)) {
+        found.put(key, value.unwrapped());
+      }
+    }
   }
 
   /**

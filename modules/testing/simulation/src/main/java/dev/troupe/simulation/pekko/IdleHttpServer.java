@@ -1,0 +1,31 @@
+package dev.troupe.simulation.pekko;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import org.apache.pekko.http.scaladsl.Http;
+import org.apiguardian.api.API;
+import scala.concurrent.Future;
+import scala.runtime.BoxedUnit;
+
+/**
+ * Lets a node that a main method has started bind Pekko HTTP. No port opens, and no request
+ * arrives.
+ */
+@API(status = API.Status.INTERNAL)
+public final class IdleHttpServer {
+
+  private IdleHttpServer() {}
+
+  /** Returns whether {@link #bind} replaces Pekko's method; see {@code ProcessSites}. */
+  public static boolean isUsed() {
+    return ProcessCalls.main().isPresent();
+  }
+
+  public static Future<Http.ServerBinding> bind(int port) {
+    return Future.successful(
+        new Http.ServerBinding(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), Math.max(0, port)),
+            () -> Future.successful(BoxedUnit.UNIT),
+            deadline -> Future.successful(Http.HttpServerTerminated$.MODULE$)));
+  }
+}

@@ -1,0 +1,20 @@
+package dev.troupe.simulation.example.bank;
+
+import com.typesafe.config.ConfigFactory;
+import java.util.List;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** Starts a node of the bank with the roles in its arguments. */
+public final class BankMain {
+
+  private BankMain() {}
+
+  public static void main(String[] roles) {
+    var config =
+        ConfigFactory.parseString(Bank.SETTINGS + "\npekko.cluster.roles = " + List.of(roles));
+    ActorSystem.create(Bank.guardian(), "bank", config)
+        .getWhenTerminated()
+        .toCompletableFuture()
+        .join();
+  }
+}
