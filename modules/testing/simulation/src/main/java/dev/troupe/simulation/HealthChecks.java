@@ -31,10 +31,11 @@ final class HealthChecks {
     if (conditions.isEmpty()) {
       throw new IllegalStateException("there is nothing to wait for: add a healthCheck(...) first");
     }
-    await(
-        timeout,
-        "full health did not return within %s; still false: %s",
-        () -> conditions.keySet().stream().filter(n -> !conditions.get(n).getAsBoolean()).toList());
+    await(timeout, "full health did not return within %s; still false: %s", this::failing);
+  }
+
+  List<String> failing() {
+    return conditions.keySet().stream().filter(n -> !conditions.get(n).getAsBoolean()).toList();
   }
 
   void awaitDiskUse(Duration timeout, ToLongFunction<SimulatedNode> maxBytes) {
@@ -52,13 +53,22 @@ final class HealthChecks {
   }
 
   private void await(Duration timeout, String message, Supplier<List<String>> violations) {
+    List<String> left = poll(timeout, violations);
+    if (!left.isEmpty()) {
+      throw SimulationFailure.of(simulation, message.formatted(timeout, left), null);
+    }
+  }
+
+  /** Runs until there are no violations, and returns those that remain at the timeout. */
+  List<String> poll(Duration timeout, Supplier<List<String>> violations) {
     Duration deadline = simulation.time().plus(timeout);
     for (var found = violations.get(); !found.isEmpty(); found = violations.get()) {
       Duration left = deadline.minus(simulation.time());
       if (!left.isPositive()) {
-        throw SimulationFailure.of(simulation, message.formatted(timeout, found), null);
+        return found;
       }
       simulation.runFor(left.compareTo(POLL_INTERVAL) < 0 ? left : POLL_INTERVAL);
     }
+    return List.of();
   }
 }

@@ -174,7 +174,7 @@ public final class Orchestrator {
     return simulation.settings().maxDamagedNodes.orElse((originalSize - 1) / 2);
   }
 
-  private Release nextRelease() {
+  Release nextRelease() {
     var running = simulation.registry().servers().getLast().guardian();
     if (running instanceof Release release && release.version().matches("\\d{1,8}(\\D.*)?")) {
       major = Math.max(major, Integer.parseInt(release.version().split("\\D")[0]));

@@ -5,6 +5,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -32,6 +34,9 @@ public final class Outages {
   private final List<String> entities;
   private final BiFunction<ActorSystem<?>, String, CompletionStage<?>> request;
   private final Map<String, Duration> waitingSince = new LinkedHashMap<>();
+  private final Map<String, Duration> succeededFor = new TreeMap<>(); // the time of the request
+  private final Map<String, Duration> succeededThrough = new TreeMap<>(); // likewise, by node
+  private Throwable lastFailure;
   private Outage longestEnded;
   private int rounds;
 
@@ -82,19 +87,55 @@ public final class Outages {
 
   private void probe() {
     entities.forEach(entity -> waitingSince.putIfAbsent(entity, simulation.time()));
-    var clients = simulation.nodes().stream().filter(simulation.registry()::isClient).toList();
-    var senders =
-        clients.isEmpty()
-            ? simulation.nodes().stream().filter(SimulatedNode::isReady).toList()
-            : clients;
+    var senders = senders();
     if (!senders.isEmpty()) {
-      senders.get(rounds++ % senders.size()).call("probe", this::askAll);
+      var sender = senders.get(rounds++ % senders.size());
+      sender.call("probe", system -> entities.forEach(entity -> ask(sender, system, entity)));
     }
     simulation.after(interval, this::probe);
   }
 
-  private void askAll(ActorSystem<?> system) {
-    entities.forEach(entity -> request.apply(system, entity).thenRun(() -> replied(entity)));
+  private List<SimulatedNode> senders() {
+    var clients = simulation.nodes().stream().filter(simulation.registry()::isClient).toList();
+    return clients.isEmpty()
+        ? simulation.nodes().stream().filter(SimulatedNode::isReady).toList()
+        : clients;
+  }
+
+  private void ask(SimulatedNode sender, ActorSystem<?> system, String entity) {
+    Duration sent = simulation.time();
+    request
+        .apply(system, entity)
+        .whenComplete(
+            (reply, failure) -> {
+              if (failure == null) {
+                succeededFor.put(entity, sent);
+                succeededThrough.put(sender.toString(), sent);
+                replied(entity);
+              } else {
+                lastFailure = failure;
+              }
+            });
+  }
+
+  /**
+   * Describes the entities, or else the senders, that have had no successful request since then.
+   */
+  Optional<String> unansweredSince(Duration time) {
+    var silent = before(time, entities.stream(), succeededFor);
+    var cutOff = before(time, senders().stream().map(Object::toString), succeededThrough);
+    return Optional.of(silent.isEmpty() ? "through " + cutOff : "for " + silent)
+        .filter(it -> !silent.isEmpty() || !cutOff.isEmpty())
+        .map(
+            it ->
+                "no request %s succeeds%s"
+                    .formatted(it, lastFailure == null ? "" : " (" + lastFailure + ")"));
+  }
+
+  private static List<String> before(
+      Duration time, Stream<String> keys, Map<String, Duration> latest) {
+    return keys.filter(it -> !latest.containsKey(it) || latest.get(it).compareTo(time) < 0)
+        .toList();
   }
 
   private void replied(String entity) {

@@ -9,9 +9,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.LocalActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.Cluster;
+import org.apache.pekko.cluster.ClusterCoreDaemon;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.UniqueAddress;
@@ -50,7 +53,13 @@ public final class SimulatedCluster {
    */
   @API(status = API.Status.EXPERIMENTAL)
   public List<List<SimulatedNode>> clusters() {
-    List<SimulatedNode> members = simulation.nodes().stream().filter(this::isMember).toList();
+    return clustersOf(simulation.nodes().stream().filter(this::isMember).toList());
+  }
+
+  /** Groups running nodes by their views, including those that have joined but are not up. */
+  List<List<SimulatedNode>> clustersOf(List<SimulatedNode> running) {
+    var members =
+        running.stream().filter(it -> clusterOf(it).state().members().nonEmpty()).toList();
     List<Set<UniqueAddress>> views = new ArrayList<>();
     for (SimulatedNode node : members) {
       var view = new HashSet<UniqueAddress>(); // never iterated
@@ -70,7 +79,53 @@ public final class SimulatedCluster {
         .toList();
   }
 
-  private static Cluster clusterOf(SimulatedNode node) {
+  /** Returns whether another running node has downed or removed this node's incarnation. */
+  boolean isRemovedByAPeer(SimulatedNode node) {
+    UniqueAddress address = clusterOf(node).selfUniqueAddress();
+    return simulation.nodes().stream()
+        .filter(peer -> peer != node && peer.isUp())
+        .anyMatch(
+            peer ->
+                clusterOf(peer).clusterCore() instanceof LocalActorRef core
+                    && core.underlying().actor() instanceof ClusterCoreDaemon daemon
+                    && (daemon.latestGossip().tombstones().contains(address)
+                        || daemon
+                            .latestGossip()
+                            .member(address)
+                            .status()
+                            .equals(MemberStatus.down())));
+  }
+
+  /** Returns the members on which a replicator of Distributed Data has stopped. */
+  List<SimulatedNode> withoutReplicator() {
+    return nodes(locations.ofStoppedReplicators()).stream().filter(this::isMember).toList();
+  }
+
+  /** Describes a node's view, as in {@code n1 sees [n1 Up, n2 Up unreachable]}. */
+  String describe(SimulatedNode node) {
+    if (!node.isUp()) {
+      return node + " is down";
+    }
+    var state = clusterOf(node).state();
+    List<String> members = new ArrayList<>();
+    for (Member member : state.getMembers()) {
+      members.add(
+          simulation.registry().atHost(member.address().host().get())
+              + " "
+              + member.status()
+              + (state.getUnreachable().contains(member) ? " unreachable" : ""));
+    }
+    return node + (members.isEmpty() ? " has joined no cluster" : " sees " + members);
+  }
+
+  static boolean isLeaving(SimulatedNode node) {
+    return CoordinatedShutdown.get(node.incarnation().system())
+        .getShutdownReason()
+        .filter(CoordinatedShutdown.jvmExitReason()::equals)
+        .isPresent();
+  }
+
+  static Cluster clusterOf(SimulatedNode node) {
     return Cluster.get(Adapter.toClassic(node.incarnation().system()));
   }
 

@@ -45,6 +45,7 @@ public final class SimulatedNode implements NodeContext {
   private final UserCode userCode = new UserCode(this);
   private final RestartLoop restartLoop;
   private Incarnation incarnation;
+  private Incarnation lastPaused;
   private int incarnations;
   private long nanosPerStep;
   private boolean movesAtNextStart;
@@ -229,6 +230,26 @@ public final class SimulatedNode implements NodeContext {
     return guardian;
   }
 
+  Config config() {
+    return config;
+  }
+
+  boolean wasPaused() {
+    return lastPaused == incarnation;
+  }
+
+  /** Restarts the node like a supervisor, unless something else has taken over by then. */
+  void restartAfter(Duration delay) {
+    Incarnation exited = incarnation;
+    simulation.after(
+        delay,
+        () -> {
+          if (incarnation == exited && !simulation.isIdle()) {
+            restart();
+          }
+        });
+  }
+
   boolean isRemoved() {
     return isRemoved;
   }
@@ -268,6 +289,7 @@ public final class SimulatedNode implements NodeContext {
     if (isUp()) {
       simulation.fault("pause", id.name());
       incarnation.pause();
+      lastPaused = incarnation;
     }
   }
 

@@ -68,6 +68,7 @@ public final class Simulation implements AutoCloseable {
     SharedState shared = context.sharedState();
     shared.database().useFor(nodes.common());
     cluster = nodes.isCluster() ? new SimulatedCluster(this, shared.locations()) : null;
+    settings.sqlScripts.ifPresent(database()::createSql);
     stepper = new Stepper(this, invariants);
     stepper.startNodes();
   }
@@ -344,6 +345,7 @@ public final class Simulation implements AutoCloseable {
     stepper.close();
     nodes().stream().filter(SimulatedNode::isUp).forEach(node -> node.incarnation().die());
     loop().leave();
+    database().dropSql();
   }
 
   // For the other classes of this package.
@@ -370,6 +372,10 @@ public final class Simulation implements AutoCloseable {
 
   Nemeses nemeses() {
     return nemeses;
+  }
+
+  HealthChecks health() {
+    return health;
   }
 
   FaultLog faultLog() {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,6 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apiguardian.api.API;
 
 /** Configures a simulation, which {@link #start()} then starts. */
 public final class SimulationBuilder {
@@ -35,6 +37,7 @@ public final class SimulationBuilder {
   final Set<Check> checks = Check.defaults();
   final List<String> settingsChanges = new ArrayList<>();
   OptionalInt maxDamagedNodes = OptionalInt.empty();
+  Optional<List<String>> sqlScripts = Optional.empty();
   boolean hasInstantTestDiskAccess;
   Duration idlePeriod = Duration.ofHours(1);
   Duration longAbsence = Duration.ofDays(2);
@@ -249,6 +252,20 @@ public final class SimulationBuilder {
   public SimulationBuilder onExit(BiConsumer<SimulatedNode, String> supervisor) {
     onExit = onExit.andThen(supervisor);
     return this;
+  }
+
+  /**
+   * Gives the run an SQL database of its own: in-memory H2 in PostgreSQL mode, which must be on the
+   * class path. Every connection that a node gets from {@code DriverManager} or HikariCP leads
+   * there, whatever its URL, and Pekko Projections uses its H2 dialect. A statement takes no
+   * simulated time.
+   *
+   * @param scripts resources on the class path that create the tables
+   */
+  @API(status = API.Status.EXPERIMENTAL)
+  public SimulationBuilder sqlDatabase(String... scripts) {
+    sqlScripts = Optional.of(List.of(scripts));
+    return config("pekko.projection.jdbc.dialect = h2-dialect");
   }
 
   /** Starts all nodes at time zero. */

@@ -2,6 +2,7 @@ package dev.troupe.simulation;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -92,6 +93,14 @@ public final class SimulationFailure extends AssertionError {
     var copy = new SimulationFailure(seed, reason, headline, message, getCause());
     copy.setStackTrace(getStackTrace());
     return copy;
+  }
+
+  /** Adds a remedy to the headline, which an explanation keeps. */
+  SimulationFailure withAdvice(Optional<String> remedy) {
+    String advised =
+        headline + remedy.map(it -> System.lineSeparator() + "Remedy: " + it).orElse("");
+    return new SimulationFailure(
+        seed, reason, advised, getMessage().replace(headline, advised), getCause());
   }
 
   SimulationFailure withNote(String note) {

@@ -1,10 +1,10 @@
 package dev.troupe.simulation;
 
 import dev.troupe.simulation.explain.FaultShrinker.Plan;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The system properties that replay a seed, and that control explanations and threads. */
 final class SweepProperties {
@@ -55,8 +55,9 @@ final class SweepProperties {
 
   /** Returns the flags that change what a seed does, and which a replay therefore needs too. */
   static String inheritedFlags() {
-    return Stream.of(Swarm.WITHOUT, Check.PROPERTY)
-        .filter(property -> System.getProperty(property) != null)
+    return System.getProperties().stringPropertyNames().stream()
+        .filter(it -> it.startsWith("troupe.swarm.") || it.equals(Check.PROPERTY))
+        .sorted(Comparator.reverseOrder())
         .map(property -> " -D%s='%s'".formatted(property, System.getProperty(property)))
         .collect(Collectors.joining());
   }

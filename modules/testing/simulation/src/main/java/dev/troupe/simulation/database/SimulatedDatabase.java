@@ -5,6 +5,8 @@ import dev.troupe.simulation.kernel.Host;
 import dev.troupe.simulation.kernel.Loop;
 import dev.troupe.simulation.kernel.Task;
 import dev.troupe.simulation.network.Latency;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,6 +24,7 @@ import java.util.random.RandomGenerator;
 import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.serialization.Serialization;
+import org.apiguardian.api.API;
 import scala.concurrent.Future;
 import scala.concurrent.Promise;
 import scala.jdk.javaapi.FutureConverters;
@@ -45,6 +48,7 @@ public final class SimulatedDatabase {
   private final Set<String> cutOff = new HashSet<>(); // never iterated
   private Latency latency = Latency.fixed(Duration.ofNanos(500_000));
   private final Map<String, List<Object>> read = new HashMap<>(); // never iterated
+  private SqlDatabase sql; // null unless the test has asked for it
   private boolean isDown;
   private String otherJournal; // null if the nodes use this database
   private Serialization newest; // of a node that has written an event
@@ -116,9 +120,50 @@ public final class SimulatedDatabase {
     return both;
   }
 
+  /**
+   * Opens a connection to the application's own tables. A node's attempt fails while the database
+   * is stopped or partitioned from it; connections that are already open keep working.
+   *
+   * @throws IllegalStateException unless the builder's {@code sqlDatabase} was called
+   */
+  @API(status = API.Status.EXPERIMENTAL)
+  public Connection connect() throws SQLException {
+    if (!hasSql()) {
+      throw new IllegalStateException("this run has no SQL database: add sqlDatabase(...)");
+    }
+    Host caller = Loop.running() == loop ? loop.host() : world;
+    if (caller != world && (isDown || cutOff.contains(caller.name()))) {
+      throw new SQLException("the database is unreachable (an injected fault)", "08001");
+    }
+    return sql.connect(caller);
+  }
+
+  @API(status = API.Status.INTERNAL)
+  public boolean hasSql() {
+    return sql != null;
+  }
+
+  @API(status = API.Status.INTERNAL)
+  public void createSql(List<String> scripts) {
+    sql = new SqlDatabase(scripts);
+  }
+
+  @API(status = API.Status.INTERNAL)
+  public void dropSql() {
+    if (hasSql()) {
+      sql.close();
+    }
+  }
+
+  /** Returns whether the nodes store their events here. */
+  @API(status = API.Status.INTERNAL)
+  public boolean isJournal() {
+    return otherJournal == null;
+  }
+
   /** A check of an unused database could never fail. */
   private void requireUse() {
-    if (otherJournal != null) {
+    if (!isJournal()) {
       throw new IllegalStateException(
           "the nodes store their events in %s, so sim.database() is empty and cannot check them. Compare the entities' replies with what they acknowledged, or add config(\"pekko.persistence.journal.plugin = simulated-database.journal\")"
               .formatted(otherJournal));

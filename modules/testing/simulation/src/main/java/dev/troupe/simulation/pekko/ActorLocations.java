@@ -2,13 +2,16 @@ package dev.troupe.simulation.pekko;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.ActorCell;
 import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.ActorRefWithCell;
+import org.apache.pekko.actor.FSM;
 import org.apache.pekko.actor.LocalActorRef;
 import org.apiguardian.api.API;
 
@@ -21,50 +24,65 @@ public final class ActorLocations {
   private static final String COORDINATOR = "Coordinator";
   private static final String SHARDING_PACKAGE = "org.apache.pekko.cluster.sharding.";
 
-  /** For each singleton, the incarnations in which it has started and not stopped, newest last. */
-  private final Map<String, List<Incarnation>> singletons = new TreeMap<>();
+  private static final String MANAGER_CLASS =
+      "org.apache.pekko.cluster.singleton.ClusterSingletonManager";
+  private static final String REPLICATOR_CLASS = "org.apache.pekko.cluster.ddata.Replicator";
 
-  private final Map<String, List<Incarnation>> entities = new TreeMap<>();
+  private final Instances singletons = new Instances();
+  private final Instances entities = new Instances();
+  private final Instances stoppedReplicators = new Instances();
+  private final Map<ActorCell, Incarnation> managers = new LinkedHashMap<>();
 
-  /** Entities with more than one such incarnation, counting crashed ones. */
-  private final TreeSet<String> several = new TreeSet<>();
+  private boolean hasStarted;
 
   ActorLocations() {}
 
+  /** Returns whether an actor has started since the previous call. */
+  public boolean takeHasStarted() {
+    boolean had = hasStarted;
+    hasStarted = false;
+    return had;
+  }
+
   void began(Incarnation incarnation, ActorCell cell) {
+    hasStarted = true;
     ActorPath actor = cell.self().path();
-    if (isSingleton(actor)) {
-      add(singletons, singleton(actor), incarnation);
+    if (is(MANAGER_CLASS, cell)) {
+      managers.values().removeIf(it -> !it.alive());
+      managers.put(cell, incarnation);
+    } else if (isManaged(cell)) {
+      singletons.add(managedBy(actor.parent()), incarnation);
     } else if (isEntity(cell)) {
-      String entity = entity(actor);
-      if (add(entities, entity, incarnation) > 1) {
-        several.add(entity);
-      }
+      entities.add(entity(actor), incarnation);
     }
   }
 
   void ended(Incarnation incarnation, ActorCell cell) {
     ActorPath actor = cell.self().path();
-    if (isSingleton(actor)) {
-      remove(singletons, singleton(actor), incarnation);
+    if (isManaged(cell)) {
+      singletons.remove(managedBy(actor.parent()), incarnation);
     } else if (isEntity(cell)) {
-      remove(entities, entity(actor), incarnation);
+      entities.remove(entity(actor), incarnation);
+    } else if (is(REPLICATOR_CLASS, cell)) {
+      stoppedReplicators.add(actor.name(), incarnation);
     }
+    managers.remove(cell);
   }
 
-  private static int add(Map<String, List<Incarnation>> all, String what, Incarnation incarnation) {
-    List<Incarnation> incarnations = all.computeIfAbsent(what, first -> new ArrayList<>(1));
-    incarnations.removeIf(other -> !other.alive());
-    incarnations.add(incarnation);
-    return incarnations.size();
+  private static boolean is(String type, ActorCell actor) {
+    return actor.props().actorClass().getName().equals(type);
   }
 
-  private static void remove(
-      Map<String, List<Incarnation>> all, String what, Incarnation incarnation) {
-    List<Incarnation> incarnations = all.get(what);
-    if (incarnations != null && incarnations.remove(incarnation) && incarnations.isEmpty()) {
-      all.remove(what);
-    }
+  /** A manager's other child is a helper of Pekko's. */
+  private boolean isManaged(ActorCell actor) {
+    return actor.parent() instanceof ActorRefWithCell parent
+        && managers.containsKey(parent.underlying())
+        && !actor.props().actorClass().getName().startsWith(MANAGER_CLASS);
+  }
+
+  /** A classic singleton and a shard coordinator have the name of their manager. */
+  private static String managedBy(ActorPath manager) {
+    return manager.name().replaceFirst("^" + MANAGER + "(?=.)", "");
   }
 
   static boolean isSingleton(ActorPath actor) {
@@ -108,39 +126,51 @@ public final class ActorLocations {
 
   /** Returns the nodes on which this singleton runs, newest last. */
   public List<String> ofSingleton(String name) {
-    return running(singletons.get(name));
+    return singletons.nodesOf(name);
   }
 
   /** Returns the nodes on which any singleton runs. */
   public List<String> ofSingletons() {
-    var nodes = new TreeSet<String>();
-    singletons.values().forEach(incarnations -> nodes.addAll(running(incarnations)));
-    return List.copyOf(nodes);
+    return singletons.nodes();
+  }
+
+  public List<String> ofStoppedReplicators() {
+    return stoppedReplicators.nodes();
   }
 
   /** Returns the entities that run on several nodes, with those nodes. */
   public Map<String, List<String>> ofEntitiesOnSeveral() {
-    if (several.isEmpty()) { // a fast path, since invariants call this after every step
-      return Map.of();
-    }
-    several.removeIf(entity -> entities.getOrDefault(entity, List.of()).size() < 2);
-    var found = new TreeMap<String, List<String>>();
-    for (String entity : several) {
-      List<String> nodes = running(entities.get(entity));
-      if (nodes.size() > 1) {
-        found.put(entity, nodes);
-      }
-    }
-    return found;
+    return entities.onSeveralNodes();
   }
 
-  /** Leaves out crashed and paused nodes. */
-  private static List<String> running(List<Incarnation> incarnations) {
-    return incarnations == null
-        ? List.of()
-        : incarnations.stream()
-            .filter(it -> it.alive() && !it.paused())
-            .map(Incarnation::name)
-            .toList();
+  public Map<String, List<String>> ofSingletonsOnSeveral() {
+    return singletons.onSeveralNodes();
+  }
+
+  /** Returns the singletons that no manager is in charge of. One that stopped by itself has one. */
+  public Set<String> orphanedSingletons() {
+    var orphans = withManagerIn(state -> true);
+    orphans.removeAll(withManagerIn("Oldest"::equals));
+    return orphans;
+  }
+
+  /** Returns whether a manager has handed over a shard coordinator that no other has taken. */
+  public boolean hasAbandonedCoordinator() {
+    return withManagerIn("End"::equals).stream()
+        .filter(orphanedSingletons()::contains)
+        .anyMatch(it -> it.endsWith(COORDINATOR));
+  }
+
+  private Set<String> withManagerIn(Predicate<String> state) {
+    var names = new TreeSet<String>();
+    managers.forEach(
+        (manager, node) -> {
+          if (node.alive()
+              && manager.actor() instanceof FSM<?, ?> it
+              && state.test(it.stateName().toString())) {
+            names.add(managedBy(manager.self().path()));
+          }
+        });
+    return names;
   }
 }

@@ -3,12 +3,11 @@ package dev.troupe.simulation.pekko;
 import dev.troupe.simulation.kernel.CallerFrame;
 import dev.troupe.simulation.kernel.Loop;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ActorRefWithCell;
 import org.apache.pekko.actor.ActorSystemImpl;
-import org.apache.pekko.actor.LocalActorRef;
 import org.apache.pekko.actor.typed.DeathPactException;
 import org.apache.pekko.actor.typed.internal.UnstashException;
 import org.apache.pekko.actor.typed.internal.adapter.ActorAdapter.TypedActorFailedException;
@@ -31,17 +30,14 @@ public final class Failures extends Logging.StandardOutLogger {
   private final transient Loop loop;
   private final String node;
   private final transient Set<String> restarted = new HashSet<>(); // never iterated
-  private final List<Class<? extends Throwable>> allowed;
+  private final transient SharedState run;
   private transient Throwable newest;
   private boolean hasExited;
 
-  /**
-   * @param allowed exceptions that may stop actors, whether thrown directly or as a cause
-   */
-  Failures(Loop loop, String node, List<Class<? extends Throwable>> allowed) {
+  Failures(Loop loop, String node, SharedState run) {
     this.loop = loop;
     this.node = node;
-    this.allowed = allowed;
+    this.run = run;
   }
 
   /**
@@ -69,13 +65,12 @@ public final class Failures extends Logging.StandardOutLogger {
 
   /** Called when an actor reports a failure to its parent, because no supervisor handled it. */
   void ended(ActorRef actor, Throwable thrown) {
-    if (isOfCluster(actor)) {
+    Throwable cause = thrown instanceof TypedActorFailedException typed ? typed.cause() : thrown;
+    if (isOfCluster(actor) || run.storageFailures().accepts(actor, cause)) {
       restarted.add(actor.path().toString()); // Pekko also logs it
       return;
     }
-    report(
-        actor.path().toString(),
-        thrown instanceof TypedActorFailedException typed ? typed.cause() : thrown);
+    report(actor.path().toString(), cause);
   }
 
   /**
@@ -83,7 +78,7 @@ public final class Failures extends Logging.StandardOutLogger {
    * order to be restarted.
    */
   private static boolean isOfCluster(ActorRef actor) {
-    return actor instanceof LocalActorRef local
+    return actor instanceof ActorRefWithCell local
         && local.underlying().props().actorClass().getName().startsWith(CLUSTER);
   }
 
@@ -145,7 +140,7 @@ public final class Failures extends Logging.StandardOutLogger {
 
   private boolean isAllowed(Throwable thrown) {
     for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-      for (Class<? extends Throwable> type : allowed) {
+      for (Class<? extends Throwable> type : run.allowedFailures()) {
         if (type.isInstance(cause)) {
           return true;
         }

@@ -114,7 +114,7 @@ public final class Incarnation extends Label implements Host {
     this.ambient = ambient;
     this.codec = node.sharedState().codec();
     this.setup = new SystemSetup(this, node);
-    this.failures = new Failures(loop, node.id().name(), node.sharedState().allowedFailures());
+    this.failures = new Failures(loop, node.id().name(), node.sharedState());
   }
 
   /** Gives this incarnation the classes and serializers of a release. Call it before the start. */

@@ -3,9 +3,11 @@ package dev.troupe.simulation.pekko;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import java.util.Map;
+import org.apiguardian.api.API;
 
 /** Adapts the settings of Pekko Management and Cluster Bootstrap, if they are on the class path. */
-final class ManagementConfig {
+@API(status = API.Status.INTERNAL)
+public final class ManagementConfig {
 
   static final int PORT = 7626;
 
@@ -17,7 +19,7 @@ final class ManagementConfig {
   private ManagementConfig() {}
 
   /** Returns whether the application has given Cluster Bootstrap a discovery method. */
-  static boolean usesBootstrap(Config all) {
+  public static boolean usesBootstrap(Config all) {
     return all.hasPath(METHOD)
         && all.hasPath(DEFAULT_METHOD)
         && !(all.getString(METHOD).equals("pekko.discovery")

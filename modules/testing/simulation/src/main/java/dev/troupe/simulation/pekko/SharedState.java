@@ -20,6 +20,7 @@ public final class SharedState {
   private final ActorLocations locations = new ActorLocations();
   private final Map<String, Config> dispatchers = new HashMap<>(); // never iterated
   private final Map<List<Object>, SharedMappers> mappersOfReleases = new HashMap<>(); // likewise
+  private final StorageFailures storageFailures = new StorageFailures();
   private final DatabaseSetup database;
   private final Codec codec;
   private final Checks checks;
@@ -44,6 +45,10 @@ public final class SharedState {
 
   public DatabaseSetup database() {
     return database;
+  }
+
+  public StorageFailures storageFailures() {
+    return storageFailures;
   }
 
   public ActorLocations locations() {

@@ -1,5 +1,6 @@
 package dev.troupe.simulation.example;
 
+import dev.troupe.simulation.ClusterCheck;
 import dev.troupe.simulation.Fault;
 import dev.troupe.simulation.Nemesis;
 import dev.troupe.simulation.Simulation;
@@ -52,6 +53,14 @@ final class Billing {
                 return Behaviors.same();
               });
         });
+  }
+
+  @SimulationTest(seeds = 3)
+  void survivesProduction(long seed) {
+    ClusterCheck.of(node -> application(minute -> {}))
+        .config(settings)
+        .customize(world -> world.virtualise("dev.troupe.simulation.example"))
+        .run(seed);
   }
 
   @SimulationTest(seeds = 20, mustReach = "ended")

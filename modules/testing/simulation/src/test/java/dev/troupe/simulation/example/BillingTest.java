@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BillingTest {
@@ -15,10 +16,29 @@ class BillingTest {
   }
 
   @Test
-  void theExampleFindsASecondSingleton() throws IOException {
+  void ownInvariantFindsASecondSingleton() throws IOException {
     var found = Examples.run(Billing.class, "noInvoiceIsSentTwice").orElseThrow();
-    assertThat(found).hasMessageContaining("invariant 'no invoice is sent twice' is broken");
+    assertThat(found)
+        .hasMessageContaining("invariant 'no invoice is sent twice' is broken")
+        .hasMessageContaining("STILL RUNNING");
+  }
+
+  @Test
+  void oneCallFindsTheSplitBrainAndNamesTheSetting() throws IOException {
+    var found = Examples.run(Billing.class, "survivesProduction").orElseThrow();
+
+    assertThat(found)
+        .hasMessageContainingAll(
+            "Faults (1 of", "forms a NEW cluster", "troupe.cluster.formation = on");
     Examples.isToldByTheManual(found);
+  }
+
+  @Test
+  @Tag("slow")
+  void namedSettingFixesTheSplitBrain() {
+    Billing.settings = Billing.ITS_OWN + "troupe.cluster.formation = on, troupe.voters = [a, b, c]";
+
+    assertThat(Examples.run(Billing.class, "survivesProduction")).isEmpty();
   }
 
   @Test

@@ -1,0 +1,170 @@
+package dev.troupe.simulation;
+
+import dev.troupe.core.node.NodeContext;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apiguardian.api.API;
+
+/**
+ * Checks a Pekko Cluster application, with the {@code application.conf} on the class path, under a
+ * standard series of failures and operations. Not thread-safe.
+ *
+ * <pre>{@code
+ * @SimulationTest(seeds = 10)
+ * void survivesProduction(long seed) {
+ *   ClusterCheck.of(node -> Bank.guardian()).workload(List.of("a1", "a2"), Bank::deposit).run(seed);
+ * }
+ * }</pre>
+ *
+ * <p>A node that exits is restarted, as by Kubernetes. At all times there must be one cluster, one
+ * instance of each singleton and entity, and one writer per persistence id. After each {@link
+ * ClusterStage} the application must regain full health, and at the end no node may exit for a
+ * minute. A sweep shrinks a failure to the stages that it needs.
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public final class ClusterCheck {
+
+  final Release release;
+  final Set<ClusterStage> stages = EnumSet.allOf(ClusterStage.class);
+  final Map<String, Consumer<Simulation>> ownStages = new LinkedHashMap<>();
+  Optional<Release> previous = Optional.empty();
+  Optional<Function<Simulation, Outages>> workload = Optional.empty();
+  int nodes = 3;
+  Duration recoveryTimeout = Duration.ofMinutes(3);
+  Consumer<SimulationBuilder> customizations = builder -> {};
+  Consumer<Simulation> onStart = simulation -> {};
+  Consumer<Simulation> afterEachStage = simulation -> {};
+
+  private ClusterCheck(Release release) {
+    this.release = release;
+  }
+
+  /**
+   * Returns a check of three nodes with all stages.
+   *
+   * @param guardian creates a node's root behavior at every start; may be a {@link Release}
+   */
+  public static ClusterCheck of(Function<NodeContext, Behavior<?>> guardian) {
+    return new ClusterCheck(guardian instanceof Release it ? it : Release.of("1.0.0", guardian));
+  }
+
+  /**
+   * Sets the number of nodes, which are named {@code n1}, {@code n2} and so on.
+   *
+   * @throws IllegalArgumentException if there are fewer than three
+   */
+  public ClusterCheck nodes(int count) {
+    if (count < 3) {
+      throw new IllegalArgumentException(
+          "a cluster of %d nodes has no majority after a failure: use at least 3".formatted(count));
+    }
+    nodes = count;
+    return this;
+  }
+
+  /** Adds HOCON settings, which override those of the class path. */
+  public ClusterCheck config(String hocon) {
+    return customize(builder -> builder.config(hocon));
+  }
+
+  /** Replaces the application's database: see {@link SimulationBuilder#sqlDatabase}. */
+  public ClusterCheck sqlDatabase(String... scripts) {
+    return customize(builder -> builder.sqlDatabase(scripts));
+  }
+
+  /** Changes the simulation before it starts, for example to virtualise a package. */
+  public ClusterCheck customize(Consumer<SimulationBuilder> change) {
+    customizations = customizations.andThen(change);
+    return this;
+  }
+
+  /**
+   * Sends a request for each id once a second, through the nodes in turn. Full health then includes
+   * that new requests succeed, for every id and through every node. Replaces any earlier workload.
+   *
+   * @param request runs in a step of a node; a stage that fails counts as no reply
+   */
+  public ClusterCheck workload(
+      List<String> ids, BiFunction<ActorSystem<?>, String, CompletionStage<?>> request) {
+    workload = Optional.of(sim -> Outages.measure(sim, Duration.ofSeconds(1), ids, request));
+    return this;
+  }
+
+  /**
+   * Starts the cluster on the release that is in production. It is then updated to the checked
+   * release, rolled back, and updated again.
+   */
+  public ClusterCheck previousRelease(Release inProduction) {
+    previous = Optional.of(inProduction);
+    return this;
+  }
+
+  /**
+   * Adds an action for the start of the run. Use it for your own {@linkplain Simulation#always
+   * invariants}, {@linkplain Simulation#healthCheck health checks} and traffic.
+   */
+  public ClusterCheck onStart(Consumer<Simulation> action) {
+    onStart = onStart.andThen(action);
+    return this;
+  }
+
+  /** Adds an audit for whenever the application has gained full health. It may advance time. */
+  public ClusterCheck afterEachStage(Consumer<Simulation> audit) {
+    afterEachStage = afterEachStage.andThen(audit);
+    return this;
+  }
+
+  /**
+   * Adds a stage that runs after the standard ones. It advances time, and undoes its faults before
+   * it returns. Shrinking may leave out any other stage.
+   *
+   * @throws IllegalArgumentException if the name is in use, or has other characters than letters,
+   *     digits, {@code -} and {@code _}
+   */
+  public ClusterCheck stage(String name, Consumer<Simulation> action) {
+    if (!name.matches("[\\w-]+") || ownStages.putIfAbsent(name, action) != null) {
+      throw new IllegalArgumentException(
+          "invalid stage name '%s': use a new name of letters, digits, - and _".formatted(name));
+    }
+    return this;
+  }
+
+  /** Leaves out stages that cannot happen to this application. */
+  public ClusterCheck without(ClusterStage... omitted) {
+    List.of(omitted).forEach(stages::remove);
+    return this;
+  }
+
+  /** Sets how long the cluster may take to form, fail over or recover; default 3 minutes. */
+  public ClusterCheck recoveryTimeout(Duration timeout) {
+    if (!timeout.isPositive()) {
+      throw new IllegalArgumentException(
+          "the recovery timeout is " + timeout + ": give a positive one");
+    }
+    recoveryTimeout = timeout;
+    return this;
+  }
+
+  /**
+   * Runs the series once. Call it from a {@code @SimulationTest} or a {@link Sweep}, which shrink
+   * and explain a failure.
+   *
+   * @throws SimulationFailure if the application fails; for a known failure mode of Pekko Cluster,
+   *     the message names the remedy
+   * @throws IllegalStateException if the settings describe no Pekko Cluster
+   */
+  public void run(long seed) {
+    ClusterSeries.run(this, seed);
+  }
+}

@@ -1,0 +1,265 @@
+package dev.troupe.simulation;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+
+import com.typesafe.config.Config;
+import dev.troupe.core.node.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+
+/**
+ * Runs the stages of a {@link ClusterCheck}. Each counts as one fault, which shrinking can leave
+ * out, and has its own random stream.
+ */
+final class ClusterSeries {
+  private static final Duration RESTART_DELAY = ofSeconds(2);
+
+  private final ClusterCheck check;
+  private final Simulation sim;
+  private final ClusterHealth health;
+  private final Orchestrator orchestrator;
+  private final List<String> exits;
+
+  private ClusterSeries(ClusterCheck check, Simulation sim, List<String> exits) {
+    this.check = check;
+    this.sim = sim;
+    this.exits = exits;
+    health = new ClusterHealth(sim, check.workload.map(it -> it.apply(sim)), check.recoveryTimeout);
+    orchestrator = Orchestrator.of(sim);
+  }
+
+  static void run(ClusterCheck check, long seed) {
+    if (check.previous.isPresent() && !check.stages.contains(ClusterStage.UPDATE)) {
+      throw new IllegalStateException(
+          "without the stage UPDATE only the previous release would run: remove previousRelease(...)");
+    }
+    List<String> exits = new ArrayList<>();
+    var builder =
+        Simulation.seeded(seed)
+            .nodes(check.nodes, check.previous.orElse(check.release))
+            .check(Check.READ_BACK, Check.TIMER_LIMIT, Check.RESTART_LOOP)
+            .instantTestDiskAccess()
+            .onExit((node, reason) -> exits.add(node + " exited because " + reason))
+            .onExit((node, reason) -> node.restartAfter(RESTART_DELAY));
+    check.customizations.accept(builder);
+    try (var sim = builder.start()) {
+      sim.context().sharedState().storageFailures().tolerate();
+      var invariants = new ClusterInvariants(sim);
+      try {
+        new ClusterSeries(check, sim, exits).runStages();
+      } catch (SimulationFailure failure) {
+        throw failure.withAdvice(new ClusterRemedies(sim, invariants).find(failure));
+      }
+    }
+  }
+
+  private void runStages() {
+    check.onStart.accept(sim);
+    if (check.stages.contains(ClusterStage.LATE_NODES)) {
+      sim.faultLog().due("LATE_NODES").ifPresent(id -> startLate(id));
+    }
+    health.awaitFormation();
+    check.afterEachStage.accept(sim);
+    check.stages.forEach(stage -> run(stage, sim.context().faultStream("stage/" + stage)));
+    check.ownStages.forEach(
+        (name, action) -> stage(name, "the test's stage begins", () -> action.accept(sim)));
+    exits.clear();
+    if (sim.runUntil(ofMinutes(1), () -> !exits.isEmpty())) {
+      throw SimulationFailure.of(sim, "a node exits without any fault: " + exits, null);
+    }
+    health.awaitRecovery();
+  }
+
+  private void startLate(String id) {
+    sim.faultLog().injected(id, () -> "the nodes start at different times");
+    sim.reached(ClusterStage.LATE_NODES.name());
+    servers().forEach(SimulatedNode::kill);
+    startApart(sim.context().faultStream(id));
+  }
+
+  private void run(ClusterStage stage, RandomGenerator random) {
+    String name = stage.name();
+    // The long one outlasts the split brain resolver's default stable-after.
+    var durations = List.of(between(0, 10, random), between(30, 90, random));
+    switch (stage) {
+      case LATE_NODES -> {}
+      case UPDATE -> updateAndRollBack(!hasIdentities() && random.nextBoolean());
+      case KILL -> {
+        var node = victim(random);
+        fault(
+            name,
+            node + " is killed and stays down",
+            durations.getFirst(),
+            node::kill,
+            node::restart);
+      }
+      case FAILOVER -> {
+        var node = singletonHost(random.nextInt());
+        stage(
+            name,
+            node + " loses power, and stays down until the others serve",
+            () -> {
+              node.crash();
+              health.awaitFailover();
+              node.restart();
+            });
+      }
+      case PARTITION -> durations.forEach(time -> partition(time, random));
+      case SCALING -> {
+        int size = servers().size();
+        int more = size + 1 + random.nextInt(2);
+        stage(
+            name,
+            "the cluster grows to %d nodes, and shrinks to %d".formatted(more, size),
+            () -> {
+              complete(orchestrator.scaleTo(more));
+              health.awaitRecovery();
+              sim.runFor(durations.getFirst().multipliedBy(3)); // lets shards rebalance
+              complete(orchestrator.scaleTo(size));
+            });
+      }
+      case LOST_VOLUME -> {
+        var node = victim(random);
+        stage(
+            name,
+            node + " returns with an empty disk",
+            () -> complete(orchestrator.loseVolume(node)));
+      }
+      case FULL_RESTART -> stage(name, "all nodes restart", () -> restartAll(random));
+      case PAUSE -> {
+        for (Duration time : durations) {
+          var node = victim(random);
+          fault(name, node + " is paused", time, node::pause, node::resume);
+        }
+      }
+      case MIXED_FAULTS ->
+          stage(
+              name,
+              "random faults begin",
+              () -> sim.nemesis(Nemesis.cluster().until(ofMinutes(2))).runUntilFaultsEnd());
+    }
+  }
+
+  private void stage(String name, String description, Runnable action) {
+    sim.faultLog()
+        .due(name)
+        .ifPresent(
+            id -> {
+              sim.faultLog().injected(id, () -> description);
+              sim.reached(name);
+              action.run();
+              health.awaitRecovery();
+              check.afterEachStage.accept(sim);
+            });
+  }
+
+  private void fault(String name, String what, Duration time, Runnable begin, Runnable end) {
+    stage(
+        name,
+        what + " for " + FaultLog.seconds(time),
+        () -> {
+          begin.run();
+          sim.runFor(time);
+          end.run();
+        });
+  }
+
+  private void partition(Duration time, RandomGenerator random) {
+    NodeId first = victim(random).id();
+    var others = new ArrayList<>(servers().stream().map(SimulatedNode::id).toList());
+    others.remove(first);
+    Collections.shuffle(others, random);
+    var minority = new TreeSet<>(others.subList(0, random.nextInt(others.size() / 2)));
+    minority.add(first);
+    var rest =
+        sim.nodes().stream().map(SimulatedNode::id).filter(it -> !minority.contains(it)).toList();
+    fault(
+        ClusterStage.PARTITION.name(),
+        "%s is partitioned from %s".formatted(minority, rest),
+        time,
+        () -> sim.network().partition(minority, rest),
+        sim.network()::healAll);
+  }
+
+  private void updateAndRollBack(boolean replacesNodes) {
+    List<Release> releases =
+        check
+            .previous
+            .map(old -> List.of(check.release, old, check.release))
+            .orElseGet(() -> List.of(orchestrator.nextRelease(), check.release));
+    for (Release release : releases) {
+      stage(
+          ClusterStage.UPDATE.name(),
+          "the nodes are %s one by one, with version %s"
+              .formatted(replacesNodes ? "replaced" : "restarted", release),
+          () ->
+              complete(
+                  replacesNodes
+                      ? orchestrator.rollingUpdate(release)
+                      : orchestrator.updateInPlace(release)));
+    }
+  }
+
+  /** Returns whether a node cannot be replaced by one with another name and an empty disk. */
+  private boolean hasIdentities() {
+    Config common = sim.registry().common();
+    Config settings = servers().getFirst().incarnation().system().settings().config();
+    return !sim.database().isJournal()
+        || !settings.getStringList("troupe.voters").isEmpty()
+        || servers().stream().anyMatch(node -> node.config() != common);
+  }
+
+  private void restartAll(RandomGenerator random) {
+    servers().forEach(node -> node.blockRestart(true));
+    if (random.nextBoolean()) {
+      servers().forEach(SimulatedNode::stop);
+      sim.runUntil(ofSeconds(30), () -> servers().stream().noneMatch(SimulatedNode::isUp));
+    }
+    servers().forEach(SimulatedNode::crash);
+    sim.runFor(RESTART_DELAY.multipliedBy(2));
+    servers().forEach(node -> node.blockRestart(false));
+    startApart(random);
+  }
+
+  private void startApart(RandomGenerator random) {
+    servers().forEach(node -> sim.after(between(0, 30, random), node::restart));
+    sim.runUntil(ofSeconds(30), () -> servers().stream().allMatch(SimulatedNode::isUp));
+  }
+
+  private void complete(Orchestrator operation) {
+    operation.awaitCompletion(check.recoveryTimeout.multipliedBy(servers().size()));
+  }
+
+  /** Prefers the nodes that Pekko treats differently: the first seed node and the oldest member. */
+  private SimulatedNode victim(RandomGenerator random) {
+    int choice = random.nextInt();
+    return switch (random.nextInt(3)) {
+      case 0 -> servers().getFirst();
+      case 1 -> singletonHost(choice);
+      default -> oneOf(servers(), choice);
+    };
+  }
+
+  private SimulatedNode singletonHost(int choice) {
+    var hosts = sim.cluster().ofSingletons().stream().filter(servers()::contains).toList();
+    return oneOf(hosts.isEmpty() ? servers() : hosts, choice);
+  }
+
+  private static SimulatedNode oneOf(List<SimulatedNode> nodes, int choice) {
+    return nodes.get(Math.floorMod(choice, nodes.size()));
+  }
+
+  private List<SimulatedNode> servers() {
+    return sim.registry().servers();
+  }
+
+  private static Duration between(int minSeconds, int maxSeconds, RandomGenerator random) {
+    return ofMillis(random.nextInt(minSeconds * 1000, maxSeconds * 1000));
+  }
+}

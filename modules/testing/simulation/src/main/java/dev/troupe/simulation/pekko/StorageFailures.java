@@ -1,0 +1,56 @@
+package dev.troupe.simulation.pekko;
+
+import java.util.Optional;
+import org.apache.pekko.actor.ActorCell;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ActorRefWithCell;
+import org.apache.pekko.persistence.typed.internal.JournalFailureException;
+import org.apache.pekko.persistence.typed.state.internal.DurableStateStoreException;
+import org.apiguardian.api.API;
+
+/**
+ * Can let a failure of storage stop an actor whose parent watches it, and so can start it again. A
+ * shard does so for its entities, but a singleton's manager does not.
+ */
+@API(status = API.Status.INTERNAL)
+public final class StorageFailures {
+  private boolean isTolerated;
+  private Optional<String> latest = Optional.empty();
+
+  StorageFailures() {}
+
+  public static boolean isOfStorage(Throwable thrown) {
+    return thrown instanceof JournalFailureException
+        || thrown instanceof DurableStateStoreException
+        || thrown != null && isOfStorage(thrown.getCause());
+  }
+
+  public void tolerate() {
+    isTolerated = true;
+  }
+
+  /** Describes the latest tolerated failure since the previous call. */
+  public Optional<String> takeLatest() {
+    var taken = latest;
+    latest = Optional.empty();
+    return taken;
+  }
+
+  /** Returns whether the run goes on. */
+  boolean accepts(ActorRef actor, Throwable thrown) {
+    boolean accepts =
+        isTolerated
+            && isOfStorage(thrown)
+            && actor instanceof ActorRefWithCell child
+            && child.getParent() instanceof ActorRefWithCell ref
+            && ref.underlying() instanceof ActorCell parent
+            && (parent.isWatching(actor) || parent.isTerminating())
+            && !ActorLocations.isSingleton(actor.path());
+    if (accepts) {
+      latest =
+          Optional.of(
+              "an actor stopped: %s (%s)".formatted(thrown.getMessage(), thrown.getCause()));
+    }
+    return accepts;
+  }
+}
