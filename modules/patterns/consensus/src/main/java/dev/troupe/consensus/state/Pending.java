@@ -1,6 +1,7 @@
 package dev.troupe.consensus.state;
 
 import dev.troupe.core.Bytes;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /** A request of a {@link StateClient} that has no outcome yet. */
 final class Pending {
@@ -24,6 +25,9 @@ final class Pending {
 
   /** Whether a waiting query was last sent to another node. */
   boolean isRemote;
+
+  /** The actor that got the latest attempt of a waiting query; otherwise null. */
+  ActorRef<StateKeeper.Message> waiter;
 
   String lastFailure = "no leader of the group has answered";
 

@@ -207,7 +207,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       case TimedOut(long id) when backlog.contains(id) ->
           finish(backlog.remove(id), new NotDone<>(NOT_SENT));
       case TimedOut(long id) -> late(id);
-      case WaiterStopped gone -> List.copyOf(questions.keySet()).forEach(this::again);
+      case WaiterStopped(var waiter) -> repeatQueriesOf(waiter);
       case ContactLost lost -> List.copyOf(questions.keySet()).forEach(this::again);
     }
     return this;
@@ -325,7 +325,20 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
     waiter.tell(new Await(id, question.bytes, TimeUnit.NANOSECONDS.toMillis(left), answers));
     // A local waiter replies before that. Another node may have crashed, so ask the next one too.
     question.isRemote = !isChild;
+    question.waiter = waiter;
     later(id, isChild ? StateKeeper.HOLD.multipliedBy(2) : attemptTimeout);
+  }
+
+  /**
+   * The pause matters: Pekko answers each watch of a rejoining node's actor with its termination.
+   */
+  private void repeatQueriesOf(ActorRef<StateKeeper.Message> stopped) {
+    questions.forEach(
+        (id, query) -> {
+          if (stopped.equals(query.waiter)) {
+            later(id, PAUSE);
+          }
+        });
   }
 
   /** Until its last hold, only the timer repeats a remote query, or its copies would multiply. */
