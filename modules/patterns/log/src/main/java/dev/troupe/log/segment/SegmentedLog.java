@@ -222,10 +222,9 @@ public final class SegmentedLog implements Closeable {
 
   /** Returns all segments, oldest first. The last one is the active segment. */
   public List<Segment> segments() {
-    List<Segment> all = new ArrayList<>(sealed.values());
+    // The tip is read first: a roll publishes it after all earlier segments.
     Tip now = tip;
-    // A roll may have come between the two reads; the list then ends with the segment sealed by it.
-    all.removeIf(segment -> segment.base() >= now.base());
+    List<Segment> all = new ArrayList<>(sealed.headMap(now.base()).values());
     all.add(new Segment(now.base(), now.end() - now.base(), false));
     return all;
   }

@@ -11,10 +11,12 @@ import dev.troupe.resilience.breaker.BreakerState.Transition;
 import dev.troupe.resilience.deadline.Deadline;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -44,6 +46,8 @@ public final class CircuitBreaker implements Guard {
   private final Trace trace;
   private final Duration leastPatience;
   private final BreakerState state;
+  private final Queue<Transition> transitions = new ConcurrentLinkedQueue<>();
+  private final Consumer<Transition> enqueue = transitions::add;
   // Copies of the state, so that most calls need no lock.
   private volatile long sharedPermission;
   private volatile long ignoredUpTo = -1;
@@ -75,14 +79,13 @@ public final class CircuitBreaker implements Guard {
   }
 
   private long acquire() {
-    Optional<Transition> change;
     long permission;
     synchronized (state) {
       long now = clock.nanos();
-      change = state.applyTimeouts(now);
+      state.applyTimeouts(now).ifPresent(enqueue);
       permission = state.acquire(now);
     }
-    change.ifPresent(this::emit);
+    emitTransitions();
     return permission;
   }
 
@@ -121,14 +124,11 @@ public final class CircuitBreaker implements Guard {
     if (!hasFailed && now - begun <= ignoredUpTo) {
       return;
     }
-    Optional<Transition> change;
     synchronized (state) {
-      change = state.record(permission, now, now - begun, hasFailed);
+      state.record(permission, now, now - begun, hasFailed).ifPresent(enqueue);
       publish();
     }
-    if (change.isPresent()) {
-      emit(change.get());
-    }
+    emitTransitions();
   }
 
   @Override
@@ -218,12 +218,22 @@ public final class CircuitBreaker implements Guard {
    * Sets the state manually. This is the only way out of {@code FORCED_OPEN} and {@code DISABLED}.
    */
   public void transitionTo(State other) {
-    Optional<Transition> change;
     synchronized (state) {
-      change = state.force(Phase.valueOf(other.name()), clock.nanos());
+      state.force(Phase.valueOf(other.name()), clock.nanos()).ifPresent(enqueue);
       publish();
     }
-    change.ifPresent(this::emit);
+    emitTransitions();
+  }
+
+  /** Emits in order, since a gauge shows the last event, but without the lock on the state. */
+  private void emitTransitions() {
+    if (!transitions.isEmpty()) {
+      synchronized (transitions) {
+        while (!transitions.isEmpty()) {
+          emit(transitions.remove());
+        }
+      }
+    }
   }
 
   private void emit(Transition change) {

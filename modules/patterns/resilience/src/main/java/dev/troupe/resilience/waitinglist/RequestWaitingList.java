@@ -62,8 +62,7 @@ public final class RequestWaitingList<R extends Reply> {
    *     {@link CallNotPermittedException} if the list is full
    */
   public CompletionStage<R> ask(Deadline deadline, Consumer<RequestId> question) {
-    if (size.incrementAndGet() > capacity) {
-      size.decrementAndGet();
+    if (size.getAndUpdate(taken -> taken < capacity ? taken + 1 : taken) >= capacity) {
       return CompletableFuture.failedFuture(
           new CallNotPermittedException(
               By.WAITING_LIST,

@@ -5,6 +5,7 @@ import dev.troupe.time.hybrid.HybridTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -41,7 +42,7 @@ public final class HybridClock {
   private volatile boolean ended;
 
   /** The largest lead, in milliseconds, of a timestamp that was rejected since the last check. */
-  private volatile long refused;
+  private final AtomicLong refused = new AtomicLong();
 
   /** The name of the last alarm that was traced, or empty. */
   private String told = "";
@@ -111,7 +112,7 @@ public final class HybridClock {
     skew.hear(stamp, wall.toEpochMilli());
     long ahead = stamp.time().millis() - wall.toEpochMilli();
     if (ahead > maxOffset) {
-      refused = Math.max(refused, ahead);
+      refused.accumulateAndGet(ahead, Math::max);
       return false;
     }
     last.updateAndGet(own -> own.next(stamp.time(), wall));
@@ -139,8 +140,7 @@ public final class HybridClock {
           "this node's clock differs by up to %d ms from those of most others, but only %d ms are allowed (troupe.clock.max-offset): synchronize the clock"
               .formatted(apart, maxOffset));
     }
-    apart = Math.max(apart, refused);
-    refused = 0;
+    apart = Math.max(apart, refused.getAndSet(0));
     String alarm = apart > maxOffset ? "clock-refused" : apart > maxOffset / 2 ? "clock-skew" : "";
     if (!alarm.isEmpty() && !alarm.equals(told)) {
       node.trace().emit(alarm, "apart-ms", apart);

@@ -1,6 +1,7 @@
 package dev.troupe.core.clock;
 
 import dev.troupe.time.hybrid.HybridTime;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -56,11 +57,11 @@ final class Skew {
   }
 
   long largest() {
-    return Math.max(before, now());
+    return Math.max(largest(apart), before); // in the order in which forget() moves an offset
   }
 
-  private long now() {
-    return apart.values().stream().mapToLong(Long::longValue).max().orElse(0);
+  private static long largest(Map<Integer, Long> offsets) {
+    return offsets.values().stream().mapToLong(Long::longValue).max().orElse(0);
   }
 
   /** Returns whether this clock disagrees with most of the others. */
@@ -71,7 +72,8 @@ final class Skew {
 
   /** Starts a new observation period, because a clock may have been corrected. */
   void forget() {
-    before = now();
-    apart.clear();
+    var observed = new LinkedHashMap<>(apart);
+    before = largest(observed);
+    observed.forEach(apart::remove); // keeps an offset that was measured meanwhile
   }
 }
