@@ -46,6 +46,7 @@
     <module>modules/testing/harness</module>
     <module>modules/testing/reports</module>
     <module>modules/demos/scenarios</module>
+    <module>modules/testing/races</module>
     <module>modules/testing/mutants</module>
     <module>modules/cli</module>
   </modules>
@@ -71,6 +72,7 @@
     <apiguardian.version>1.1.2</apiguardian.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.4.2</archunit.version>
+    <lincheck.version>3.7</lincheck.version>
     <asm.version>9.10.1</asm.version>
     <byte-buddy.version>1.18.14</byte-buddy.version>
     <jackson.version>2.21.6</jackson.version>
@@ -94,15 +96,17 @@
     <!-- scripts/test sets these for its tiers. -->
     <tests.excluded>cluster</tests.excluded>
     <tests.forks>2</tests.forks>
+    <!-- For modules whose tests share the cores with another module in a parallel build, or use both by themselves. -->
+    <tests.forks.shared>2</tests.forks.shared>
     <tests.unit.skip>${skipTests}</tests.unit.skip>
     <tests.cluster.skip>${skipTests}</tests.cluster.skip>
     <skipTests>false</skipTests>
     <test.jvm.more/>
     <!--
       Several test JVMs share a small machine and live for a minute or two. In that time the optimizing compiler
-      costs more than it saves.
+      costs more than it saves. The sizes of metaspace and code cache avoid full collections while classes load.
     -->
-    <test.jvm>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dtroupe.simulation.checks=all -Dtroupe.simulation.reuse=true -Djava.util.concurrent.ForkJoinPool.common.parallelism=2</test.jvm>
+    <test.jvm>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -Dtroupe.simulation.checks=all -Dtroupe.simulation.reuse=true -Djava.util.concurrent.ForkJoinPool.common.parallelism=2</test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -198,6 +202,11 @@
         <groupId>org.ow2.asm</groupId>
         <artifactId>asm</artifactId>
         <version>${asm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jetbrains.lincheck</groupId>
+        <artifactId>lincheck</artifactId>
+        <version>${lincheck.version}</version>
       </dependency>
       <dependency>
         <groupId>net.bytebuddy</groupId>

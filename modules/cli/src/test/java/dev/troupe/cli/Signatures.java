@@ -33,6 +33,7 @@ final class Signatures {
           "reports",
           "scenarios",
           "mutants",
+          "races",
           "cli",
           "benchmarks",
           "benchmarks-peers",
