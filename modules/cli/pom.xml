@@ -272,13 +272,6 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <executions>
           <execution>
-            <!-- This module is built last, so it has both cores. -->
-            <id>default-test</id>
-            <configuration>
-              <forkCount>2</forkCount>
-            </configuration>
-          </execution>
-          <execution>
             <!-- Tests with several JVMs unpack the archive, so they come after it. -->
             <id>cluster</id>
             <phase>integration-test</phase>

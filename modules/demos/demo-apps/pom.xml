@@ -16,6 +16,7 @@
   <properties>
     <!-- No library: nobody programs against it. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <tests.forks>${tests.forks.shared}</tests.forks>
   </properties>
 
   <dependencies>

@@ -13,6 +13,10 @@
   <name>Troupe :: consensus</name>
   <description>Quorums, leader election, the replicated log and Paxos.</description>
 
+  <properties>
+    <tests.forks>${tests.forks.shared}</tests.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

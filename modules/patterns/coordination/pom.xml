@@ -13,6 +13,10 @@
   <name>Troupe :: coordination</name>
   <description>Leases, locks, keys, jobs, rate limits and fencing tokens.</description>
 
+  <properties>
+    <tests.forks>${tests.forks.shared}</tests.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

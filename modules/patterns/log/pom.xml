@@ -13,6 +13,10 @@
   <name>Troupe :: log</name>
   <description>Write-ahead log in segments over a Storage port. Plain Java.</description>
 
+  <properties>
+    <tests.forks>${tests.forks.shared}</tests.forks>
+  </properties>
+
   <build>
     <plugins>
       <plugin>

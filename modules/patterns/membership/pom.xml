@@ -13,6 +13,10 @@
   <name>Troupe :: membership</name>
   <description>Failure detection and membership: heartbeats, phi accrual, gossip.</description>
 
+  <properties>
+    <tests.forks>${tests.forks.shared}</tests.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -13,6 +13,10 @@
   <name>Troupe :: replication</name>
   <description>A Dynamo-style store: quorum reads and writes, hinted handoff.</description>
 
+  <properties>
+    <tests.forks>${tests.forks.shared}</tests.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -13,6 +13,10 @@
   <name>Troupe :: resilience</name>
   <description>Retries, deadlines, circuit breakers and bulkheads.</description>
 
+  <properties>
+    <tests.forks>${tests.forks.shared}</tests.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -13,4 +13,8 @@
   <name>Troupe :: time</name>
   <description>Logical clocks: generations, Lamport and hybrid timestamps, version vectors. Plain Java.</description>
 
+  <properties>
+    <tests.forks>${tests.forks.shared}</tests.forks>
+  </properties>
+
 </project>

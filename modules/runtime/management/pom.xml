@@ -13,6 +13,10 @@
   <name>Troupe :: management</name>
   <description>Health checks and administrative routes for the cluster journal, on Pekko Management.</description>
 
+  <properties>
+    <tests.forks>${tests.forks.shared}</tests.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

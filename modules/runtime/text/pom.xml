@@ -13,4 +13,8 @@
   <name>Troupe :: text</name>
   <description>Strict UTF-8 decoding and string validation. Plain Java.</description>
 
+  <properties>
+    <tests.forks>${tests.forks.shared}</tests.forks>
+  </properties>
+
 </project>

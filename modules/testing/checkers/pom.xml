@@ -13,6 +13,10 @@
   <name>Troupe :: checkers</name>
   <description>Consistency checkers for histories. Plain Java, usable on its own.</description>
 
+  <properties>
+    <tests.forks>${tests.forks.shared}</tests.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +62,7 @@ class MutantsCommandTest {
     assertThat(first).startsWith("a sample of 3, --seed 5\n").endsWith("\n3 mutants\n");
   }
 
+  @Tag("slow")
   @Test
   void survivingMutantExitsWith1AndTheTableIsWritten() throws IOException {
     Path home = ProjectCopy.with(folder, List.of("caught", "harmless"));

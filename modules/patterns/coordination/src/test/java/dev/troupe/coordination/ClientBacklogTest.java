@@ -97,6 +97,7 @@ class ClientBacklogTest {
     assertThat(received.indexOf(await(Lease.Renewed.class))).isLessThan(150);
   }
 
+  @Tag("slow")
   @Test
   void renewalsDoNotStarveOtherChanges() {
     send(300, new Lease.Renew(List.of(lease)));

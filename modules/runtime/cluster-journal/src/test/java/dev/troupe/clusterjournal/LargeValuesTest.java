@@ -190,6 +190,7 @@ class LargeValuesTest {
     assertThat(ask(spawn("large", ""), "recover")).isEqualTo(hashOf(10));
   }
 
+  @Tag("slow")
   @Test
   void backupCarriesLargeEventsAndStates(@TempDir Path folder) {
     start("");

@@ -14,6 +14,7 @@ class ShardedCartsTest {
 
   private final Carts carts = new Carts();
 
+  @Tag("slow")
   @Test
   void cartsAreWrittenAndRecoveredOnAnyNode() {
     try (var sim = carts.withFailover(1, 5, 5).start()) {

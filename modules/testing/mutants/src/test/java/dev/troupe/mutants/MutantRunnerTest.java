@@ -78,6 +78,7 @@ class MutantRunnerTest {
         .contains("cannot find symbol");
   }
 
+  @Tag("slow")
   @Test
   void killerThatFailsWithoutTheMutantDoesNotCount() {
     assertThat(verdict("red-killer"))
@@ -87,6 +88,7 @@ class MutantRunnerTest {
         .contains("RedKiller.failsAlways fails without it");
   }
 
+  @Tag("slow")
   @Test
   void killerThatDoesNotLinkIsNotRun() {
     assertThat(verdict("unlinked-killer"))
@@ -96,6 +98,7 @@ class MutantRunnerTest {
         .contains("RedKiller.doesNotLink", "NoSuchMethodError");
   }
 
+  @Tag("slow")
   @Test
   void missingKillerIsNotRun() {
     assertThat(verdict("no-such-test"))

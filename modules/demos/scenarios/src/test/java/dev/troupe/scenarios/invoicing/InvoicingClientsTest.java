@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -183,6 +184,7 @@ class InvoicingClientsTest {
 
   // The end
 
+  @Tag("slow")
   @Test
   void ledgerIsReadAfterAllSubmissionsComplete() {
     api.answerSubmissions(n -> n == 3 ? 0 : 202);
@@ -208,6 +210,7 @@ class InvoicingClientsTest {
     assertThat(theRead().get("due")).isEmpty();
   }
 
+  @Tag("slow")
   @Test
   void ledgerThatGrowsOrHasWorkDueIsNotReadYet() {
     api.due(5);

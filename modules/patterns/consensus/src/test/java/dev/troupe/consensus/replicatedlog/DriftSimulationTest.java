@@ -186,6 +186,7 @@ class DriftSimulationTest {
     return seen;
   }
 
+  @Tag("slow")
   @Test
   void leaderWithinTheDriftBoundServesNoStaleRead() {
     var seen = sweep(Reader.LEADER, ALLOWED);
@@ -193,6 +194,7 @@ class DriftSimulationTest {
     assertThat(seen.stale).isZero();
   }
 
+  @Tag("slow")
   @Test
   void leaderBeyondTheDriftBoundServesStaleReads() {
     assertThat(sweep(Reader.LEADER, 0.3).stale).isPositive();

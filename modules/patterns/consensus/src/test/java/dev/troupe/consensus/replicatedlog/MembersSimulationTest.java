@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -43,6 +44,7 @@ class MembersSimulationTest {
   }
 
   /** n3's disk is lost: n4 takes its place, under a name of its own; then all move on. */
+  @Tag("slow")
   @SimulationTest(
       seeds = 4,
       mustReach = {"members-changed", "crash", "stepped-down"})

@@ -86,6 +86,7 @@ class ModelTest {
   }
 
   /** A node restarts under its old name, without its votes and acknowledged entries. */
+  @Tag("slow")
   @Test
   void invariantsHoldWhenDisksAreLost() {
     var reached = sweep(seeds(300), FIVE, "", FaultProfile.BAD_WITH_LOST_DISKS);

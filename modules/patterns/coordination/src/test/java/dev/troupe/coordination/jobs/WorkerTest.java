@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Failures of application code do not stop the actors that run it. */
@@ -60,6 +61,7 @@ class WorkerTest {
     nodes.get("n1").ask(new Job.Enqueue("numbers", payload, 5, 0, 3));
   }
 
+  @Tag("slow")
   @Test
   void failedWorkIsRetriedAndIdleWorkersDoNotSpin() {
     try (var sim =

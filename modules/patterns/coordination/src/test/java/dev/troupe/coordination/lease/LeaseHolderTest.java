@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 
 /** A holder stops before the group releases what is attached to its lease. */
 class LeaseHolderTest {
@@ -46,6 +47,7 @@ class LeaseHolderTest {
   }
 
   /** Renewals arrive but their replies are delayed. Then the holder is cut off. */
+  @Tag("slow")
   @SimulationTest(seeds = 5)
   void lateRenewalReplyDoesNotExtendTheLease(long seed) {
     nodes.clear();

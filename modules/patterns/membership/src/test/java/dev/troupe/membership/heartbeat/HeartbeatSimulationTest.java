@@ -249,6 +249,7 @@ class HeartbeatSimulationTest {
   }
 
   /** All nodes start at once. Jitter spreads their heartbeats out. */
+  @Tag("slow")
   @Test
   void withoutJitterAllBeatsComeInOneSlot() {
     assertThat(peak(0)).isEqualTo(19);

@@ -332,6 +332,7 @@ class HandoffTest {
     return cluster.<Hints.Command, HandedOver>ask(keeper, Hints.KEY, Hints.HandOver::new);
   }
 
+  @Tag("slow")
   @SimulationTest(seeds = 3, mustReach = "hints-replayed")
   void handoverTriesTheNextNodeAfterATimeout(long seed) {
     try (var cluster = Cluster.of(seed, FAST)) {

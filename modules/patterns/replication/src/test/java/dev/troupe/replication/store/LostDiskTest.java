@@ -14,6 +14,7 @@ import dev.troupe.simulation.junit.SimulationTest;
 import dev.troupe.time.version.VersionVector;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** A replica returns with an empty disk, in a store without hints. */
 class LostDiskTest {
@@ -103,6 +104,7 @@ class LostDiskTest {
   }
 
   /** Disks are lost one at a time, each after the previous replica has finished copying. */
+  @Tag("slow")
   @SimulationTest(
       seeds = 10,
       mustReach = {"siblings", "pause"})

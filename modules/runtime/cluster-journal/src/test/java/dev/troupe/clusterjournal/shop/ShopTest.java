@@ -55,6 +55,7 @@ class ShopTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void twinWithoutFsyncLosesAcknowledgedWrites() {
     // Without fsync, members also lose entries that they acknowledged, and one that notices stops.

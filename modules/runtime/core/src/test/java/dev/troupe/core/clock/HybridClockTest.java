@@ -22,6 +22,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.testkit.PersistenceTestKitPlugin;
 import org.apache.pekko.persistence.testkit.PersistenceTestKitSnapshotPlugin;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
@@ -102,6 +103,7 @@ class HybridClockTest {
   }
 
   /** Other clocks were ahead within the allowed offset, and their timestamps were adopted. */
+  @Tag("slow")
   @Test
   void timestampsAfterARestartAreLaterThanAllReceivedOnes() {
     var wide = new ClockSettings(Duration.ofMillis(2_300), Duration.ofMillis(20));

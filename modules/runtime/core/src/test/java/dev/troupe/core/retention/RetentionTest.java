@@ -23,6 +23,7 @@ import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RetentionTest {
@@ -140,6 +141,7 @@ class RetentionTest {
     onDisk(List.of(40L, 50L), 15);
   }
 
+  @Tag("slow")
   @Test
   void intervalDoublesWithALargeState() {
     count(4100, 500);

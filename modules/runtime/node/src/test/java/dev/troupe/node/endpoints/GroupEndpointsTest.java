@@ -34,6 +34,7 @@ import java.util.function.Consumer;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A group's members, whose replies a test makes up: n1 is asked, n2 leads. */
@@ -137,6 +138,7 @@ class GroupEndpointsTest {
   }
 
   /** A slip of the shift key would be a member that is always down. */
+  @Tag("slow")
   @Test
   void undiscoveredNodeIsNotAdded() {
     member(N1, Optional.of(N1), Members.of(List.of(N1)));
