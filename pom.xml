@@ -81,6 +81,7 @@
     <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
     <h2.version>2.3.232</h2.version>
     <postgresql.version>42.7.13</postgresql.version>
+    <mariadb.version>3.5.6</mariadb.version>
     <edn.version>0.7.1</edn.version>
     <config.version>1.4.9</config.version>
     <logback.version>1.5.38</logback.version>
@@ -182,6 +183,11 @@
         <groupId>com.h2database</groupId>
         <artifactId>h2</artifactId>
         <version>${h2.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.mariadb.jdbc</groupId>
+        <artifactId>mariadb-java-client</artifactId>
+        <version>${mariadb.version}</version>
       </dependency>
       <dependency>
         <groupId>org.postgresql</groupId>

@@ -8,7 +8,8 @@ import org.apache.pekko.persistence.query.Offset;
  * built.
  *
  * @param view the name of the view
- * @param number higher than that of every earlier generation
+ * @param number higher than that of every earlier generation. A number is skipped if its schema
+ *     name is taken
  * @param version of the projection
  * @param source a description of its {@link Events}, or {@code reset} after {@code ReadModel.reset}
  * @param events the number of events applied

@@ -1,5 +1,7 @@
 package dev.troupe.transactions.cqrs;
 
+import static dev.troupe.transactions.cqrs.Sql.run;
+
 import dev.troupe.transactions.cqrs.Generation.State;
 import dev.troupe.transactions.offsets.Cursor;
 import java.sql.Connection;
@@ -14,7 +16,7 @@ import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 
 /**
- * All SQL for the generations of a view. Each generation has its own schema. The table {@code
+ * The generations of a view in its database. Each generation has its own schema. The table {@code
  * troupe_views}, in the default schema of the connections, records their progress. All methods
  * block.
  */
@@ -64,30 +66,13 @@ final class Generations {
       return before;
     }
     int number = before.isEmpty() ? 1 : before.getLast().number() + 1;
-    var created =
-        new Generation(
-            projection.name(),
-            number,
-            projection.version(),
-            State.BUILDING,
-            projection.events().toString(),
-            0,
-            Offset.noOffset());
-    // Some databases commit DDL at once. A crash here leaves a schema that nothing refers to yet.
     transact(
         (connection, views) -> {
-          dropSchema(connection, created);
-          return run(connection, "CREATE SCHEMA " + quoted(connection, created.schema()));
-        });
-    transact(
-        Optional.of(created),
-        Connection.TRANSACTION_READ_COMMITTED,
-        (connection, views) -> {
-          projection.create(connection);
-          return 0;
-        });
-    transact(
-        (connection, views) -> {
+          var created = empty(number);
+          while (!new Schemas(connection, views).claim(created)) {
+            created = empty(created.number() + 1);
+          }
+          Dialect.of(connection).create(created.schema(), projection);
           replaceUnfinished(connection, views);
           return run(
               connection,
@@ -99,6 +84,18 @@ final class Generations {
               created.source());
         });
     return all();
+  }
+
+  private Generation empty(int number) {
+    String source = projection.events().toString();
+    return new Generation(
+        projection.name(),
+        number,
+        projection.version(),
+        State.BUILDING,
+        source,
+        0,
+        Offset.noOffset());
   }
 
   /**
@@ -231,6 +228,15 @@ final class Generations {
         it.events());
   }
 
+  /** Returns where to resume a generation. Fails if its schema is another application's. */
+  Cursor resume(Generation it) throws SQLException {
+    return transact(
+        (connection, views) -> {
+          new Schemas(connection, views).requireOwned(it);
+          return cursor(connection, views, it);
+        });
+  }
+
   /** Returns how far a generation has read. */
   Cursor cursor(Generation it) throws SQLException {
     return transact((connection, views) -> cursor(connection, views, it));
@@ -251,14 +257,15 @@ final class Generations {
 
   /** Deletes a replaced generation. */
   int drop(Generation replaced) throws SQLException {
-    transact((connection, views) -> dropSchema(connection, replaced));
     return transact(
-        (connection, views) ->
-            run(
-                connection,
-                "DELETE FROM %s WHERE name = ? AND number = ?".formatted(views),
-                replaced.view(),
-                replaced.number()));
+        (connection, views) -> {
+          new Schemas(connection, views).drop(replaced);
+          return run(
+              connection,
+              "DELETE FROM %s WHERE name = ? AND number = ?".formatted(views),
+              replaced.view(),
+              replaced.number());
+        });
   }
 
   /** Runs a query on a snapshot of the serving generation. */
@@ -327,43 +334,6 @@ final class Generations {
     return found;
   }
 
-  private static int dropSchema(Connection connection, Generation it) throws SQLException {
-    return run(
-        connection, "DROP SCHEMA IF EXISTS %s CASCADE".formatted(quoted(connection, it.schema())));
-  }
-
-  private static int run(Connection connection, String sql, Object... values) throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      for (int i = 0; i < values.length; i++) {
-        statement.setObject(i + 1, values[i]);
-      }
-      return statement.executeUpdate();
-    }
-  }
-
-  private static String quoted(Connection connection, String name) throws SQLException {
-    String quote = connection.getMetaData().getIdentifierQuoteString();
-    return quote + name + quote;
-  }
-
-  /** On PostgreSQL, {@code setSchema} replaces a list of which {@code getSchema} returns one. */
-  private static Optional<String> searchPath(Connection connection) throws SQLException {
-    return connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")
-        ? Optional.of(select(connection, "SELECT current_setting(?)", "search_path"))
-        : Optional.empty();
-  }
-
-  private static String select(Connection connection, String sql, String value)
-      throws SQLException {
-    try (PreparedStatement select = connection.prepareStatement(sql)) {
-      select.setString(1, value);
-      try (ResultSet row = select.executeQuery()) {
-        row.next();
-        return row.getString(1);
-      }
-    }
-  }
-
   private <T> T transact(Work<T> work) throws SQLException {
     return transact(Optional.empty(), Connection.TRANSACTION_READ_COMMITTED, work);
   }
@@ -375,32 +345,25 @@ final class Generations {
    */
   private <T> T transact(Optional<Generation> of, int isolation, Work<T> work) throws SQLException {
     try (Connection connection = database.getConnection()) {
-      // Without auto-commit, getSchema starts a transaction on PostgreSQL, in which the isolation
-      // level can no longer be set.
+      // A pool without auto-commit may have begun a transaction, whose isolation level is fixed.
       boolean autoCommit = connection.getAutoCommit();
       connection.setAutoCommit(true);
-      String defaultSchema = connection.getSchema();
-      Optional<String> searchPath = of.isPresent() ? searchPath(connection) : Optional.empty();
-      int defaultIsolation = connection.getTransactionIsolation();
-      connection.setTransactionIsolation(isolation);
-      if (of.isPresent()) {
-        connection.setSchema(of.get().schema());
-      }
-      connection.setAutoCommit(false);
+      var dialect = Dialect.of(connection);
       try {
-        T done = work.in(connection, quoted(connection, defaultSchema) + ".troupe_views");
+        dialect.begin(isolation);
+        String defaultSchema = connection.getSchema();
+        if (defaultSchema == null) {
+          throw new SQLException(
+              "the connection has no default schema for the table troupe_views: create the schema that its search path names");
+        }
+        if (of.isPresent()) {
+          dialect.enter(of.get().schema());
+        }
+        T done = work.in(connection, Sql.quoted(connection, defaultSchema) + ".troupe_views");
         connection.commit();
         return done;
       } finally {
-        connection.rollback(); // does nothing after a commit
-        connection.setAutoCommit(true);
-        if (of.isPresent()) {
-          connection.setSchema(defaultSchema);
-        }
-        if (searchPath.isPresent()) {
-          select(connection, "SELECT set_config('search_path', ?, false)", searchPath.get());
-        }
-        connection.setTransactionIsolation(defaultIsolation);
+        dialect.end();
         connection.setAutoCommit(autoCommit);
       }
     }

@@ -25,8 +25,9 @@ public interface Projection {
   Events events();
 
   /**
-   * Creates the tables and indexes. Use unqualified names: the connection defaults to a new, empty
-   * schema.
+   * Creates the tables and indexes. Use unqualified names: the connection defaults to a new schema,
+   * which has only the table {@code troupe_owner}. It may be called again after a rollback. It must
+   * not commit or roll back itself.
    */
   void create(Connection connection) throws SQLException;
 

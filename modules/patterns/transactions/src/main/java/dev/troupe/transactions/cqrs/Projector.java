@@ -294,7 +294,7 @@ final class Projector extends AbstractBehavior<Projector.Message> {
     var projection = versions.get(it.version());
     var events = projection.events();
     return blocking
-        .call(() -> database.cursor(it))
+        .call(() -> database.resume(it))
         .thenCompose(cursor -> release(it, cursor.resumeAfter()).thenApply(done -> cursor))
         .thenCompose(
             cursor ->

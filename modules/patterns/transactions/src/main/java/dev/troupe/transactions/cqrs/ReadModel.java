@@ -29,7 +29,8 @@ public final class ReadModel {
     /**
      * Runs the query.
      *
-     * @param connection on a consistent snapshot, with the generation's schema as the default
+     * @param connection on a consistent snapshot, with the generation's schema as the default until
+     *     the transaction ends. Do not commit or roll back
      * @param generation the generation that is read, with its offset
      */
     T read(Connection connection, Generation generation) throws SQLException;
@@ -54,7 +55,8 @@ public final class ReadModel {
    * Starts updating a view from the offset in the database, in a watched child of the calling
    * actor. Only one process at a time may do so for one view and database.
    *
-   * @param database must support schemas and transactions
+   * @param database must support schemas and transactions. On MariaDB and MySQL, the view changes
+   *     nothing, and queries fail with {@link java.sql.SQLFeatureNotSupportedException}
    * @param older earlier versions of the projection. While the new version is built, the serving
    *     generation stays up to date only if its version is given here
    * @throws dev.troupe.core.settings.SettingsException if a value of {@code troupe.cqrs} is invalid

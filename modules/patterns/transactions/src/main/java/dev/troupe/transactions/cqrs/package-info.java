@@ -24,11 +24,16 @@
  * over, unless the view is {@linkplain dev.troupe.transactions.cqrs.ReadModel#reset reset}.
  *
  * <p><b>API.</b> The application implements {@link dev.troupe.transactions.cqrs.Projection}. {@link
- * dev.troupe.transactions.cqrs.ReadModel} starts, queries and rebuilds a view. Any JDBC database
- * with schemas and transactions should work; H2 and PostgreSQL are tested.
+ * dev.troupe.transactions.cqrs.ReadModel} starts, queries and rebuilds a view.
+ *
+ * <p><b>Databases.</b> H2 and PostgreSQL are tested, the latter also with extensions and behind
+ * PgBouncer in transaction mode. MariaDB and MySQL are rejected. Applications with different
+ * default schemas can share a database and the names of views. A view drops only its own schemas,
+ * and keeps one that other objects depend on.
  *
  * <p><b>Persisted.</b> In the database: the table {@code troupe_views}, with the progress of each
- * generation, and one schema per generation, such as {@code sales_1}.
+ * generation, and one schema per generation, such as {@code sales_1}, whose table {@code
+ * troupe_owner} names that {@code troupe_views}.
  *
  * <p><b>Settings.</b> {@code troupe.cqrs} in {@code reference.conf}, including the dispatcher for
  * blocking JDBC calls.

@@ -1,0 +1,44 @@
+package dev.troupe.transactions.cqrs;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.util.List;
+
+/** What differs between databases, for one transaction. */
+sealed interface Dialect permits StandardDialect, PostgresDialect {
+
+  /**
+   * @throws SQLFeatureNotSupportedException if views cannot work in its database
+   */
+  static Dialect of(Connection connection) throws SQLException {
+    var database = connection.getMetaData();
+    String product = database.getDatabaseProductName();
+    // The drivers of these two can be configured to present databases as schemas.
+    if (List.of("MariaDB", "MySQL").contains(product)
+        || !database.supportsSchemasInTableDefinitions()) {
+      throw new SQLFeatureNotSupportedException(
+          "views do not support %s, because it has no schemas within a database. Nothing was changed. Use PostgreSQL or H2"
+              .formatted(product));
+    }
+    return product.equals("PostgreSQL")
+        ? new PostgresDialect(connection)
+        : new StandardDialect(
+            connection, connection.getSchema(), connection.getTransactionIsolation());
+  }
+
+  /** Begins a transaction that is either serializable or read committed. */
+  void begin(int isolation) throws SQLException;
+
+  /** Makes a schema the default for the rest of the transaction. Fails if it does not exist. */
+  void enter(String schema) throws SQLException;
+
+  /** Enters a schema, and creates the tables of a projection in it. */
+  void create(String schema, Projection projection) throws SQLException;
+
+  /** Returns the objects in other schemas that would be dropped together with this one. */
+  List<String> dependents(String schema) throws SQLException;
+
+  /** Rolls back what is not committed, and restores the schema and the isolation level. */
+  void end() throws SQLException;
+}

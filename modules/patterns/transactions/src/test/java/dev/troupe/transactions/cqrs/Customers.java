@@ -1,0 +1,83 @@
+package dev.troupe.transactions.cqrs;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.apache.pekko.persistence.query.EventEnvelope;
+import org.apache.pekko.persistence.query.Offset;
+
+/** A view named "sales" with one row per event, which tests advance step by step. */
+record Customers(DataSource database, List<String> statements) implements Projection {
+
+  static final String TABLE = "CREATE TABLE sales (customer VARCHAR(100) PRIMARY KEY)";
+
+  Customers(DataSource database) {
+    this(database, List.of(TABLE));
+  }
+
+  @Override
+  public String name() {
+    return "sales";
+  }
+
+  @Override
+  public int version() {
+    return 1;
+  }
+
+  @Override
+  public Events events() {
+    return Events.tagged("sales");
+  }
+
+  @Override
+  public void create(Connection connection) throws SQLException {
+    for (String sql : statements) {
+      if (sql.equals("commit()")) {
+        connection.commit();
+      } else {
+        Sql.run(connection, sql);
+      }
+    }
+  }
+
+  @Override
+  public void apply(Connection connection, EventEnvelope event) throws SQLException {
+    Sql.run(connection, "INSERT INTO sales (customer) VALUES (?)", event.event());
+  }
+
+  Generations generations() {
+    return new Generations(database, this);
+  }
+
+  /** Replaces all generations with one that has this customer. */
+  Generation build(String customer) throws SQLException {
+    generations().reset();
+    var all = generations().prepare(true);
+    var built = generations().takeOver(add(all.getLast(), customer), Optional.empty());
+    for (Generation replaced : all.subList(0, all.size() - 1)) {
+      generations().drop(replaced);
+    }
+    return built;
+  }
+
+  Generation add(Generation to, String customer) throws SQLException {
+    generations().resume(to);
+    long next = 100 + to.events();
+    return generations()
+        .apply(
+            this,
+            to,
+            List.of(new EventEnvelope(Offset.sequence(next), "till", next, customer, 0L)));
+  }
+
+  List<String> rows() throws SQLException {
+    return query("SELECT * FROM sales ORDER BY customer");
+  }
+
+  List<String> query(String sql) throws SQLException {
+    return generations().read((connection, it) -> Sql.select(connection, sql));
+  }
+}
