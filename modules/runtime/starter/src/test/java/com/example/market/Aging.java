@@ -1,0 +1,60 @@
+package com.example.market;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+
+import dev.troupe.clusterjournal.JournalAdmin;
+import java.util.Map;
+
+/**
+ * Compares heap and disk after two equal periods of traffic, the first of which fills all caches.
+ */
+record Aging(Run run) {
+  static final int PADDING_BYTES = 3600;
+  private static final int ROUNDS = 200;
+
+  void compare() {
+    age();
+    var objects = objects();
+    long bytes = bytes();
+    age();
+    objects()
+        .forEach(
+            (type, count) -> {
+              int growth = count - objects.getOrDefault(type, 0);
+              if (growth >= ROUNDS / 2) {
+                run.broken(
+                    Promise.NO_GROWTH_WITH_AGE,
+                    "the heap",
+                    "%d more of %s after %d requests".formatted(growth, type, ROUNDS));
+              }
+            });
+    // Each round leaves about 1 kB of entries and ids, and five paddings as garbage.
+    long perRound = (bytes() - bytes) / ROUNDS;
+    if (perRound >= PADDING_BYTES / 2) {
+      run.broken(
+          Promise.NO_GROWTH_WITH_AGE, "the disk", "%d bytes more per request".formatted(perRound));
+    }
+  }
+
+  private void age() {
+    run.traffic.pause();
+    for (int i = 0; i < ROUNDS; i++) {
+      run.traffic.round();
+      run.sim.runFor(ofMillis(300));
+    }
+    run.sim.runFor(ofSeconds(30));
+    run.operator.admin(JournalAdmin::compact);
+    run.sim.runFor(ofSeconds(10));
+  }
+
+  private Map<String, Integer> objects() {
+    return HeapCensus.of(run.instances.values().stream().map(Instance::system).toList());
+  }
+
+  /** Returns the mean of the voters, whose snapshots are staggered. */
+  private long bytes() {
+    return Run.VOTERS.stream().mapToLong(it -> run.sim.node(it).disk().usedBytes()).sum()
+        / Run.VOTERS.size();
+  }
+}

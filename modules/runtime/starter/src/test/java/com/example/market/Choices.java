@@ -1,0 +1,99 @@
+package com.example.market;
+
+import dev.troupe.simulation.ClusterStage;
+import dev.troupe.simulation.EnvironmentFault;
+import dev.troupe.simulation.Fault;
+import dev.troupe.simulation.Swarm;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The features of one run, and the known defects that may fail it.
+ *
+ * @param only the names of all enabled features, standard stages and faults; if empty, the seed
+ *     chooses them
+ */
+record Choices(long seed, Swarm swarm, Optional<Set<String>> only, Set<KnownDefect> exposed) {
+  private static final String FEATURES = "troupe.swarm.only";
+  static final String DEFECTS = "troupe.swarm.defects";
+
+  /** Returns the choices of the seed, as the two system properties modify them. */
+  static Choices of(long seed) {
+    var known =
+        Stream.<Enum<?>[]>of(
+            Feature.values(),
+            ClusterStage.values(),
+            Fault.values(),
+            EnvironmentFault.values(),
+            Downstream.Poison.values(),
+            Downstream.Site.values());
+
+    var only = names(FEATURES, known.flatMap(Stream::of).map(Choices::nameOf).toList());
+    return new Choices(seed, Swarm.of(seed), only, exposedDefects());
+  }
+
+  static Set<KnownDefect> exposedDefects() {
+    var exposed = EnumSet.noneOf(KnownDefect.class);
+    names(DEFECTS, Stream.of(KnownDefect.values()).map(Enum::name).toList())
+        .ifPresent(names -> names.forEach(it -> exposed.add(KnownDefect.valueOf(it))));
+    return exposed;
+  }
+
+  static Choices of(long seed, List<? extends Enum<?>> features, Set<KnownDefect> exposed) {
+    var names = Set.copyOf(features.stream().map(Choices::nameOf).toList());
+    return new Choices(seed, Swarm.of(seed), Optional.of(names), exposed);
+  }
+
+  private static Optional<Set<String>> names(String property, List<String> known) {
+    String value = System.getProperty(property);
+    if (value == null) {
+      return Optional.empty();
+    }
+    List<String> names = value.equals("all") ? known : List.of(value.split(","));
+    if (!known.containsAll(names)) {
+      throw new IllegalArgumentException(
+          "-D%s=%s: list some of %s".formatted(property, value, known));
+    }
+    return Optional.of(Set.copyOf(names));
+  }
+
+  Set<Feature> features() {
+    var features = EnumSet.of(Feature.CALM);
+    var order = new ArrayList<>(List.of(Feature.values()));
+    Collections.shuffle(order, swarm.random("the mistake"));
+    for (Feature feature : order) {
+      boolean isSecondMistake =
+          feature.isMistake() && features.stream().anyMatch(Feature::isMistake);
+      if (!isSecondMistake && enables(feature, feature.probability)) {
+        features.add(feature);
+      }
+    }
+    return features;
+  }
+
+  boolean enables(Enum<?> feature, double probability) {
+    String name = nameOf(feature);
+    return only.map(it -> it.contains(name))
+        .orElseGet(
+            () -> hidden(it -> it.disables(feature)).isEmpty() && swarm.enabled(name, probability));
+  }
+
+  /** Some standard stages have the name of a fault. */
+  private static String nameOf(Enum<?> feature) {
+    return feature instanceof ClusterStage ? "STAGE_" + feature : feature.name();
+  }
+
+  /** Returns a matching defect that must not fail this run. */
+  Optional<KnownDefect> hidden(Predicate<KnownDefect> matches) {
+    return Stream.of(KnownDefect.values())
+        .filter(it -> !exposed.contains(it))
+        .filter(matches)
+        .findFirst();
+  }
+}

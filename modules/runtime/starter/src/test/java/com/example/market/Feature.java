@@ -1,0 +1,69 @@
+package com.example.market;
+
+/** What a seed can enable, besides the standard stages and faults. */
+enum Feature {
+  // Stages, in order.
+  CALM(1),
+  DOWNSTREAM_OUTAGE(0.2),
+  POISON_ITEMS(0.2),
+  DEPLOYS(0.2),
+  FULL_QUEUE(0.05),
+  MAINTENANCE(0.15),
+  ENVIRONMENT_FAULTS(0.3),
+  REPLACED_VOTER(0.05),
+  MORE_GROUPS(0.05),
+  DAMAGED_LOG(0.05),
+  LOST_QUORUM(0.1),
+  RESTORE(0.15),
+  /** Shortens every retention, which is unsafe with faults. So it runs alone. */
+  AGING(0),
+
+  // The application and its settings.
+  FAST_FAILOVER(0.3),
+  /** Lowers the thresholds for snapshots and backlogs, which production reaches within days. */
+  LOW_LIMITS(0.5),
+  /** Only the voters start sagas, outboxes and views. */
+  THIN_CLIENT(0.15),
+  /** Each node starts 120 persistent actors at once. */
+  ACTORS_AT_STARTUP(0.15),
+  /** The state machine has a set whose order matters. */
+  ORDERED_SET(0.5),
+
+  // The changes in releases 2 and 3.
+  FIXED_BUG(0.5),
+  ADDED_STATE_FIELD(0.5),
+  ADDED_AND_REMOVED_DATA_FIELD(0.5),
+  RENAMED_FIELD(0.5),
+  NEW_ENUM_CONSTANT(0.5),
+  NEW_COMMAND(0.5),
+  NEW_LEADER_JOB(0.5),
+  NEW_JOB_QUEUE(0.5),
+  NEW_SAGA_VERSION(0.5),
+  NEW_VIEW_VERSION(0.5),
+
+  // Variants of the stages.
+  /** An operator waits for the journal's status after each node, instead of for its readiness. */
+  MANUAL_ROLLOUT(0.5),
+  /** Its millions of heartbeats take too long for a sweep, so it runs only by name. */
+  DAY_LONG_OUTAGE(0),
+  /** The account with the poison event gets a thousand more. */
+  BUSY_POISONED_KEY(0.3),
+
+  // The operator's mistakes. A seed has at most one.
+  MISTAKE_RESTORES_INTO_LIVE_JOURNAL(0.3),
+  MISTAKE_ROLLS_BACK_GROUPS(0.3),
+  MISTAKE_EMPTIES_ONE_FOLDER(0.3),
+  MISTAKE_OMITS_RESIZE(0.3),
+  MISTAKE_RESTORES_ONLY_ON_VOTERS(0.3);
+
+  /** The fraction of the seeds that enable it. */
+  final double probability;
+
+  Feature(double probability) {
+    this.probability = probability;
+  }
+
+  boolean isMistake() {
+    return name().startsWith("MISTAKE_");
+  }
+}

@@ -1,0 +1,138 @@
+package com.example.market;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+
+import com.example.market.Downstream.Site;
+import dev.troupe.coordination.extension.CoordinationService;
+import dev.troupe.coordination.jobs.Job;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+
+/** Job queues, with a worker on every node. */
+final class Jobs extends Part<CoordinationService> {
+  private static final String QUEUE = "labels";
+  private static final String NEW_QUEUE = "surveys";
+
+  private final Calls enqueues = new Calls(run, "enqueue");
+  private final Map<Long, Duration> due = new TreeMap<>();
+  private final Set<Long> done = new TreeSet<>();
+  private final Set<Long> foundIdleWorkers = new TreeSet<>();
+
+  Jobs(Run run) {
+    super(run, "jobs");
+  }
+
+  @Override
+  CoordinationService start(Instance node) {
+    for (String queue : queues(node)) {
+      node.coordination()
+          .jobQueue(queue, node.code().orderType())
+          .process(attempt -> work(node, attempt.payload().id()));
+    }
+    return node.coordination();
+  }
+
+  private static List<String> queues(Instance node) {
+    return node.has(Feature.NEW_JOB_QUEUE) ? List.of(QUEUE, NEW_QUEUE) : List.of(QUEUE);
+  }
+
+  private CompletionStage<Done> work(Instance node, long id) {
+    requirePrompt(id, due.get(id));
+    if (foundIdleWorkers.remove(id) && run.isIn(Feature.CALM)) {
+      Duration wait = run.sim.time().minus(due.get(id));
+      require(
+          Promise.GOOD_WORK_IS_PROMPT,
+          wait.toMillis() < 500,
+          "idle workers started %d after %s",
+          id,
+          wait);
+    }
+    return run.downstream.call(
+        node,
+        Site.JOB,
+        id,
+        ofMillis(400),
+        () ->
+            require(
+                Promise.APPLIED_ONCE,
+                done.add(id) || !run.protectsGoodWork(),
+                "%d was completed twice",
+                id));
+  }
+
+  @Override
+  void request(Instance node, CoordinationService service, long id) {
+    enqueue(node, node.code(), id);
+  }
+
+  private <O extends Code.Identified> void enqueue(Instance node, Code<O, ?, ?> code, long id) {
+    var queue =
+        node.coordination()
+            .jobQueue(id % 3 == 0 ? queues(node).getLast() : QUEUE, code.orderType());
+    Duration delay = ofSeconds(id % 5 == 0 ? 2 : 0);
+    foundIdleWorkers.clear(); // This job may overtake the previous one.
+if (delay.isPositive()) {
+      queue = queue.withDelay(delay).withPriority(9).withMaxAttempts(5);
+    } else if (done.containsAll(due.keySet())) {
+      foundIdleWorkers.add(id);
+    }
+    due.put(id, run.sim.time().plus(delay));
+    enqueues.track(node, id, queue.enqueue(code.order(id, run.padding())));
+  }
+
+  /** After a rollback, the jobs of the new queue wait for the next deploy. */
+  @Override
+  void audit() {
+    for (String queue : queues(run.instances.get("n1"))) {
+      run.await(Promise.WORK_ENDS, name, () -> redrive(list(queue)));
+    }
+    var effects = new TreeSet<>(done);
+    list(NEW_QUEUE).forEach(job -> effects.add(idOf(job)));
+    enqueues.compareWith(effects);
+  }
+
+  private List<Job.Details> redrive(List<Job.Details> jobs) {
+    for (Job.Details job : jobs) {
+      if (job.state().equals("dead")) {
+        require(
+            Promise.GOOD_WORK_SUCCEEDS,
+            !run.protectsGoodWork() || run.downstream.wasPoisoned(idOf(job)),
+            "%d is dead-lettered: %s",
+            idOf(job),
+            job.why());
+        ask(it -> it.ask(new Job.Revive(job.job())));
+      }
+    }
+    return jobs;
+  }
+
+  private static long idOf(Job.Details job) {
+    return Long.parseLong(job.payload().replaceAll(".*\"id\":(\\d+).*", "$1"));
+  }
+
+  private List<Job.Details> list(String queue) {
+    return ask(it -> it.ask(new Job.Browse(queue, false, 0, 100))).jobs();
+  }
+
+  /** Returns whether a queue without workers accepts a job of this size. */
+  boolean accepts(String queue, int bytes) {
+    return ask(
+        it ->
+            it.jobQueue(queue, String.class)
+                .enqueue("x".repeat(bytes))
+                .handle((job, failure) -> failure == null));
+  }
+
+  void discardAll(String queue) {
+    for (var jobs = list(queue); !jobs.isEmpty(); jobs = list(queue)) {
+      jobs.forEach(job -> ask(it -> it.ask(new Job.Discard(job.job()))));
+    }
+  }
+}

@@ -1,0 +1,179 @@
+package com.example.market;
+
+import static com.example.market.Feature.ACTORS_AT_STARTUP;
+import static com.example.market.Feature.ADDED_STATE_FIELD;
+import static com.example.market.Feature.AGING;
+import static com.example.market.Feature.BUSY_POISONED_KEY;
+import static com.example.market.Feature.CALM;
+import static com.example.market.Feature.DAMAGED_LOG;
+import static com.example.market.Feature.DEPLOYS;
+import static com.example.market.Feature.DOWNSTREAM_OUTAGE;
+import static com.example.market.Feature.FIXED_BUG;
+import static com.example.market.Feature.FULL_QUEUE;
+import static com.example.market.Feature.LOST_QUORUM;
+import static com.example.market.Feature.LOW_LIMITS;
+import static com.example.market.Feature.MAINTENANCE;
+import static com.example.market.Feature.MANUAL_ROLLOUT;
+import static com.example.market.Feature.MISTAKE_EMPTIES_ONE_FOLDER;
+import static com.example.market.Feature.MISTAKE_OMITS_RESIZE;
+import static com.example.market.Feature.MISTAKE_ROLLS_BACK_GROUPS;
+import static com.example.market.Feature.MORE_GROUPS;
+import static com.example.market.Feature.NEW_COMMAND;
+import static com.example.market.Feature.NEW_ENUM_CONSTANT;
+import static com.example.market.Feature.NEW_LEADER_JOB;
+import static com.example.market.Feature.NEW_SAGA_VERSION;
+import static com.example.market.Feature.ORDERED_SET;
+import static com.example.market.Feature.POISON_ITEMS;
+import static com.example.market.Feature.RENAMED_FIELD;
+import static com.example.market.Feature.RESTORE;
+import static com.example.market.Feature.THIN_CLIENT;
+
+import com.example.market.Downstream.Poison;
+import com.example.market.Downstream.Site;
+import dev.troupe.simulation.ClusterStage;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * The checks that fail today, and that are therefore left out of the sweep. {@code
+ * -Dtroupe.swarm.defects=NAME,NAME} or {@code =all} puts them back. Delete an entry with its fix:
+ * {@code KnownDefectTest} fails once it no longer reproduces.
+ */
+enum KnownDefect {
+  IDLE_WORKER_WAITS_A_SECOND(
+      Handling.COUNTED, "GOOD_WORK_IS_PROMPT of jobs in CALM: idle workers", 3, CALM),
+  CANCELLED_LOCK_CALL_STILL_RUNS(
+      Handling.COUNTED, "CANCELLED_WORK_DOES_NOT_START of locks", 1, CALM),
+  NO_TRY_LOCK(Handling.COUNTED, "of withLock without waiting .*invalid lock timeout", 1, CALM),
+  RATE_LIMITER_REJECTS_FAR_BELOW_ITS_LIMIT(
+      Handling.COUNTED, "CALLS_SUCCEED of rate limiter .*no permit", 3, CALM),
+  FULL_QUEUE_BLOCKS_THE_OTHERS(Handling.COUNTED, "a full queue blocks an empty one", 3, FULL_QUEUE),
+  JOB_LIMIT_CANNOT_BE_RAISED(
+      Handling.COUNTED, "raising max-bytes on all nodes had no effect", 3, FULL_QUEUE),
+  BACKUP_IS_WORLD_READABLE(Handling.COUNTED, "BACKUPS_ARE_PRIVATE", 3, MAINTENANCE),
+  BACKUP_OMITS_THE_EXTENSIONS(
+      Handling.COUNTED, "IS_LOST of (enqueue|submit|update) in RESTORE", 3, RESTORE),
+  TOKENS_START_AGAIN_AFTER_A_RESTORE(
+      Handling.COUNTED, "TOKENS_RISE of \\w+ in RESTORE", 3, RESTORE),
+  STARTING_ACTORS_STARVE_THE_RAFT_LOG(
+      Handling.AVOIDED, "CALLS_SUCCEED of registers", 3, ACTORS_AT_STARTUP),
+  STUCK_VIEW_IS_NOT_MEASURED(
+      Handling.COUNTED, "PROBLEMS_ARE_VISIBLE of view", 3, POISON_ITEMS, Site.VIEW),
+  JOB_FAILURE_HAS_NO_TRACE(
+      Handling.COUNTED, "PROBLEMS_ARE_VISIBLE of jobs", 3, POISON_ITEMS, Site.JOB),
+  WITH_LOCK_CLAIMS_NO_EFFECT_AFTER_ITS_WORK_RAN(
+      Handling.COUNTED, "NO_EFFECT of withLock", 1, ClusterStage.PARTITION),
+  LINKAGE_ERROR_ENDS_THE_NODE(
+      Handling.AVOIDED,
+      "a step threw java.lang.NoClassDefFoundError",
+      3,
+      Poison.LINKAGE_ERROR,
+      POISON_ITEMS,
+      Site.JOB,
+      Site.OUTBOX_MAP,
+      Site.LOCK),
+  CHECKED_EXCEPTION_STOPS_THE_OUTBOX(
+      Handling.AVOIDED,
+      "GOOD_WORK_IS_PROMPT of outbox",
+      3,
+      Poison.CHECKED_EXCEPTION,
+      POISON_ITEMS,
+      Site.OUTBOX_MAP),
+
+  SHORT_OUTAGE_DEAD_LETTERS_ALL_JOBS(
+      Handling.COUNTED, "GOOD_WORK_SUCCEEDS of jobs in DOWNSTREAM_OUTAGE", 6, DOWNSTREAM_OUTAGE),
+  FINISHED_SAGAS_STAY_IN_MEMORY(Handling.COUNTED, "NO_GROWTH_WITH_AGE .*core.idempotent", 3, AGING),
+  ONE_REPLICA_IS_REPORTED_HEALTHY(
+      Handling.COUNTED, "it has one replica, and no problem", 3, LOST_QUORUM, MISTAKE_OMITS_RESIZE),
+  BACKUP_HAS_EFFECTS_WITHOUT_THEIR_CAUSES(
+      Handling.COUNTED, "TOTALS_ADD_UP of sagas in RESTORE", 14, RESTORE, DOWNSTREAM_OUTAGE),
+  ROLLBACK_PARKS_SAGAS_OF_THE_NEW_VERSION(
+      Handling.AVOIDED, "PARKED: version 2", 10, NEW_SAGA_VERSION, DEPLOYS),
+  STACK_OVERFLOW_ENDS_THE_NODE(
+      Handling.AVOIDED,
+      "a step threw java.lang.StackOverflowError",
+      3,
+      Poison.STACK_OVERFLOW,
+      POISON_ITEMS,
+      Site.JOB,
+      Site.OUTBOX_MAP,
+      Site.LOCK),
+
+  ERROR_IN_PARTICIPANT_BLOCKS_SAGAS(
+      Handling.AVOIDED,
+      "GOOD_WORK_IS_PROMPT of sagas",
+      1,
+      Poison.ERROR,
+      POISON_ITEMS,
+      Site.PARTICIPANT),
+  ONE_KEY_STOPS_THE_WHOLE_OUTBOX(
+      Handling.AVOIDED,
+      "GOOD_WORK_IS_PROMPT of outbox .*max-waiting",
+      1,
+      BUSY_POISONED_KEY,
+      POISON_ITEMS,
+      Site.OUTBOX_HANDLER,
+      LOW_LIMITS),
+  REJECTED_COMMANDS_APPLY_AFTER_A_BUG_FIX(
+      Handling.AVOIDED, "NO_EFFECT of submit", 1, FIXED_BUG, DEPLOYS),
+  NEW_STATE_FIELD_SPLITS_THE_VOTERS(
+      Handling.AVOIDED,
+      "of (state machine|submit) in DEPLOYS",
+      1,
+      ADDED_STATE_FIELD,
+      DEPLOYS,
+      LOW_LIMITS),
+  SNAPSHOT_CHANGES_THE_STATE(
+      Handling.AVOIDED, "REPLICAS_AGREE", 1, ORDERED_SET, DEPLOYS, LOW_LIMITS),
+  NEW_COMMAND_CRASH_LOOPS_OLD_VOTERS(
+      Handling.AVOIDED, "failed.*unknown request 'Gift'", 1, NEW_COMMAND, DEPLOYS),
+  OLD_PARTICIPANT_REFUSES_NEW_DATA(
+      Handling.AVOIDED, "GOOD_WORK_SUCCEEDS of sagas .*EXPRESS", 1, NEW_ENUM_CONSTANT, DEPLOYS),
+  PARTICIPANT_IGNORES_MIGRATION(Handling.AVOIDED, "TOTALS_ADD_UP", 3, RENAMED_FIELD, DEPLOYS),
+  SAGAS_STOP_WHEN_A_CLIENT_IS_OLDEST(
+      Handling.AVOIDED, "did not serve sagas", 1, THIN_CLIENT, DEPLOYS),
+  NEW_JOB_STALLS_ROLLOUT(
+      Handling.AVOIDED, "PROCEDURES_WORK .*archiving", 1, NEW_LEADER_JOB, DEPLOYS, MANUAL_ROLLOUT),
+  ROLLING_DEPLOY_RUNS_JOBS_TWICE(Handling.COUNTED, "APPLIED_ONCE of jobs in DEPLOYS", 2, DEPLOYS),
+  EMPTIED_LOG_FOLDER_KEEPS_ITS_VOTE(
+      Handling.AVOIDED, "IS_LOST of deposit", 3, MISTAKE_EMPTIES_ONE_FOLDER, DAMAGED_LOG),
+  ROLLBACK_OF_GROUPS_PASSES_READINESS(
+      Handling.AVOIDED,
+      "PROCEDURES_WORK .*voter of .cluster-journal-1",
+      3,
+      MISTAKE_ROLLS_BACK_GROUPS,
+      MORE_GROUPS),
+  ;
+
+  private enum Handling {
+    /** The sweep counts the failure as reached under the defect's name, and goes on. */
+    COUNTED,
+    /** The damage lasts, so the sweep does not enable the first of the defect's features. */
+    AVOIDED
+  }
+
+  private final Handling handling;
+
+  /** Matches a part of the failure's message. */
+  final Pattern failure;
+
+  /** A run with this seed and only these features reproduces the defect. */
+  final long seed;
+
+  final List<Enum<?>> features;
+
+  KnownDefect(Handling handling, String failure, long seed, Enum<?>... features) {
+    this.handling = handling;
+    this.failure = Pattern.compile(failure);
+    this.seed = seed;
+    this.features = List.of(features);
+  }
+
+  boolean disables(Enum<?> feature) {
+    return handling == Handling.AVOIDED && features.getFirst() == feature;
+  }
+
+  boolean explains(String message) {
+    return handling == Handling.COUNTED && failure.matcher(message).find();
+  }
+}

@@ -1,0 +1,25 @@
+package com.example.market;
+
+import dev.troupe.simulation.junit.SimulationTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@Tag("slow")
+@ExtendWith(SilentLog.class)
+class MarketSwarmTest {
+  @SimulationTest(
+      seeds = 6,
+      mustReach = {
+        "saga",
+        "perform",
+        "enqueue",
+        "submit",
+        "withLock",
+        "update",
+        "store update",
+        "unknown outcome"
+      })
+  void promisesOfTheManualHold(long seed) {
+    Run.check(Choices.of(seed));
+  }
+}

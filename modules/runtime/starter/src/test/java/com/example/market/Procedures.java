@@ -1,0 +1,202 @@
+package com.example.market;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+
+import com.typesafe.config.ConfigUtil;
+import dev.troupe.clusterjournal.JournalAdmin;
+import dev.troupe.core.extension.RejectedException;
+import dev.troupe.resilience.Guard;
+import dev.troupe.simulation.Orchestrator;
+import dev.troupe.simulation.Release;
+import dev.troupe.simulation.SimulatedNode;
+import dev.troupe.simulation.disk.SimulatedFolder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+/** The stages in which an operator follows the manual, or makes one mistake. */
+final class Procedures {
+  private final Run run;
+  private final Operator operator;
+
+  Procedures(Run run) {
+    this.run = run;
+    this.operator = run.operator;
+  }
+
+  Map<Feature, Runnable> stages() {
+    return Map.of(
+        Feature.DEPLOYS, this::deployAndRollBack,
+        Feature.MAINTENANCE, () -> withBackup(this::maintain),
+        Feature.REPLACED_VOTER, this::replaceVoterAndUndo,
+        Feature.MORE_GROUPS, this::addGroup,
+        Feature.DAMAGED_LOG, this::emptyDamagedNode,
+        Feature.LOST_QUORUM, this::forceNewCluster,
+        Feature.RESTORE, () -> withBackup(this::restore));
+  }
+
+  private void deployAndRollBack() {
+    var orchestrator = Orchestrator.of(run.sim);
+    for (int number : run.swarm.pick("releases", List.of(2, 1), List.of(2, 3, 2))) {
+      Release release = Releases.of(number, run);
+      if (run.has(Feature.MANUAL_ROLLOUT)) {
+        operator.rollOut(node -> node.deploy(release));
+      } else {
+        orchestrator.updateInPlace(release).awaitCompletion(Run.TIMEOUT.multipliedBy(2));
+      }
+      run.sim.runFor(ofSeconds(5));
+      run.auditWithinStage();
+    }
+  }
+
+  /** Takes a backup at a peak of the load, and passes its file and the time at which it began. */
+  private void withBackup(BiConsumer<Path, Duration> use) {
+    try {
+      Path file = Files.createTempDirectory("market").resolve("journal.gz");
+      try {
+        for (int i = 0; i < 40; i++) {
+          run.sim.after(ofMillis(5 * i), run.traffic::round);
+        }
+        run.sim.runFor(ofMillis(100));
+        Duration began = run.sim.time();
+        operator.admin(it -> it.backup(file));
+        operator.admin(it -> it.verifyBackup(file));
+        String permissions = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
+        if (!permissions.endsWith("------")) {
+          run.broken(Promise.BACKUPS_ARE_PRIVATE, "backup", "its permissions are " + permissions);
+        }
+        use.accept(file, began);
+      } finally {
+        Files.deleteIfExists(file);
+        Files.deleteIfExists(file.resolveSibling("journal.gz.part"));
+        Files.delete(file.getParent());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void maintain(Path backup, Duration began) {
+    if (run.has(Feature.MISTAKE_RESTORES_INTO_LIVE_JOURNAL)) {
+      Throwable failure =
+          operator.admin(it -> it.restore(backup).handle((done, e) -> Guard.cause(e)));
+      if (!(failure instanceof RejectedException)) {
+        run.broken(Promise.PROBLEMS_ARE_VISIBLE, "restore", "it was not rejected: " + failure);
+      }
+    }
+    operator.admin(JournalAdmin::compact);
+    run.reports.rebuild();
+    run.receipts.publishAgain();
+  }
+
+  private void restore(Path backup, Duration began) {
+    run.sim.runFor(ofSeconds(3));
+    var nodes = new ArrayList<>(run.sim.nodes());
+    if (run.has(Feature.MISTAKE_RESTORES_ONLY_ON_VOTERS)) {
+      nodes.remove(run.sim.node(Run.CLIENT));
+    }
+    nodes.forEach(
+        node ->
+            node.configure(
+                "troupe.cluster-journal.restore-from = "
+                    + ConfigUtil.quoteString(backup.toString())));
+    operator.restartEmpty(run.sim.nodes());
+    allowLossSince(began);
+    operator.awaitCluster();
+    operator.awaitHealthyJournal();
+    run.reports.reset();
+  }
+
+  /** Replies that are in flight belong to the lost data too. */
+  private void allowLossSince(Duration time) {
+    run.sim.runFor(ofMillis(100));
+    run.calls.forEach(calls -> calls.allowLossSince(time));
+    run.carts.allowLoss();
+  }
+
+  /** The survivor has everything, since no traffic has run since the last audit. */
+  private void forceNewCluster() {
+    run.traffic.pause();
+    run.sim.runFor(ofSeconds(5));
+    var lost = List.of("n2", "n3");
+    operator.restartEmpty(lost.stream().map(run.sim::node).toList());
+    allowLossSince(run.sim.time().minusSeconds(1));
+    run.traffic.resume();
+    operator.awaitCluster();
+    operator.admin(it -> it.forceNewCluster(lost, true));
+    operator.admin(it -> it.forceNewCluster(lost, false));
+    if (run.has(Feature.MISTAKE_OMITS_RESIZE)) {
+      run.sim.runFor(ofSeconds(30));
+      var status = operator.admin(JournalAdmin::status);
+      if (status.toleratedFailures() < 1 && status.problems().isEmpty()) {
+        run.broken(
+            Promise.PROBLEMS_ARE_VISIBLE,
+            "the journal's status",
+            "it has one replica, and no problem");
+      }
+    }
+    operator.admin(it -> it.resize(Run.VOTERS, 3, Run.TIMEOUT));
+    run.reports.reset();
+  }
+
+  private void replaceVoterAndUndo() {
+    run.sim
+        .nodes()
+        .forEach(node -> node.configure(Settings.voters(Immutables.plus(Run.VOTERS, Run.CLIENT))));
+    operator.restart(run.sim.node(Run.CLIENT));
+    operator.admin(it -> it.replace("n3", Run.CLIENT, Run.TIMEOUT));
+    run.sim.runFor(ofSeconds(10));
+    operator.admin(it -> it.resize(Run.VOTERS, 3, Run.TIMEOUT));
+    run.sim.nodes().forEach(node -> node.configure(Settings.voters(Run.VOTERS)));
+    operator.restartEmpty(List.of(run.sim.node(Run.CLIENT)));
+  }
+
+  private void addGroup() {
+    for (SimulatedNode node : run.sim.nodes().reversed()) {
+      node.configure("troupe.cluster-journal.groups = 2");
+      operator.restart(node);
+    }
+    run.auditWithinStage();
+    if (run.has(Feature.MISTAKE_ROLLS_BACK_GROUPS)) {
+      operator.rollOut(node -> node.configure("troupe.cluster-journal.groups = 1"));
+    }
+  }
+
+  /** One voter is away when the other two lose power, and the log of one of those is damaged. */
+  private void emptyDamagedNode() {
+    operator.admin(JournalAdmin::compact);
+    run.sim.node("n3").kill();
+    run.sim.runFor(ofSeconds(3));
+    run.traffic.round();
+    run.sim.runFor(ofSeconds(3));
+    run.sim.nodes().forEach(SimulatedNode::crash);
+    var disk = run.sim.node("n2").disk();
+    if (run.has(Feature.MISTAKE_EMPTIES_ONE_FOLDER)) {
+      empty(disk.folder("journal"));
+    } else {
+      disk.replace();
+    }
+    List.of("n2", "n3", Run.CLIENT).forEach(node -> run.sim.node(node).restart());
+    run.sim.runFor(ofSeconds(20));
+    run.sim.node("n1").restart();
+  }
+
+  private static void empty(SimulatedFolder folder) {
+    try {
+      for (String file : folder.list()) {
+        folder.delete(file);
+      }
+      folder.forceFolder();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,145 @@
+package com.example.market;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+
+import com.example.market.Account.Entry;
+import com.example.market.Downstream.Site;
+import dev.troupe.core.extension.JsonValues;
+import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.outbox.Outbox;
+import dev.troupe.transactions.outbox.Receipt;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+
+/** An outbox that mails a receipt for each entry of the accounts. */
+final class Receipts extends Part<Outbox> {
+  record Mail(long id, String account, String text) {
+    static Mail of(Entry entry) {
+      return new Mail(entry.id(), entry.account(), entry.kind().name());
+    }
+  }
+
+  private final boolean usesSink = run.swarm.enabled("outbox-sink");
+  private final Set<Mail> delivered = new LinkedHashSet<>();
+  private final Set<Long> dropped = new TreeSet<>();
+
+  Receipts(Run run) {
+    super(run, "outbox");
+  }
+
+  @Override
+  boolean runsOn(Instance node) {
+    return node.usesTransactions();
+  }
+
+  @Override
+  Outbox start(Instance node) {
+    var outbox =
+        Transactions.get(node.system())
+            .outbox("receipts", Entry.class)
+            .tag(Account.TAG)
+            .map(
+                Mail.class,
+                entry ->
+                    run.downstream.compute(
+                        node, Site.OUTBOX_MAP, entry.id(), () -> Mail.of(entry)));
+    var json = JsonValues.of(node.system(), Mail.class);
+    return usesSink
+        ? outbox.to(
+            (message, deadline) ->
+                send(node, json.read(message.payload())).thenApply(sent -> new Receipt.Taken()))
+        : outbox.forEach((message, mail) -> send(node, mail));
+  }
+
+  private CompletionStage<Done> send(Instance node, Mail mail) {
+    return run.downstream.call(
+        node, Site.OUTBOX_HANDLER, mail.id, ofMillis(5), () -> delivered.add(mail));
+  }
+
+  private List<Mail> expected() {
+    return run.accounts.entries().stream()
+        .map(Mail::of)
+        .filter(it -> !dropped.contains(it.id))
+        .toList();
+  }
+
+  /** While a poison event blocks its key, the other keys are served, and it can be dropped. */
+  void auditWithPoison() {
+    var mails = expected();
+    var blocked =
+        mails.stream().filter(it -> run.downstream.wasPoisoned(it.id)).map(Mail::account).toList();
+    var late =
+        missing(mails, delivered).stream().filter(it -> !blocked.contains(it.account)).toList();
+    run.sim.runUntil(ofSeconds(15), () -> delivered.containsAll(late));
+    require(
+        Promise.GOOD_WORK_IS_PROMPT,
+        delivered.containsAll(late),
+        "%d messages of other keys wait: %s",
+        late.size(),
+        ask(Outbox::status));
+    run.downstream
+        .poisonedAt(Site.OUTBOX_MAP)
+        .ifPresent(
+            id -> {
+              run.await(
+                  Promise.PROBLEMS_ARE_VISIBLE,
+                  name,
+                  () ->
+                      ask(Outbox::deadLetters).isEmpty()
+                          ? List.of("no dead letter for " + id)
+                          : List.of());
+              for (var dead : ask(Outbox::deadLetters)) {
+                dropped.add(id);
+                ask(it -> it.drop(dead.message().key(), "malformed"));
+              }
+            });
+  }
+
+  @Override
+  void audit() {
+    var expected = expected();
+    run.await(
+        Promise.WORK_ENDS,
+        name,
+        () -> {
+          redrive();
+          return missing(expected, delivered);
+        });
+    if (!run.isIn(Feature.RESTORE, Feature.LOST_QUORUM)) { // which repeat steps in another order
+      var known = Set.copyOf(expected);
+      var byAccount =
+          delivered.stream()
+              .filter(known::contains)
+              .sorted(Comparator.comparing(Mail::account))
+              .toList();
+      require(
+          Promise.IN_ORDER,
+          byAccount.equals(expected),
+          "an account's receipts have another order than its entries");
+    }
+  }
+
+  private void redrive() {
+    var dead = ask(Outbox::deadLetters);
+    require(
+        Promise.GOOD_WORK_SUCCEEDS,
+        dead.isEmpty() || !run.protectsGoodWork() || run.isIn(Feature.POISON_ITEMS),
+        "dead letters: %s",
+        dead);
+    if (!dead.isEmpty()) {
+      ask(it -> it.retry(dead.getFirst().message().key()));
+      ask(Outbox::retryAll);
+    }
+  }
+
+  /** Publishes all events again, as for a receiver that has lost its data. */
+  void publishAgain() {
+    ask(Outbox::resetOffset);
+  }
+}

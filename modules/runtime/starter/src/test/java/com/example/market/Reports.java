@@ -1,0 +1,179 @@
+package com.example.market;
+
+import com.example.market.Account.Entry;
+import com.example.market.Downstream.Site;
+import dev.troupe.core.monitoring.Monitoring;
+import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.cqrs.Events;
+import dev.troupe.transactions.cqrs.Generation;
+import dev.troupe.transactions.cqrs.Projection;
+import dev.troupe.transactions.cqrs.ReadModel;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+import org.apache.pekko.persistence.query.EventEnvelope;
+import org.h2.jdbcx.JdbcDataSource;
+
+/** An SQL view with one row for each entry of the accounts. */
+final class Reports extends Part<ReadModel> {
+  private static final String CREATE = "CREATE TABLE entries (entry VARCHAR(100))";
+  private static final String INSERT = "INSERT INTO entries VALUES (?)";
+
+  private enum Style {
+    SHARED,
+    PER_NODE,
+    PROJECTION
+  }
+
+  private final Style style = run.swarm.pick("view", Style.values());
+  private final Calls queries = new Calls(run, "view query");
+  private final UUID unique = UUID.randomUUID();
+  private final Map<String, JdbcDataSource> databases = new TreeMap<>();
+
+  Reports(Run run) {
+    super(run, "view");
+  }
+
+  @Override
+  boolean runsOn(Instance node) {
+    return node.usesTransactions();
+  }
+
+  @Override
+  ReadModel start(Instance node) {
+    var transactions = Transactions.get(node.system());
+    int version = node.has(Feature.NEW_VIEW_VERSION) ? 2 : 1;
+    Function<Entry, List<?>> row =
+        entry ->
+            run.downstream.compute(node, Site.VIEW, entry.id(), () -> List.of(entry.toString()));
+    var view =
+        transactions
+            .view("report")
+            .tag(Account.TAG)
+            .version(version)
+            .create(CREATE)
+            .on(Entry.class, INSERT, row);
+    return switch (style) {
+      case SHARED -> view.start(database("shared"));
+      case PER_NODE -> view.startOnThisNode(database(node.name()));
+      case PROJECTION ->
+          transactions.view(database("shared"), new Rows(version, row), new Rows(1, row));
+    };
+  }
+
+  private record Rows(int version, Function<Entry, List<?>> row) implements Projection {
+    @Override
+    public String name() {
+      return "report";
+    }
+
+    @Override
+    public Events events() {
+      return Events.tagged(Account.TAG);
+    }
+
+    @Override
+    public void create(Connection connection) throws SQLException {
+      try (var statement = connection.createStatement()) {
+        statement.execute(CREATE);
+      }
+    }
+
+    @Override
+    public void apply(Connection connection, EventEnvelope envelope) throws SQLException {
+      try (var statement = connection.prepareStatement(INSERT)) {
+        statement.setObject(1, row.apply((Entry) envelope.event()).getFirst());
+        statement.execute();
+      }
+    }
+  }
+
+  private DataSource database(String owner) {
+    var database = databases.computeIfAbsent(owner, any -> new JdbcDataSource());
+    database.setURL("jdbc:h2:mem:%s-%s;DB_CLOSE_DELAY=-1".formatted(owner, unique));
+    return database;
+  }
+
+  @Override
+  void request(Instance node, ReadModel view, long id) {
+    queries.track(node, id, view.query((connection, generation) -> generation));
+  }
+
+  private static List<String> rows(Connection connection, Generation generation)
+      throws SQLException {
+    var all = new ArrayList<String>();
+    try (var statement = connection.createStatement();
+        var rows = statement.executeQuery("SELECT entry FROM entries")) {
+      while (rows.next()) {
+        all.add(rows.getString(1));
+      }
+    }
+    return all;
+  }
+
+  private List<String> copies() {
+    return style == Style.PER_NODE ? nodes() : List.of("n1");
+  }
+
+  @Override
+  void audit() {
+    var expected = run.accounts.entries().stream().map(Entry::toString).toList();
+    for (String node : copies()) {
+      run.await(
+          Promise.WORK_ENDS,
+          name,
+          () ->
+              ask(node, ReadModel::generations).stream()
+                  .filter(it -> it.state() == Generation.State.BUILDING)
+                  .toList());
+      run.await(
+          Promise.WORK_ENDS,
+          name,
+          () -> missing(expected, ask(node, it -> it.query(Reports::rows))));
+      int rows = ask(node, it -> it.query(Reports::rows)).size();
+      require(
+          Promise.APPLIED_ONCE,
+          rows <= run.accounts.entries().size(),
+          "%d rows for %d events",
+          rows,
+          expected.size());
+    }
+  }
+
+  /** Returns the metrics of views that are not zero on some node. */
+  Set<String> activeMetrics() {
+    return run.instances.values().stream()
+        .flatMap(it -> Monitoring.get(it.system()).meters().all().stream())
+        .filter(it -> it.value() != 0)
+        .map(it -> it.metric.name() + it.tagValues)
+        .filter(it -> it.contains("view"))
+        .collect(Collectors.toSet());
+  }
+
+  void rebuild() {
+    copies().forEach(node -> ask(node, ReadModel::rebuild));
+  }
+
+  void reset() {
+    copies().forEach(node -> ask(node, ReadModel::reset));
+  }
+
+  void dropDatabases() {
+    for (DataSource database : databases.values()) {
+      try (var connection = database.getConnection();
+          var statement = connection.createStatement()) {
+        statement.execute("SHUTDOWN");
+      } catch (SQLException e) {
+        throw new IllegalStateException(e);
+      }
+    }
+  }
+}

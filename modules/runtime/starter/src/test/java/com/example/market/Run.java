@@ -1,0 +1,240 @@
+package com.example.market;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+
+import dev.troupe.core.extension.Troupe;
+import dev.troupe.simulation.ClusterCheck;
+import dev.troupe.simulation.ClusterStage;
+import dev.troupe.simulation.Simulation;
+import dev.troupe.simulation.Swarm;
+import dev.troupe.simulation.kernel.Loop;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/** One run of the market: its nodes' instances, the world outside them, and the audits. */
+public final class Run implements AutoCloseable {
+  static final List<String> VOTERS = List.of("n1", "n2", "n3");
+  static final String CLIENT = "n4";
+  static final Duration TIMEOUT = ofMinutes(3);
+
+  /** The guardian of a loaded release takes no arguments. */
+  private static final ThreadLocal<Run> CURRENT = new ThreadLocal<>();
+
+  final Choices choices;
+  final Swarm swarm;
+  final Downstream downstream = new Downstream(this);
+  final Operator operator = new Operator(this);
+  final Traffic traffic;
+  final List<Calls> calls = new ArrayList<>();
+  final Accounts accounts;
+  final Jobs jobs;
+  final Receipts receipts;
+  final Reports reports;
+  final Carts carts;
+  final List<Part<?>> parts;
+  final Map<String, Instance> instances = new TreeMap<>();
+  private final Set<Feature> features;
+  private Optional<Feature> stage = Optional.empty();
+  private Feature lastStage;
+  Simulation sim;
+
+  private Run(Choices choices) {
+    this.choices = choices;
+    swarm = choices.swarm();
+    features = choices.features();
+    traffic = new Traffic(this);
+    accounts = new Accounts(this);
+    jobs = new Jobs(this);
+    receipts = new Receipts(this);
+    reports = new Reports(this);
+    carts = new Carts(this);
+    parts =
+        List.of(
+            accounts,
+            new Orders(this),
+            receipts,
+            reports,
+            jobs,
+            new Credits(this),
+            new Prices(this),
+            new Locks(this),
+            new Leaders(this),
+            carts,
+            new Quotes(this),
+            new Registers(this));
+  }
+
+  /** Runs the market on three voters and a client. */
+  static void check(Choices choices) {
+    try (var run = new Run(choices)) {
+      CURRENT.set(run);
+      run.clusterCheck().run(choices.seed());
+    }
+  }
+
+  private ClusterCheck clusterCheck() {
+    var check =
+        ClusterCheck.of(Releases.of(1, this))
+            .nodes(4)
+            .config(Settings.of(this))
+            .customize(Incidents::prepare)
+            .workload(List.of("probe"), accounts::probe)
+            .onStart(started -> sim = started)
+            .afterEachStage(any -> audit());
+    Stream.of(ClusterStage.values())
+        .filter(it -> !choices.enables(it, 0.12))
+        .forEach(check::without);
+    var stages = new EnumMap<Feature, Runnable>(new Incidents(this).stages());
+    stages.putAll(new Procedures(this).stages());
+    stages.put(Feature.AGING, new Aging(this)::compare);
+    stages.keySet().retainAll(features);
+    lastStage = Collections.max(stages.keySet());
+    stages.forEach(
+        (feature, action) ->
+            check.stage(
+                feature.name(),
+                any -> {
+                  stage = Optional.of(feature);
+                  action.run();
+                }));
+    return check;
+  }
+
+  /** Returns the guardian of a release. */
+  public static Behavior<Void> guardian(Code<?, ?, ?> code) {
+    Run run = CURRENT.get();
+    return Behaviors.setup(
+        context -> {
+          String name = Troupe.get(context.getSystem()).node().id().name();
+          var instance = new Instance(run, run.sim.node(name), context.getSystem(), code);
+          run.instances.put(name, instance);
+          run.parts.forEach(part -> part.startOn(instance));
+          return Behaviors.empty();
+        });
+  }
+
+  private void audit() {
+    auditWithinStage();
+    if (isIn(lastStage)) {
+      traffic.pause(); // no audit follows
+    }
+    stage = Optional.empty();
+    sim.runFor(ofMillis(100)); // The next stage begins while work is in progress.
+  }
+
+  /** Pauses the traffic, lets all work end, and compares the results with what was acknowledged. */
+  void auditWithinStage() {
+    traffic.pause();
+    operator.awaitHealthyJournal();
+    calls.forEach(Calls::awaitCompletion);
+    parts.forEach(Part::audit);
+    traffic.resume();
+  }
+
+  boolean has(Feature feature) {
+    return features.contains(feature);
+  }
+
+  boolean isIn(Feature... stages) {
+    return stage.filter(List.of(stages)::contains).isPresent();
+  }
+
+  /** Returns whether valid work has no excuse to fail in this stage. */
+  boolean protectsGoodWork() {
+    return isIn(
+            Feature.CALM, Feature.DEPLOYS, Feature.POISON_ITEMS, Feature.MAINTENANCE, Feature.AGING)
+        || isIn(Feature.DOWNSTREAM_OUTAGE) && !has(Feature.DAY_LONG_OUTAGE);
+  }
+
+  /** Fails the run, unless the failure is a known defect. */
+  void broken(Promise promise, String subject, String details) {
+    String name =
+        "%s of %s in %s"
+            .formatted(promise, subject, stage.map(Enum::name).orElse("a standard stage"));
+    var known = choices.hidden(it -> it.explains(name + ": " + details));
+    if (known.isPresent()) {
+      sim.reached(known.get().name());
+    } else if (Loop.running() != null && Loop.running().inStep()) {
+      // An exception would only reach the code that has called the application.
+      sim.always(
+          promise.name(),
+          () -> {
+            throw new AssertionError(name + ": " + details);
+          });
+    } else {
+      throw new AssertionError(name + ": " + details);
+    }
+  }
+
+  /** Waits until a collection of problems is empty. */
+  void await(Promise promise, String subject, Supplier<? extends Collection<?>> problems) {
+    Duration deadline = sim.time().plus(TIMEOUT);
+    for (var left = problems.get(); !left.isEmpty(); left = problems.get()) {
+      if (sim.time().compareTo(deadline) >= 0) {
+        broken(
+            promise,
+            subject,
+            "after %s, %d remain: %s"
+                .formatted(TIMEOUT, left.size(), left.stream().limit(5).toList()));
+        return;
+      }
+      sim.runFor(ofSeconds(1));
+    }
+  }
+
+  /** Starts a request in a step of a node. The result never completes if the node stops. */
+  <T> CompletableFuture<T> call(String node, Function<ActorSystem<?>, CompletionStage<T>> request) {
+    var started = new CompletableFuture<ActorSystem<?>>();
+    sim.node(node).call("request", started::complete);
+    return started.thenCompose(request);
+  }
+
+  /** Repeats an idempotent request of an audit or the operator until it succeeds. */
+  <T> T ask(String node, String subject, Function<ActorSystem<?>, CompletionStage<T>> request) {
+    Duration deadline = sim.time().plus(TIMEOUT);
+    while (true) {
+      var reply = call(node, request);
+      var asked = sim.node(node);
+      sim.runUntil(TIMEOUT, () -> reply.isDone() || !asked.isUp());
+      if (reply.isDone() && !reply.isCompletedExceptionally()) {
+        return reply.join();
+      }
+      if (sim.time().compareTo(deadline) >= 0) {
+        throw new AssertionError(
+            "%s did not serve %s within %s: %s"
+                .formatted(
+                    node, subject, TIMEOUT, reply.isDone() ? reply.exceptionNow() : "no reply"));
+      }
+      sim.runFor(ofSeconds(1));
+    }
+  }
+
+  /** Returns the bulk of a request that leaves no live data. */
+  String padding() {
+    return has(Feature.AGING) ? "x".repeat(Aging.PADDING_BYTES) : "";
+  }
+
+  @Override
+  public void close() {
+    CURRENT.remove();
+    reports.dropDatabases();
+  }
+}

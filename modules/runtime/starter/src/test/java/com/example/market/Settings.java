@@ -1,0 +1,46 @@
+package com.example.market;
+
+import java.util.List;
+
+/** The market's {@code application.conf}. Without features, every setting has its default. */
+final class Settings {
+  static final int SMALL_POOL_BYTES = 1 << 20;
+
+  private Settings() {}
+
+  static String of(Run run) {
+    var settings = new StringBuilder("include required(classpath(\"troupe.conf\"))\n");
+    settings.append("troupe.voters = %1$s\ntroupe.store.nodes = %1$s\n".formatted(Run.VOTERS));
+    if (run.has(Feature.FAST_FAILOVER)) {
+      settings.append("include required(classpath(\"troupe-failover.conf\"))\n");
+    }
+    if (run.has(Feature.FULL_QUEUE)) {
+      settings.append("troupe.coordination.max-bytes = %d\n".formatted(SMALL_POOL_BYTES));
+    }
+    if (run.has(Feature.LOW_LIMITS) || run.has(Feature.AGING)) {
+      settings.append(
+          """
+          troupe.replicated-log { snapshot-every-entries = 30, trailing-entries = 10 }
+          troupe.cluster-journal.snapshot-every = 64KiB
+          troupe.saga.snapshot-every = 20
+          troupe.store.snapshot-every = 20
+          troupe.outbox { snapshot-every = 20, max-waiting = 500 }
+          """);
+    }
+    if (run.has(Feature.AGING)) {
+      settings.append(
+          """
+          troupe.saga { max-finished = 2, sessions { window = 20s, max-retry-duration = 20s } }
+          troupe.coordination.history = 10
+          troupe.replicated-log.responses-per-session = 16
+          troupe.journal { segment-size = 256KiB, checkpoint-interval = 128KiB }
+          """);
+    }
+    return settings.toString();
+  }
+
+  /** The simulation has already resolved the journal's reference to the voters. */
+  static String voters(List<String> names) {
+    return "troupe.voters = %1$s, troupe.cluster-journal.nodes = %1$s".formatted(names);
+  }
+}

@@ -1,0 +1,15 @@
+/**
+ * The application sweep: a market on {@code troupe.conf} that uses every extension, checked against
+ * the promises of the manual.
+ *
+ * <ul>
+ *   <li>A {@code Part} is the application's use of one extension, with its requests and its audit.
+ *   <li>{@code Run} holds one seed's state, and passes the stages to {@code ClusterCheck}. After
+ *       each stage the traffic pauses, and every part is audited.
+ *   <li>{@code Feature} lists what a seed can enable, and {@code Promise} what must hold.
+ *   <li>{@code v1} is the first release's code; {@code v2} and {@code v3} have the files that
+ *       change. {@code Releases} gives them the same class names.
+ *   <li>{@code KnownDefect} names the checks that fail today.
+ * </ul>
+ */
+package com.example.market;

@@ -1,0 +1,5 @@
+package com.example.market.v1;
+
+public enum Shipping {
+  STANDARD
+}
