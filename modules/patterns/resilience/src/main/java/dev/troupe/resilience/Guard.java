@@ -1,7 +1,7 @@
 package dev.troupe.resilience;
 
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.resilience.deadline.Deadline;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
@@ -21,15 +21,7 @@ public interface Guard {
 
     /** Starts one attempt, and turns an exception or a null result into a failed stage. */
     default CompletionStage<T> tried(Deadline deadline) {
-      try {
-        CompletionStage<T> answer = begin(deadline);
-        return answer != null
-            ? answer
-            : CompletableFuture.failedFuture(
-                new NullPointerException("The call returned null instead of a CompletionStage."));
-      } catch (RuntimeException | Error e) {
-        return CompletableFuture.failedFuture(e);
-      }
+      return Callbacks.stage(() -> begin(deadline));
     }
   }
 

@@ -53,12 +53,6 @@ final class Downstream {
     }
   }
 
-  static final class MalformedItem extends RuntimeException {
-    MalformedItem() {
-      super(ROOT_CAUSE);
-    }
-  }
-
   private final Run run;
   private final Map<Site, Long> poisoned = new EnumMap<>(Site.class);
   private final Set<Site> sites = EnumSet.noneOf(Site.class);
@@ -155,7 +149,7 @@ final class Downstream {
           case STACK_OVERFLOW -> new StackOverflowError("poison");
           default -> new IllegalStateException("poison");
         };
-    return failure.initCause(new MalformedItem());
+    return failure.initCause(new IllegalArgumentException(ROOT_CAUSE));
   }
 
   /** Throws without declaring it, as Scala and Kotlin do. */

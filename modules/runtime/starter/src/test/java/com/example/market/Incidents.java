@@ -39,7 +39,6 @@ record Incidents(Run run) {
    */
   static void prepare(SimulationBuilder builder) {
     builder
-        .allowFailure(Downstream.MalformedItem.class) // the audits check what that costs
         .idlePeriod(ofMinutes(2))
         .longAbsence(ofMinutes(2))
         .settingsChanges("troupe.coordination.lease-ttl = 15s", "troupe.outbox.max-in-flight = 2");

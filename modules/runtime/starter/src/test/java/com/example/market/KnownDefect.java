@@ -28,7 +28,6 @@ import static com.example.market.Feature.RENAMED_FIELD;
 import static com.example.market.Feature.RESTORE;
 import static com.example.market.Feature.THIN_CLIENT;
 
-import com.example.market.Downstream.Poison;
 import com.example.market.Downstream.Site;
 import dev.troupe.simulation.ClusterStage;
 import java.util.List;
@@ -63,22 +62,6 @@ enum KnownDefect {
       Handling.COUNTED, "PROBLEMS_ARE_VISIBLE of jobs", 3, POISON_ITEMS, Site.JOB),
   WITH_LOCK_CLAIMS_NO_EFFECT_AFTER_ITS_WORK_RAN(
       Handling.COUNTED, "NO_EFFECT of withLock", 1, ClusterStage.PARTITION),
-  LINKAGE_ERROR_ENDS_THE_NODE(
-      Handling.AVOIDED,
-      "a step threw java.lang.NoClassDefFoundError",
-      3,
-      Poison.LINKAGE_ERROR,
-      POISON_ITEMS,
-      Site.JOB,
-      Site.OUTBOX_MAP,
-      Site.LOCK),
-  CHECKED_EXCEPTION_STOPS_THE_OUTBOX(
-      Handling.AVOIDED,
-      "GOOD_WORK_IS_PROMPT of outbox",
-      3,
-      Poison.CHECKED_EXCEPTION,
-      POISON_ITEMS,
-      Site.OUTBOX_MAP),
 
   SHORT_OUTAGE_DEAD_LETTERS_ALL_JOBS(
       Handling.COUNTED, "GOOD_WORK_SUCCEEDS of jobs in DOWNSTREAM_OUTAGE", 6, DOWNSTREAM_OUTAGE),
@@ -86,26 +69,10 @@ enum KnownDefect {
   ONE_REPLICA_IS_REPORTED_HEALTHY(
       Handling.COUNTED, "it has one replica, and no problem", 3, LOST_QUORUM, MISTAKE_OMITS_RESIZE),
   BACKUP_HAS_EFFECTS_WITHOUT_THEIR_CAUSES(
-      Handling.COUNTED, "TOTALS_ADD_UP of sagas in RESTORE", 14, RESTORE, DOWNSTREAM_OUTAGE),
+      Handling.COUNTED, "TOTALS_ADD_UP of sagas in RESTORE", 23, RESTORE, DOWNSTREAM_OUTAGE),
   ROLLBACK_PARKS_SAGAS_OF_THE_NEW_VERSION(
       Handling.AVOIDED, "PARKED: version 2", 10, NEW_SAGA_VERSION, DEPLOYS),
-  STACK_OVERFLOW_ENDS_THE_NODE(
-      Handling.AVOIDED,
-      "a step threw java.lang.StackOverflowError",
-      3,
-      Poison.STACK_OVERFLOW,
-      POISON_ITEMS,
-      Site.JOB,
-      Site.OUTBOX_MAP,
-      Site.LOCK),
 
-  ERROR_IN_PARTICIPANT_BLOCKS_SAGAS(
-      Handling.AVOIDED,
-      "GOOD_WORK_IS_PROMPT of sagas",
-      1,
-      Poison.ERROR,
-      POISON_ITEMS,
-      Site.PARTICIPANT),
   ONE_KEY_STOPS_THE_WHOLE_OUTBOX(
       Handling.AVOIDED,
       "GOOD_WORK_IS_PROMPT of outbox .*max-waiting",

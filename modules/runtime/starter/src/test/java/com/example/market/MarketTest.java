@@ -27,9 +27,12 @@ import dev.troupe.transactions.typedsaga.SagaParticipant;
 import dev.troupe.transactions.typedsaga.Sagas;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs what the few seeds of the sweep may not choose. */
 @ExtendWith(SilentLog.class)
@@ -121,5 +124,15 @@ class MarketTest {
   @SimulationTest(seeds = 1)
   void heapAndDiskDoNotGrowWithAge(long seed) {
     check(seed, Feature.AGING);
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @EnumSource(names = {"CHECKED_EXCEPTION", "ERROR", "STACK_OVERFLOW"})
+  void callbackThatThrowsCostsOnlyItsItem(Downstream.Poison kind) {
+    check(
+        1,
+        Stream.concat(Stream.of(Feature.POISON_ITEMS, kind), Stream.of(Downstream.Site.values()))
+            .toArray(Enum<?>[]::new));
   }
 }

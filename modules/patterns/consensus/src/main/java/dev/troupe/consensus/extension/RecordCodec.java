@@ -85,6 +85,9 @@ final class RecordCodec<S extends Record> implements StateForm<RecordState<S>> {
   }
 
   private Call call(Request<?, ?> request) {
+    if (request == null) {
+      throw new IllegalArgumentException("the command or query is null");
+    }
     String name = request.getClass().getSimpleName();
     if (registered(name) != request.getClass()) {
       throw new IllegalArgumentException(request.getClass() + " is not the registered " + name);

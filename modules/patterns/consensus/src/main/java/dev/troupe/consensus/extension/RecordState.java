@@ -4,6 +4,7 @@ import dev.troupe.consensus.extension.RecordCodec.Reply;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.ReplicatedState;
 import dev.troupe.consensus.state.Step;
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.text.Texts;
 import java.util.Optional;
@@ -28,11 +29,9 @@ record RecordState<S extends Record>(S value) implements ReplicatedState<RecordS
 
   @Override
   public Optional<?> answer(Ask<?> question) {
-    try {
-      return Optional.of(Reply.of(((Read<S>) question).query().answer(value)));
-    } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
-      return Optional.of(refusal(e));
-    }
+    return Callbacks.call(
+        () -> Optional.of(Reply.of(((Read<S>) question).query().answer(value))),
+        e -> Optional.of(refusal(e)));
   }
 
   private static Ask.Refusal refusal(Throwable cause) {

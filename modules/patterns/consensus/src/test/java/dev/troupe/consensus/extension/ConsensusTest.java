@@ -215,6 +215,8 @@ class ConsensusTest {
       assertThat((Throwable) await(sim, "n1", it -> notes(it).query(new Unlisted())))
           .isInstanceOf(RejectedException.class)
           .hasMessageContaining("unknown request 'Unlisted'");
+      assertThat(await(sim, "n1", it -> notes(it).submit(null)))
+          .isInstanceOf(RejectedException.class);
       assertThat(await(sim, "n2", it -> notes(it).query(new All()))).isEqualTo(List.of());
       for (String taken : List.of("notes", "coordination")) {
         assertThat(

@@ -16,6 +16,7 @@ import dev.troupe.coordination.jobs.Job.Taken;
 import dev.troupe.coordination.lease.HeldLease;
 import dev.troupe.coordination.lease.LeaseHolder;
 import dev.troupe.coordination.lease.LeaseHolder.News;
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.text.Texts;
 import java.time.Duration;
 import java.util.Objects;
@@ -198,11 +199,9 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
   }
 
   private CompletionStage<?> run(Taken job) {
-    try {
-      return Objects.requireNonNull(work.apply(job), "the job's function returned null");
-    } catch (RuntimeException e) {
-      return CompletableFuture.failedFuture(e);
-    }
+    return Callbacks.call(
+        () -> Objects.requireNonNull(work.apply(job), "the job's function returned null"),
+        CompletableFuture::failedFuture);
   }
 
   private void timeOut(Taken job) {

@@ -1,11 +1,11 @@
 package dev.troupe.replication.balance;
 
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.resilience.Targets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -91,12 +91,7 @@ public final class Balancer<T> implements Targets<T> {
       chosen = choose();
       chosen.underWay++;
     }
-    CompletionStage<R> answer;
-    try {
-      answer = Objects.requireNonNull(call.apply(chosen.who), "the call returned null");
-    } catch (RuntimeException e) {
-      answer = CompletableFuture.failedFuture(e);
-    }
+    CompletionStage<R> answer = Callbacks.stage(() -> call.apply(chosen.who));
     // The caller gets a copy: cancelling the stage that lowers the count would skip that.
     return answer.whenComplete((value, failure) -> ended(chosen)).thenApply(Function.identity());
   }

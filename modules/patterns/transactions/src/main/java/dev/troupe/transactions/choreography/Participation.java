@@ -1,6 +1,7 @@
 package dev.troupe.transactions.choreography;
 
 import dev.troupe.core.Wire;
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.text.Texts;
 import dev.troupe.transactions.choreography.Choreography.Reaction;
@@ -156,16 +157,19 @@ final class Participation {
   /** A compensation cannot be refused, so it is sent without data if its function fails. */
   private PendingRequest request(
       long number, Reaction reaction, SagaHistory history, Choreography version) {
-    try {
-      Facts facts = reaction.facts().apply(history.known(version));
-      Objects.requireNonNull(facts, "the request is null");
-      return new PendingRequest(number, history.saga(), reaction.what(), facts, epoch, "");
-    } catch (RuntimeException | AssertionError | LinkageError e) {
-      String reason = "the request for '%s' could not be built: %s".formatted(reaction.what(), e);
-      String failure = reaction.isCompensation() ? "" : Texts.cut(reason, Saga.LONGEST_REASON);
-      return new PendingRequest(
-          number, history.saga(), reaction.what(), Facts.NONE, epoch, failure);
-    }
+    return Callbacks.call(
+        () -> {
+          Facts facts = reaction.facts().apply(history.known(version));
+          Objects.requireNonNull(facts, "the request is null");
+          return new PendingRequest(number, history.saga(), reaction.what(), facts, epoch, "");
+        },
+        e -> {
+          String reason =
+              "the request for '%s' could not be built: %s".formatted(reaction.what(), e);
+          String failure = reaction.isCompensation() ? "" : Texts.cut(reason, Saga.LONGEST_REASON);
+          return new PendingRequest(
+              number, history.saga(), reaction.what(), Facts.NONE, epoch, failure);
+        });
   }
 
   /** Returns the reaction behind a request; empty while the saga's version is unknown. */

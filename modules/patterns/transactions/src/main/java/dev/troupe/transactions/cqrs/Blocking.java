@@ -1,5 +1,6 @@
 package dev.troupe.transactions.cqrs;
 
+import dev.troupe.core.extension.Callbacks;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -18,13 +19,7 @@ record Blocking(Executor threads) {
   <T> CompletionStage<T> call(Callable<T> work) {
     var done = new CompletableFuture<T>();
     threads.execute(
-        () -> {
-          try {
-            done.complete(work.call());
-          } catch (Exception | AssertionError | LinkageError failure) {
-            done.completeExceptionally(failure);
-          }
-        });
+        () -> Callbacks.call(() -> done.complete(work.call()), done::completeExceptionally));
     return done;
   }
 }

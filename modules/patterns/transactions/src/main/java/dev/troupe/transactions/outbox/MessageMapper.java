@@ -1,5 +1,6 @@
 package dev.troupe.transactions.outbox;
 
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.text.Texts;
 import dev.troupe.transactions.offsets.Offsets;
 import dev.troupe.transactions.outbox.OutboxState.Unmapped;
@@ -37,16 +38,16 @@ record MessageMapper(
    * @param part see {@link QueuedMessage#part}
    */
   Result map(EventEnvelope event, int part) {
-    try {
-      return Objects.requireNonNull(payload.apply(event), "it returned null")
-          .<Result>map(text -> new Mapped(message(event, part, text)))
-          .orElseGet(Skipped::new);
-    } catch (RuntimeException | AssertionError | LinkageError e) {
-      return new Failed(
-          message(event, part, ""),
-          "the payload function failed for event %d of %s: %s"
-              .formatted(event.sequenceNr(), event.persistenceId(), e));
-    }
+    return Callbacks.call(
+        () ->
+            Objects.requireNonNull(payload.apply(event), "it returned null")
+                .<Result>map(text -> new Mapped(message(event, part, text)))
+                .orElseGet(Skipped::new),
+        e ->
+            new Failed(
+                message(event, part, ""),
+                "the payload function failed for event %d of %s: %s"
+                    .formatted(event.sequenceNr(), event.persistenceId(), e)));
   }
 
   private QueuedMessage message(EventEnvelope event, int part, String text) {
@@ -56,12 +57,12 @@ record MessageMapper(
 
   /** An event for which the lane function fails is in the default lane. */
   private String key(EventEnvelope event) {
-    try {
-      String name = Texts.whole("lane", lane.apply(event));
-      return name.isEmpty() ? event.persistenceId() : event.persistenceId() + ":" + name;
-    } catch (RuntimeException | AssertionError | LinkageError e) {
-      return event.persistenceId();
-    }
+    return Callbacks.call(
+        () -> {
+          String name = Texts.whole("lane", lane.apply(event));
+          return name.isEmpty() ? event.persistenceId() : event.persistenceId() + ":" + name;
+        },
+        e -> event.persistenceId());
   }
 
   /** Copies an event that could not be mapped, because the journal may delete the original. */

@@ -1,5 +1,6 @@
 package dev.troupe.transactions.saga;
 
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.saga.Saga.CompensationDecided;
 import dev.troupe.transactions.saga.Saga.CompensationFailed;
@@ -148,16 +149,18 @@ final class Planner {
       Step.Action action,
       Decided decided,
       Function<String, Event> onFailure) {
-    Facts facts;
-    try {
-      facts = Objects.requireNonNull(action.request().apply(saga.known()), "the request is null");
-    } catch (RuntimeException | AssertionError | LinkageError e) {
-      return onFailure.apply(
-          Saga.cut("the request for '%s' could not be built: %s".formatted(action.what(), e)));
-    }
-    var key = new RequestKey(client, ++sequence);
-    var request = new Request(key, step.participant(), action.what(), facts);
-    return decided.of(saga.id(), step.name(), request, now);
+    return Callbacks.call(
+        () -> {
+          Facts facts =
+              Objects.requireNonNull(action.request().apply(saga.known()), "the request is null");
+          var key = new RequestKey(client, ++sequence);
+          var request = new Request(key, step.participant(), action.what(), facts);
+          return decided.of(saga.id(), step.name(), request, now);
+        },
+        e ->
+            onFailure.apply(
+                Saga.cut(
+                    "the request for '%s' could not be built: %s".formatted(action.what(), e))));
   }
 
   private Event unknown(Progress saga, StepProgress step) {

@@ -4,6 +4,7 @@ import dev.troupe.consensus.state.Outcome;
 import dev.troupe.consensus.state.StateClient;
 import dev.troupe.consensus.state.StateClient.Asked;
 import dev.troupe.consensus.state.StateGroup;
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.resilience.Guard;
@@ -262,24 +263,26 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
 
   /** A vote to commit cannot be taken back, so values that could not be stored abort here. */
   private Work.Result compute(ParticipantState state, Prepare request) {
-    try {
-      var result = work.attempt(request.what(), state.values(request.keys()));
-      if (!(Objects.requireNonNull(result, "the result is null") instanceof Possible(var values))) {
-        return result;
-      }
-      var copy = new TreeMap<String, String>();
-      values.forEach(
-          (key, value) -> {
-            String name = "the value of '" + key + "'";
-            copy.put(key, Texts.whole(name, Objects.requireNonNull(value, name + " is null")));
-          });
-      return copy.keySet().equals(new TreeSet<>(request.keys()))
-          ? new Possible(copy)
-          : new Impossible(
-              "the result has the keys %s instead of %s".formatted(copy.keySet(), request.keys()));
-    } catch (RuntimeException | AssertionError | LinkageError e) {
-      return new Impossible("'%s' cannot be done: %s".formatted(request.what(), e));
-    }
+    return Callbacks.call(
+        () -> {
+          var result = work.attempt(request.what(), state.values(request.keys()));
+          if (!(Objects.requireNonNull(result, "the result is null")
+              instanceof Possible(var values))) {
+            return result;
+          }
+          var copy = new TreeMap<String, String>();
+          values.forEach(
+              (key, value) -> {
+                String name = "the value of '" + key + "'";
+                copy.put(key, Texts.whole(name, Objects.requireNonNull(value, name + " is null")));
+              });
+          return copy.keySet().equals(new TreeSet<>(request.keys()))
+              ? new Possible(copy)
+              : new Impossible(
+                  "the result has the keys %s instead of %s"
+                      .formatted(copy.keySet(), request.keys()));
+        },
+        e -> new Impossible("'%s' cannot be done: %s".formatted(request.what(), e)));
   }
 
   /**

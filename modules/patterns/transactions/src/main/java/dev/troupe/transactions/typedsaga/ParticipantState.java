@@ -1,6 +1,7 @@
 package dev.troupe.transactions.typedsaga;
 
 import dev.troupe.core.Wire;
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.text.Texts;
 import dev.troupe.transactions.saga.Facts;
@@ -55,16 +56,16 @@ record ParticipantState(
     if (action.compensates() && !known.containsKey("done:" + request.step())) {
       return decided(request, entry, request.what(), Optional.empty());
     }
-    try {
-      Change change = action.change().apply(request.facts(), values::get);
-      String stored = Texts.whole("key", change.key()) + change.json();
-      if (stored.getBytes(StandardCharsets.UTF_8).length > MAX_STATE_BYTES) {
-        return refuse(request, "the new state exceeds %d bytes".formatted(MAX_STATE_BYTES));
-      }
-      return decided(request, entry, request.what(), Optional.of(change));
-    } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
-      return refuse(request, e instanceof RejectedException ? "" + e.getMessage() : e.toString());
-    }
+    return Callbacks.call(
+        () -> {
+          Change change = action.change().apply(request.facts(), values::get);
+          String stored = Texts.whole("key", change.key()) + change.json();
+          if (stored.getBytes(StandardCharsets.UTF_8).length > MAX_STATE_BYTES) {
+            return refuse(request, "the new state exceeds %d bytes".formatted(MAX_STATE_BYTES));
+          }
+          return decided(request, entry, request.what(), Optional.of(change));
+        },
+        e -> refuse(request, e instanceof RejectedException ? "" + e.getMessage() : e.toString()));
   }
 
   private Optional<Decided> refuse(Perform request, String reason) {
