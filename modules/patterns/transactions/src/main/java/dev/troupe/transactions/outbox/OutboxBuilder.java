@@ -68,7 +68,7 @@ public final class OutboxBuilder<P> {
     return to(
         (message, deadline) ->
             CompletableFuture.completedStage(message.payload())
-                .thenCompose(text -> handler.apply(message, json.read(text)))
+                .thenCompose(text -> handler.apply(message, json.readOfAnyBuild(text)))
                 .<Receipt>thenApply(done -> new Receipt.Taken())
                 .exceptionallyCompose(
                     failure ->

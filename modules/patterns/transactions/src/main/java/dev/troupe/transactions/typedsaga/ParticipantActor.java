@@ -2,7 +2,7 @@ package dev.troupe.transactions.typedsaga;
 
 import dev.troupe.core.Wire;
 import dev.troupe.core.effects.GroupCommit;
-import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.JsonValues.UnreadableException;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.retention.PersistentActor;
@@ -50,7 +50,7 @@ final class ParticipantActor extends PersistentActor<Wire, Decided, ParticipantS
       new Action(
           false,
           (facts, stored) -> {
-            throw new RejectedException("the participant has no such action");
+            throw new UnreadableException("it has no such action");
           });
 
   private final ActorContext<Wire> context;
@@ -123,9 +123,7 @@ final class ParticipantActor extends PersistentActor<Wire, Decided, ParticipantS
     switch (message) {
       case Perform request -> {
         timers.startSingleTimer(request.saga(), new Check(request.saga()), window);
-        var event = state.decide(request, actions.getOrDefault(request.what(), UNKNOWN));
-        var reply = state.reply(request, event); // now, because the batch may evict the saga
-        return Effect().persist(event.stream().toList()).thenReply(request.replyTo(), now -> reply);
+        return perform(state, request);
       }
       case Get(var key, var replyTo) -> {
         return Effect()
@@ -143,6 +141,27 @@ final class ParticipantActor extends PersistentActor<Wire, Decided, ParticipantS
       }
     }
     return Effect().none();
+  }
+
+  /** Without a reply the orchestrator retries, and may then reach a build that can decide. */
+  private Effect<Decided, ParticipantState> perform(ParticipantState state, Perform request) {
+    try {
+      var event = state.decide(request, actions.getOrDefault(request.what(), UNKNOWN));
+      var reply = state.reply(request, event); // now, because the batch may evict the saga
+      return Effect().persist(event.stream().toList()).thenReply(request.replyTo(), now -> reply);
+    } catch (UnreadableException e) {
+      var trace = Troupe.get(context.getSystem()).node().trace();
+      String name = persistenceId().entityId();
+      trace.emit(
+          "step-unreadable",
+          "participant",
+          name,
+          "action",
+          request.what(),
+          "reason",
+          e.getMessage());
+      return Effect().none();
+    }
   }
 
   /** An id reads {@code DEFINITION:KEY/1}, with no definition for an action outside a saga. */

@@ -2,6 +2,7 @@ package dev.troupe.transactions.typedsaga;
 
 import dev.troupe.core.Wire;
 import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.extension.JsonValues.UnreadableException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.text.Texts;
 import dev.troupe.transactions.saga.Facts;
@@ -40,7 +41,11 @@ record ParticipantState(
   record Decided(String saga, boolean isFirst, String entry, String detail, Optional<Change> change)
       implements Wire {}
 
-  /** Returns the event to persist before the reply; empty for a duplicate. */
+  /**
+   * Returns the event to persist before the reply; empty for a duplicate.
+   *
+   * @throws UnreadableException if this build cannot decide
+   */
   Optional<Decided> decide(Perform request, Action action) {
     var known = outcomes.getOrDefault(request.saga(), new TreeMap<>());
     String entry = (action.compensates() ? "undone:" : "done:") + request.step();
@@ -65,7 +70,12 @@ record ParticipantState(
           }
           return decided(request, entry, request.what(), Optional.of(change));
         },
-        e -> refuse(request, e instanceof RejectedException ? "" + e.getMessage() : e.toString()));
+        failure ->
+            switch (failure) {
+              case UnreadableException e -> throw e;
+              case RejectedException e -> refuse(request, "" + e.getMessage());
+              default -> refuse(request, failure.toString());
+            });
   }
 
   private Optional<Decided> refuse(Perform request, String reason) {

@@ -65,9 +65,10 @@ public final class SagaParticipant<T, S> {
     private Builder<T, S> add(String action, boolean compensates, BiFunction<S, T, S> function) {
       BiFunction<Facts, Function<String, String>, Change> change =
           (facts, stored) -> {
-            T request = data.read(facts.text(Sagas.DATA));
+            T request = data.readOfAnyBuild(facts.text(Sagas.DATA));
             String key = keyOf.apply(request);
-            S before = states.read(Objects.requireNonNullElse(stored.apply(key), initial));
+            S before =
+                states.readOfAnyBuild(Objects.requireNonNullElse(stored.apply(key), initial));
             return new Change(key, states.write(function.apply(before, request)));
           };
       actions.put(action, new Action(compensates, change));

@@ -45,21 +45,11 @@ public interface SagaService<T> {
             request -> {
               var call = new Call(request.what(), request.saga() + "/" + request.step());
               CompletableFuture.completedStage(request.facts())
-                  .thenCompose(facts -> service.perform(call, read(json, facts)))
+                  .thenCompose(
+                      facts -> service.perform(call, json.readOfAnyBuild(facts.text(Sagas.DATA))))
                   .whenComplete((result, failure) -> reply(placement, request, failure));
               return Behaviors.same();
             }));
-  }
-
-  /**
-   * A failure is no refusal: an earlier attempt may have run on a build that could read the data.
-   */
-  private static <T> T read(JsonValues<T> json, Facts facts) {
-    try {
-      return json.read(facts.text(Sagas.DATA));
-    } catch (RejectedException e) {
-      throw new IllegalStateException(e.getMessage());
-    }
   }
 
   private static void reply(Placement placement, Perform request, Throwable failure) {

@@ -29,6 +29,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SagasTest {
 
@@ -302,5 +304,37 @@ class SagasTest {
                           .thenApply(reply -> ((Saga.Standing) reply).status())))
           .isEqualTo(SagaStatus.COMPLETED);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"action", "data"})
+  void stepThatAnOldBuildCannotReadCompletesAfterTheDeploy(String unknown) {
+    var mail = SagaDefinition.named("mail", 1).pivot(Step.of("post", "send")).build();
+    try (var sim = start(1, "")) {
+      if (unknown.equals("action")) {
+        startPost(sim, Payment.class, "print");
+      } else {
+        startPost(sim, Long.class, "send");
+      }
+      assertThat(statusOf(sim, mail)).isInstanceOf(OutcomeUnknownException.class);
+      assertThat(sim.log()).anyMatch(it -> it.contains("Participant 'post' cannot perform 'send'"));
+
+      sim.node("n1").kill();
+      sim.node("n1").restart();
+      startPost(sim, Payment.class, "send");
+      assertThat(statusOf(sim, mail)).isEqualTo(SagaStatus.COMPLETED);
+    }
+  }
+
+  private static <T> void startPost(Simulation sim, Class<T> data, String action) {
+    call(
+        sim,
+        it ->
+            Transactions.get(it)
+                .participant("post", data, Integer.class)
+                .statePer(any -> "sent", 0)
+                .action(action, (sent, any) -> sent + 1)
+                .start()
+                .state("sent"));
   }
 }

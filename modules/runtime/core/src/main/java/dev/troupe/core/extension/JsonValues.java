@@ -12,6 +12,13 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public record JsonValues<T>(ObjectMapper mapper, Class<T> type) {
 
+  /** This build cannot read an item. Another may, so this must not pass for a refusal. */
+  public static final class UnreadableException extends IllegalStateException {
+    public UnreadableException(String message) {
+      super(message);
+    }
+  }
+
   public static <T> JsonValues<T> of(ActorSystem<?> system, Class<T> type) {
     var mappers = JacksonObjectMapperProvider.get(system);
     return new JsonValues<>(mappers.getOrCreate("jackson-json", Optional.empty()), type);
@@ -39,6 +46,19 @@ public record JsonValues<T>(ObjectMapper mapper, Class<T> type) {
           .orElseThrow(() -> new RejectedException("A " + type.getName() + " must not be null"));
     } catch (JsonProcessingException e) {
       throw new RejectedException("Cannot read a %s from JSON: %s".formatted(type.getName(), e));
+    }
+  }
+
+  /**
+   * Reads a value that another build may have written.
+   *
+   * @throws UnreadableException if it does not fit the type
+   */
+  public T readOfAnyBuild(String json) {
+    try {
+      return read(json);
+    } catch (RejectedException e) {
+      throw new UnreadableException(e.getMessage());
     }
   }
 }
