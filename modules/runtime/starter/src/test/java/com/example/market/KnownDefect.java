@@ -29,7 +29,6 @@ import static com.example.market.Feature.RESTORE;
 import static com.example.market.Feature.THIN_CLIENT;
 
 import com.example.market.Downstream.Site;
-import dev.troupe.simulation.ClusterStage;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -41,9 +40,6 @@ import java.util.regex.Pattern;
 enum KnownDefect {
   IDLE_WORKER_WAITS_A_SECOND(
       Handling.COUNTED, "GOOD_WORK_IS_PROMPT of jobs in CALM: idle workers", 3, CALM),
-  CANCELLED_LOCK_CALL_STILL_RUNS(
-      Handling.COUNTED, "CANCELLED_WORK_DOES_NOT_START of locks", 1, CALM),
-  NO_TRY_LOCK(Handling.COUNTED, "of withLock without waiting .*invalid lock timeout", 1, CALM),
   RATE_LIMITER_REJECTS_FAR_BELOW_ITS_LIMIT(
       Handling.COUNTED, "CALLS_SUCCEED of rate limiter .*no permit", 3, CALM),
   FULL_QUEUE_BLOCKS_THE_OTHERS(Handling.COUNTED, "a full queue blocks an empty one", 3, FULL_QUEUE),
@@ -60,8 +56,6 @@ enum KnownDefect {
       Handling.COUNTED, "PROBLEMS_ARE_VISIBLE of view", 3, POISON_ITEMS, Site.VIEW),
   JOB_FAILURE_HAS_NO_TRACE(
       Handling.COUNTED, "PROBLEMS_ARE_VISIBLE of jobs", 3, POISON_ITEMS, Site.JOB),
-  WITH_LOCK_CLAIMS_NO_EFFECT_AFTER_ITS_WORK_RAN(
-      Handling.COUNTED, "NO_EFFECT of withLock", 1, ClusterStage.PARTITION),
 
   SHORT_OUTAGE_DEAD_LETTERS_ALL_JOBS(
       Handling.COUNTED, "GOOD_WORK_SUCCEEDS of jobs in DOWNSTREAM_OUTAGE", 6, DOWNSTREAM_OUTAGE),

@@ -1,5 +1,7 @@
 package dev.troupe.consensus.extension;
 
+import dev.troupe.core.extension.OutcomeUnknownException;
+import dev.troupe.core.extension.UnavailableException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -28,5 +30,22 @@ public final class Stages {
                     : copy.completeExceptionally(
                         Objects.requireNonNullElse(failure.getCause(), failure)));
     return copy;
+  }
+
+  /**
+   * Like {@link #call}, for work that an extension runs on the caller's behalf. The work may have
+   * had effects before one of its own calls was unavailable, so a retry of the whole is not safe.
+   */
+  public static <T> CompletionStage<T> work(Supplier<? extends CompletionStage<T>> code) {
+    return call(code)
+        .exceptionallyCompose(
+            failure ->
+                CompletableFuture.failedStage(
+                    failure instanceof UnavailableException
+                        ? new OutcomeUnknownException(
+                                "the work had started when one of its calls failed: "
+                                    + failure.getMessage())
+                            .initCause(failure)
+                        : failure));
   }
 }

@@ -86,14 +86,19 @@ public final class CoordinationService implements Extension {
    * Acquires a lock, starts the work, and releases the lock when the work's stage completes. Each
    * call is a holder of its own, so calls on one node exclude each other, and are not reentrant.
    *
-   * @param timeout how long to wait for the lock; finding the cause of a failure takes up to two
-   *     seconds more
+   * @param timeout how long to wait for the lock, or zero to take it only if it is free; finding
+   *     the cause of a failure takes up to two seconds more
    * @return the work's result or failure; {@code UnavailableException} if it never started; {@code
-   *     OutcomeUnknownException} if it succeeded, but the lock was lost before it did
+   *     OutcomeUnknownException} if it succeeded, but the lock was lost before it did, or if it
+   *     failed with {@code UnavailableException}. Cancelling the stage withdraws a call whose work
+   *     has not started
    */
   public <T> CompletionStage<T> withLock(
       String name, Duration timeout, Function<HeldLock, ? extends CompletionStage<T>> work) {
-    return Stages.call(() -> new LockedCall(this, name).run(timeout, work));
+    var call = new LockedCall(this, name);
+    CompletionStage<T> result = Stages.call(() -> call.run(timeout, work));
+    result.whenComplete((value, failure) -> call.withdraw());
+    return result;
   }
 
   /**
@@ -101,7 +106,7 @@ public final class CoordinationService implements Extension {
    * fails or the lock is lost, the node queues again. If it stops or is cancelled, the node leaves.
    */
   public Cancellable runWhileLocked(String name, Function<Exclusive.Held, Behavior<?>> work) {
-    return tasks.start(exclusive(name, work));
+    return tasks.start(exclusive(name, work, () -> {}));
   }
 
   /** Returns a view of the keys. A {@code String} is stored as it is, any other type as JSON. */
@@ -133,8 +138,9 @@ public final class CoordinationService implements Extension {
     return group.ask(protocol.group(), request, timeout);
   }
 
-  Behavior<?> exclusive(String name, Function<Exclusive.Held, Behavior<?>> work) {
-    return Exclusive.create(protocol, name, protocol.node().id().name(), work);
+  Behavior<?> exclusive(
+      String name, Function<Exclusive.Held, Behavior<?>> work, Runnable onQueued) {
+    return Exclusive.create(protocol, name, protocol.node().id().name(), work, onQueued);
   }
 
   private <T> Payloads<T> payloads(Class<T> type) {

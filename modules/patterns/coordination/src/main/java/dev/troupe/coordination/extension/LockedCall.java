@@ -42,26 +42,33 @@ final class LockedCall implements HeldLock {
 
   <T> CompletionStage<T> run(
       Duration timeout, Function<HeldLock, ? extends CompletionStage<T>> work) {
-    if (!timeout.isPositive() || timeout.compareTo(MAX_TIMEOUT) > 0) {
+    if (timeout.isNegative() || timeout.compareTo(MAX_TIMEOUT) > 0) {
       throw new IllegalArgumentException(
-          "invalid lock timeout %s: use a positive duration of at most 200 days"
-              .formatted(timeout));
+          "invalid lock timeout %s: use a duration from zero to 200 days".formatted(timeout));
     }
     CompletionStage<T> result =
         acquired
             .thenCompose(
                 held ->
                     held.isPresent()
-                        ? Stages.call(() -> work.apply(this)).thenApply(this::ifStillHeld)
+                        ? Stages.<T>work(() -> work.apply(this)).thenApply(this::ifStillHeld)
                         : timedOut(timeout))
             .whenComplete((value, failure) -> finished.complete(Done.done()));
     var system = service.protocol().system();
     Runnable giveUp = () -> acquired.complete(Optional.empty());
-    var timer = system.scheduler().scheduleOnce(timeout, giveUp, system.executionContext());
-    var task = service.tasks.start(service.exclusive(name, this::hold), this::drain);
+    // Even a free lock takes two log entries.
+    Duration limit = timeout.isZero() ? service.settings.timeout() : timeout;
+    Runnable onQueued = timeout.isZero() ? giveUp : () -> {};
+    var timer = system.scheduler().scheduleOnce(limit, giveUp, system.executionContext());
+    var task = service.tasks.start(service.exclusive(name, this::hold, onQueued), this::drain);
     acquired.handle((held, failure) -> timer.cancel());
     finished.thenRun(task::cancel);
     return result;
+  }
+
+  /** Leaves the queue, unless the work has started. */
+  void withdraw() {
+    acquired.cancel(false);
   }
 
   private Behavior<?> hold(Exclusive.Held held) {

@@ -24,6 +24,7 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apiguardian.api.API;
 
 /**
  * Runs a child actor while this node holds a lock, so that it runs on one node at a time. The child
@@ -56,6 +57,7 @@ public final class Exclusive extends AbstractBehavior<Exclusive.Message> {
   private final String lock;
   private final String note;
   private final Function<Held, Behavior<?>> work;
+  private final Runnable onQueued;
   private final ActorRef<News> subscriber;
   private Optional<HeldLease> lease = Optional.empty();
   private Optional<ActorRef<?>> child = Optional.empty();
@@ -80,7 +82,19 @@ public final class Exclusive extends AbstractBehavior<Exclusive.Message> {
    */
   public static Behavior<Message> create(
       Coordination coordination, String lock, String note, Function<Held, Behavior<?>> work) {
-    return Behaviors.setup(context -> new Exclusive(context, coordination, lock, note, work));
+    return create(coordination, lock, note, work, () -> {});
+  }
+
+  /** Also calls {@code onQueued} whenever it has to wait for another holder. */
+  @API(status = API.Status.INTERNAL)
+  public static Behavior<Message> create(
+      Coordination coordination,
+      String lock,
+      String note,
+      Function<Held, Behavior<?>> work,
+      Runnable onQueued) {
+    return Behaviors.setup(
+        context -> new Exclusive(context, coordination, lock, note, work, onQueued));
   }
 
   private Exclusive(
@@ -88,8 +102,10 @@ public final class Exclusive extends AbstractBehavior<Exclusive.Message> {
       Coordination coordination,
       String lock,
       String note,
-      Function<Held, Behavior<?>> work) {
+      Function<Held, Behavior<?>> work,
+      Runnable onQueued) {
     super(context);
+    this.onQueued = onQueued;
     this.coordination = coordination;
     this.lock = lock;
     this.note = note;
@@ -178,8 +194,10 @@ public final class Exclusive extends AbstractBehavior<Exclusive.Message> {
     switch (outcome) {
       case Answered<Lock.Reply>(Acquired(long token)) when of.isValid() ->
           startChild(new Held(token, of));
-      case Answered<Lock.Reply>(Queued(long ticket, int ahead)) ->
-          ask(of, new AwaitTurn(lock, ticket), TURN_TIMEOUT);
+      case Answered<Lock.Reply>(Queued(long ticket, int ahead)) -> {
+        onQueued.run();
+        ask(of, new AwaitTurn(lock, ticket), TURN_TIMEOUT);
+      }
       // After a timeout, for example. A lease that is still in the queue keeps its position.
       default -> retryLater(of);
     }

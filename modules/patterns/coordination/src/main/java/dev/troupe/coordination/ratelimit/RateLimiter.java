@@ -74,10 +74,13 @@ public final class RateLimiter {
 
   /**
    * Makes the call if {@link #acquire} gets a permit, or fails with {@link UnavailableException}.
+   * If the call itself fails with that exception, the stage fails with {@code
+   * OutcomeUnknownException}.
    */
   @API(status = API.Status.EXPERIMENTAL)
   public <T> CompletionStage<T> call(Supplier<? extends CompletionStage<T>> call) {
-    return Stages.call(() -> acquire().thenCompose(admitted -> admitted ? call.get() : rejected()));
+    return Stages.call(
+        () -> acquire().thenCompose(admitted -> admitted ? Stages.<T>work(call) : rejected()));
   }
 
   private <T> CompletionStage<T> rejected() {

@@ -193,4 +193,47 @@ class WithLockTest {
       sim.eventually(ofMillis(500), "another node runs it", () -> holders.size() == 2);
     }
   }
+
+  @Test
+  void zeroTimeoutTakesOnlyAFreeLock() {
+    try (var sim = Nodes.of(1, 3).start()) {
+      assertThat(await(sim, "n2", it -> token(it, 0).thenCompose(first -> token(it, 0))))
+          .isInstanceOf(Long.class);
+      call(sim, "n1", this::hold);
+      sim.eventually(ofSeconds(5), "it holds the lock", () -> !working.isEmpty());
+
+      var attempt = call(sim, "n2", it -> token(it, 0));
+      sim.eventually(ofMillis(100), "the attempt ends", attempt::isDone);
+      assertFails(attempt.join(), UnavailableException.class, "held by n1");
+    }
+  }
+
+  @Test
+  void cancellingWithdrawsAWaiterButDoesNotReleaseTheLockOfRunningWork() {
+    var calls = new ArrayList<CompletableFuture<String>>();
+    try (var sim = Nodes.of(1, 3).start()) {
+      for (int i = 0; i < 2; i++) {
+        await(sim, "n1", it -> completedFuture(calls.add(hold(it).toCompletableFuture())));
+      }
+      sim.runFor(ofSeconds(3));
+      sim.node("n1").call("cancel", system -> calls.forEach(it -> it.cancel(false)));
+      assertFails(await(sim, "n2", it -> token(it, 1)), UnavailableException.class, "held by n1");
+
+      sim.node("n1").call("finish", system -> work.complete("done"));
+      assertThat(await(sim, "n2", it -> token(it, 1))).isInstanceOf(Long.class);
+      assertThat(working).hasSize(1);
+    }
+  }
+
+  @Test
+  void workThatStartedIsNeverReportedAsUnavailable() {
+    work.completeExceptionally(new UnavailableException("no quorum"));
+    try (var sim = Nodes.of(1, 3).start()) {
+      assertFails(await(sim, "n1", this::hold), OutcomeUnknownException.class, "no quorum");
+      assertFails(
+          await(sim, "n1", it -> it.rateLimiter("bank", 10).call(() -> work)),
+          OutcomeUnknownException.class,
+          "no quorum");
+    }
+  }
 }
