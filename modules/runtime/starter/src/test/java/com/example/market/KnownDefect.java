@@ -38,8 +38,6 @@ import java.util.regex.Pattern;
  * {@code KnownDefectTest} fails once it no longer reproduces.
  */
 enum KnownDefect {
-  IDLE_WORKER_WAITS_A_SECOND(
-      Handling.COUNTED, "GOOD_WORK_IS_PROMPT of jobs in CALM: idle workers", 3, CALM),
   RATE_LIMITER_REJECTS_FAR_BELOW_ITS_LIMIT(
       Handling.COUNTED, "CALLS_SUCCEED of rate limiter .*no permit", 3, CALM),
   FULL_QUEUE_BLOCKS_THE_OTHERS(Handling.COUNTED, "a full queue blocks an empty one", 3, FULL_QUEUE),
@@ -95,7 +93,6 @@ enum KnownDefect {
       Handling.AVOIDED, "did not serve sagas", 1, THIN_CLIENT, DEPLOYS),
   NEW_JOB_STALLS_ROLLOUT(
       Handling.AVOIDED, "PROCEDURES_WORK .*archiving", 1, NEW_LEADER_JOB, DEPLOYS, MANUAL_ROLLOUT),
-  ROLLING_DEPLOY_RUNS_JOBS_TWICE(Handling.COUNTED, "APPLIED_ONCE of jobs in DEPLOYS", 2, DEPLOYS),
   EMPTIED_LOG_FOLDER_KEEPS_ITS_VOTE(
       Handling.AVOIDED, "IS_LOST of deposit", 3, MISTAKE_EMPTIES_ONE_FOLDER, DAMAGED_LOG),
   ROLLBACK_OF_GROUPS_PASSES_READINESS(

@@ -4,8 +4,10 @@ import dev.troupe.consensus.extension.Stages;
 import dev.troupe.coordination.jobs.Job;
 import dev.troupe.coordination.jobs.Worker;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.Cancellable;
 import org.apiguardian.api.API;
 
@@ -65,14 +67,22 @@ public final class JobQueue<T> {
 
   /**
    * Starts a worker that runs one job at a time. An attempt fails if its payload cannot be read,
-   * the work throws or fails, {@code troupe.coordination.job-timeout} passes, or the worker stops.
+   * the work throws or fails, {@code troupe.coordination.job-timeout} passes, or the worker is
+   * cancelled. At shutdown the worker takes no further job, and the phase {@code service-stop}
+   * waits for the one that runs.
    */
   public Cancellable process(Function<Attempt<T>, ? extends CompletionStage<?>> work) {
     Function<Job.Taken, Attempt<T>> typed =
         job -> new Attempt<>(job.job(), payloads.read(job.payload()), job.token(), job.attempt());
     Function<Job.Taken, CompletionStage<?>> guarded =
         job -> Stages.call(() -> work.apply(typed.apply(job)).thenApply(result -> job));
+    var worker = Worker.create(service.protocol(), name, service.settings.jobTimeout(), guarded);
+    var shutdown = new CompletableFuture<Done>();
     return service.tasks.start(
-        Worker.create(service.protocol(), name, service.settings.jobTimeout(), guarded));
+        Worker.until(shutdown, worker),
+        () -> {
+          shutdown.complete(Done.done());
+          return new CompletableFuture<>(); // The worker stops by itself.
+        });
   }
 }

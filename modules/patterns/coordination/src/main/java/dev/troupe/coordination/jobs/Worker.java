@@ -30,6 +30,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apiguardian.api.API;
 
 /**
  * Runs the jobs of a queue, one at a time. Start several workers to run several jobs at once.
@@ -44,6 +45,10 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
   private static final Duration VISIBILITY_TIMEOUT = Duration.ofSeconds(30);
 
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+
+  /** A lagging member reports work that is gone, and each attempt to take it is a log entry. */
+  private static final Duration MIN_TAKE_INTERVAL = Duration.ofMillis(100);
+
   private static final Duration POLL_TIMEOUT = Duration.ofMinutes(10);
 
   /** Pekko's scheduler rejects delays of more than 248 days. */
@@ -62,6 +67,10 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
 
   private record TimedOut(Taken job) implements Message {}
 
+  private record Drain() implements Message {}
+
+  private record Reported() implements Message {}
+
   private record ExtendClaim() implements Message {}
 
   private record Retry(HeldLease lease) implements Message {}
@@ -76,6 +85,11 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
 
   /** Whether the latest request was rejected, so that a series of rejections is logged once. */
   private boolean rejected;
+
+  private long lastTakeNanos;
+  private boolean isTaking;
+  private int reportsInFlight;
+  private boolean isDraining;
 
   /**
    * Creates a worker with the job timeout {@code troupe.coordination.job-timeout}.
@@ -111,6 +125,16 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
                 timers -> new Worker(context, timers, coordination, queue, timeout, work)));
   }
 
+  /** Makes a worker take no further job once the stage completes, and stop when it has none. */
+  @API(status = API.Status.INTERNAL)
+  public static Behavior<Message> until(CompletionStage<?> shutdown, Behavior<Message> worker) {
+    return Behaviors.setup(
+        context -> {
+          context.pipeToSelf(shutdown, (done, never) -> new Drain());
+          return worker;
+        });
+  }
+
   private Worker(
       ActorContext<Message> context,
       TimerScheduler<Message> timers,
@@ -140,7 +164,10 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
         lease = Optional.of(granted);
         take();
       }
-      case LeaseNews(LeaseHolder.Lost lost) -> lease = Optional.empty();
+      case LeaseNews(LeaseHolder.Lost lost) -> {
+        lease = Optional.empty();
+        isTaking = false;
+      }
       case PollReply(HeldLease of, var outcome) when lease.equals(Optional.of(of)) ->
           onReply(of, outcome);
       case Retry(HeldLease of) when lease.equals(Optional.of(of)) -> take();
@@ -152,15 +179,20 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
               job ->
                   coordination.ask(
                       new Extend(job.job(), job.token(), VISIBILITY_TIMEOUT.toMillis())));
+      case Drain drain -> isDraining = true;
+      case Reported reported -> reportsInFlight--;
       case Message stale -> {
         // It belongs to a lease that was lost, or to an attempt that timed out.
       }
     }
-    return this;
+    boolean isBusy = running.isPresent() || isTaking || reportsInFlight > 0;
+    return isDraining && !isBusy ? Behaviors.stopped() : this;
   }
 
   private void take() {
-    if (running.isEmpty()) {
+    if (running.isEmpty() && !isDraining) {
+      isTaking = lease.isPresent();
+      lastTakeNanos = coordination.node().monotonic().nanos();
       lease.ifPresent(
           it ->
               poll(
@@ -180,9 +212,15 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
               Texts.oneLine(reason));
     }
     rejected = outcome instanceof Refused;
+    isTaking = false;
     switch (outcome) {
       case Answered<?>(Taken job) -> start(job);
       case Answered<?>(Job.Empty none) -> poll(of, new AwaitWork(queue), POLL_TIMEOUT);
+      case Answered<?>(Job.Work ready) -> {
+        long elapsed = coordination.node().monotonic().nanos() - lastTakeNanos;
+        long pause = Math.max(0, MIN_TAKE_INTERVAL.toNanos() - elapsed);
+        timers.startSingleTimer(Retry.class, new Retry(of), Duration.ofNanos(pause));
+      }
       default -> timers.startSingleTimer(Retry.class, new Retry(of), RETRY_DELAY);
     }
   }
@@ -228,13 +266,15 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
             .<Ask<Job.Reply>>map(
                 reason -> new Fail(job.job(), job.token(), reason, RETRY_DELAY.toMillis()))
             .orElseGet(() -> new Complete(job.job(), job.token()));
-    coordination
-        .ask(report)
-        .thenAccept(
-            outcome -> {
+    reportsInFlight++;
+    getContext()
+        .pipeToSelf(
+            coordination.ask(report),
+            (outcome, never) -> {
               if (outcome instanceof Answered<Job.Reply>(Lost lost)) {
                 coordination.node().trace().emit("job-lost", "job", job.job());
               }
+              return new Reported();
             });
     take();
   }

@@ -3,6 +3,7 @@ package dev.troupe.coordination.extension;
 import static dev.troupe.coordination.extension.Nodes.assertFails;
 import static dev.troupe.coordination.extension.Nodes.await;
 import static dev.troupe.coordination.extension.Nodes.call;
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -252,6 +253,39 @@ class CoordinationServiceTest {
     } finally {
       system.terminate();
       system.getWhenTerminated().toCompletableFuture().get(1, TimeUnit.MINUTES);
+    }
+  }
+
+  @Test
+  void idleWorkerStartsAtOnceAndAShutdownFinishesOnlyTheRunningJob() {
+    var started = new ArrayList<String>();
+    var work = new CompletableFuture<Done>();
+    try (var sim = Nodes.of(1, 4).start()) {
+      await(
+          sim,
+          "n4",
+          it ->
+              completedFuture(
+                  it.jobQueue("q", String.class)
+                      .process(
+                          job -> {
+                            started.add(job.payload());
+                            return work;
+                          })));
+      sim.runFor(ofSeconds(3));
+      await(sim, "n1", it -> it.jobQueue("q", String.class).enqueue("first"));
+      sim.eventually(ofMillis(200), "the job starts", () -> !started.isEmpty());
+      await(sim, "n1", it -> it.jobQueue("q", String.class).enqueue("second"));
+
+      sim.node("n4").stop();
+      sim.runFor(ofSeconds(2));
+      sim.node("n4").call("finish", system -> work.complete(Done.done()));
+      sim.eventually(ofSeconds(1), "the node exits", () -> !sim.node("n4").isUp());
+
+      var left = (Job.Page) await(sim, "n1", it -> it.ask(new Job.Browse("q", false, 0, 10)));
+      assertThat(left.jobs())
+          .extracting(it -> it.payload() + " " + it.attempt())
+          .containsExactly("second 0");
     }
   }
 }
