@@ -17,6 +17,7 @@ import java.time.format.DateTimeParseException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apiguardian.api.API;
 
 /** Adapts HTTP requests to {@link Guard}, and sends the deadline with them. */
 public final class HttpCall {
@@ -91,9 +92,18 @@ public final class HttpCall {
         .build();
   }
 
+  /** Names the server and the status. The rest of the URI may hold a secret. */
+  @API(status = API.Status.INTERNAL)
+  public static String describe(HttpResponse<?> response) {
+    var uri = response.uri();
+    String port = uri.getPort() < 0 ? "" : ":" + uri.getPort();
+    return "%s://%s%s answered %d"
+        .formatted(uri.getScheme(), uri.getHost(), port, response.statusCode());
+  }
+
   private static ServerFailure failure(HttpResponse<?> response) {
     int status = response.statusCode();
-    String message = "%s answered %d".formatted(response.uri(), status);
+    String message = describe(response);
     return status == NOT_IMPLEMENTED
         ? new NotImplemented(message, status)
         : new ServerFailure(message, status, retryAfter(response.headers()));

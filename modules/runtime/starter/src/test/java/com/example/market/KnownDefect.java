@@ -12,7 +12,6 @@ import static com.example.market.Feature.FIXED_BUG;
 import static com.example.market.Feature.FULL_QUEUE;
 import static com.example.market.Feature.LOST_QUORUM;
 import static com.example.market.Feature.LOW_LIMITS;
-import static com.example.market.Feature.MAINTENANCE;
 import static com.example.market.Feature.MANUAL_ROLLOUT;
 import static com.example.market.Feature.MISTAKE_EMPTIES_ONE_FOLDER;
 import static com.example.market.Feature.MISTAKE_OMITS_RESIZE;
@@ -43,7 +42,6 @@ enum KnownDefect {
   FULL_QUEUE_BLOCKS_THE_OTHERS(Handling.COUNTED, "a full queue blocks an empty one", 3, FULL_QUEUE),
   JOB_LIMIT_CANNOT_BE_RAISED(
       Handling.COUNTED, "raising max-bytes on all nodes had no effect", 3, FULL_QUEUE),
-  BACKUP_IS_WORLD_READABLE(Handling.COUNTED, "BACKUPS_ARE_PRIVATE", 3, MAINTENANCE),
   BACKUP_OMITS_THE_EXTENSIONS(
       Handling.COUNTED, "IS_LOST of (enqueue|submit|update) in RESTORE", 3, RESTORE),
   TOKENS_START_AGAIN_AFTER_A_RESTORE(

@@ -81,7 +81,7 @@ final class Webhook {
   /** Gets only statuses below 500: {@link HttpCall} turns the others into failures to retry. */
   private static CompletionStage<Receipt> receipt(HttpResponse<?> response) {
     int status = response.statusCode();
-    String answer = "%s answered %d".formatted(response.uri(), status);
+    String answer = HttpCall.describe(response);
     if (status >= 200 && status < 300) {
       return CompletableFuture.completedStage(new Taken());
     }

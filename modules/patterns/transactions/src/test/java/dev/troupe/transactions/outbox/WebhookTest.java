@@ -162,4 +162,13 @@ class WebhookTest {
     assertThatThrownBy(() -> Sink.webhook(kit.system(), client, request))
         .hasMessageContaining("followRedirects(NEVER)");
   }
+
+  @Test
+  void reasonNamesTheServerButNotThePath() {
+    for (int status : List.of(404, 429, 500)) {
+      assertThat(send(MESSAGE, status).handle((receipt, failure) -> "" + receipt + failure).join())
+          .contains(
+              "http://127.0.0.1:%d answered %d".formatted(server.getAddress().getPort(), status));
+    }
+  }
 }

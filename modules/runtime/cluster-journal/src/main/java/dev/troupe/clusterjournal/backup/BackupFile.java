@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -72,7 +73,11 @@ public record BackupFile(Path path, ActorSystem<?> system) {
       throw new IllegalArgumentException("the folder " + folder + " does not exist: create it");
     }
     try {
-      return Files.createFile(part);
+      boolean isPosix = part.getFileSystem().supportedFileAttributeViews().contains("posix");
+      var ownerOnly = PosixFilePermissions.fromString("rw-------");
+      return isPosix
+          ? Files.createFile(part, PosixFilePermissions.asFileAttribute(ownerOnly))
+          : Files.createFile(part);
     } catch (FileAlreadyExistsException e) {
       throw new IllegalArgumentException(
           "another backup is writing %s: wait for it, or choose a new file name. If its node has crashed, delete %s"
