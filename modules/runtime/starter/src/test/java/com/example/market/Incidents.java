@@ -12,6 +12,7 @@ import dev.troupe.simulation.EnvironmentFault;
 import dev.troupe.simulation.Fault;
 import dev.troupe.simulation.Nemesis;
 import dev.troupe.simulation.SimulationBuilder;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -37,7 +38,10 @@ record Incidents(Run run) {
   /**
    * Heartbeats go on during the long faults, so those last only as long as the longest timeouts.
    */
-  static void prepare(SimulationBuilder builder) {
+  void prepare(SimulationBuilder builder) {
+    if (run.has(Feature.ENVIRONMENT_FAULTS)) {
+      builder.allowFailure(IOException.class); // A node exits if its disk fails.
+    }
     builder
         .idlePeriod(ofMinutes(2))
         .longAbsence(ofMinutes(2))

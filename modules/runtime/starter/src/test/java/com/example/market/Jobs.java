@@ -78,7 +78,7 @@ final class Jobs extends Part<CoordinationService> {
             .jobQueue(id % 3 == 0 ? queues(node).getLast() : QUEUE, code.orderType());
     Duration delay = ofSeconds(id % 5 == 0 ? 2 : 0);
     foundIdleWorkers.clear(); // This job may overtake the previous one.
-if (delay.isPositive()) {
+    if (delay.isPositive()) {
       queue = queue.withDelay(delay).withPriority(9).withMaxAttempts(5);
     } else if (done.containsAll(due.keySet())) {
       foundIdleWorkers.add(id);

@@ -55,6 +55,11 @@ enum KnownDefect {
 
   SHORT_OUTAGE_DEAD_LETTERS_ALL_JOBS(
       Handling.COUNTED, "GOOD_WORK_SUCCEEDS of jobs in DOWNSTREAM_OUTAGE", 6, DOWNSTREAM_OUTAGE),
+  SAGAS_GIVE_UP_AFTER_FIVE_MINUTES(
+      Handling.COUNTED,
+      "of sagas in DOWNSTREAM_OUTAGE.*no answer to attempt 30",
+      63,
+      DOWNSTREAM_OUTAGE),
   FINISHED_SAGAS_STAY_IN_MEMORY(Handling.COUNTED, "NO_GROWTH_WITH_AGE .*core.idempotent", 3, AGING),
   ONE_REPLICA_IS_REPORTED_HEALTHY(
       Handling.COUNTED, "it has one replica, and no problem", 3, LOST_QUORUM, MISTAKE_OMITS_RESIZE),

@@ -95,7 +95,7 @@ public final class Run implements AutoCloseable {
         ClusterCheck.of(Releases.of(1, this))
             .nodes(4)
             .config(Settings.of(this))
-            .customize(Incidents::prepare)
+            .customize(new Incidents(this)::prepare)
             .workload(List.of("probe"), accounts::probe)
             .onStart(started -> sim = started)
             .afterEachStage(any -> audit());
