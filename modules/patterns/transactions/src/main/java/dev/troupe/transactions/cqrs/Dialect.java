@@ -33,8 +33,15 @@ sealed interface Dialect permits StandardDialect, PostgresDialect {
   /** Makes a schema the default for the rest of the transaction. Fails if it does not exist. */
   void enter(String schema) throws SQLException;
 
-  /** Enters a schema, and creates the tables of a projection in it. */
-  void create(String schema, Projection projection) throws SQLException;
+  /** Returns a connection that stays in the entered schema after a commit or rollback. */
+  Connection pinned(String schema, int isolation);
+
+  /**
+   * Creates the tables of a projection in a new schema.
+   *
+   * @param restart rolls back, and creates the schema again
+   */
+  void create(String schema, Projection projection, Sql.Action restart) throws SQLException;
 
   /** Returns the objects in other schemas that would be dropped together with this one. */
   List<String> dependents(String schema) throws SQLException;

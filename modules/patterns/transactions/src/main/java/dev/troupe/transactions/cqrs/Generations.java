@@ -68,11 +68,7 @@ final class Generations {
     int number = before.isEmpty() ? 1 : before.getLast().number() + 1;
     transact(
         (connection, views) -> {
-          var created = empty(number);
-          while (!new Schemas(connection, views).claim(created)) {
-            created = empty(created.number() + 1);
-          }
-          Dialect.of(connection).create(created.schema(), projection);
+          var created = create(connection, views, number);
           replaceUnfinished(connection, views);
           return run(
               connection,
@@ -84,6 +80,27 @@ final class Generations {
               created.source());
         });
     return all();
+  }
+
+  /** Creates a generation's schema and tables, with the first free number from this one. */
+  private Generation create(Connection connection, String views, int number) throws SQLException {
+    var schemas = new Schemas(connection, views);
+    while (!schemas.claim(empty(number))) {
+      number++;
+    }
+    var created = empty(number);
+    var dialect = Dialect.of(connection);
+    dialect.create(
+        created.schema(),
+        projection,
+        () -> {
+          connection.rollback();
+          dialect.begin(Connection.TRANSACTION_READ_COMMITTED);
+          if (!schemas.claim(created)) {
+            throw new SQLException("another application has taken the schema " + created.schema());
+          }
+        });
+    return created;
   }
 
   private Generation empty(int number) {
@@ -140,9 +157,11 @@ final class Generations {
         Optional.of(before),
         Connection.TRANSACTION_READ_COMMITTED,
         (connection, views) -> {
+          var pinned =
+              Dialect.of(connection).pinned(before.schema(), Connection.TRANSACTION_READ_COMMITTED);
           for (EventEnvelope event : events) {
             try {
-              builder.apply(connection, event);
+              builder.apply(pinned, event);
             } catch (SQLException | RuntimeException failure) {
               throw new SQLException(
                   "the projection %s (version %d) failed at event %d of %s: %s"
@@ -283,7 +302,10 @@ final class Generations {
                           .filter(it -> it.number() == serving.number())
                           .findFirst()
                           .orElseThrow(() -> new SQLException(serving + " was deleted"));
-                  T rows = query.read(connection, now);
+                  var pinned =
+                      Dialect.of(connection)
+                          .pinned(now.schema(), Connection.TRANSACTION_SERIALIZABLE);
+                  T rows = query.read(pinned, now);
                   connection.rollback(); // discard any writes of the query
                   return rows;
                 });

@@ -1,13 +1,19 @@
 package dev.troupe.transactions.cqrs;
 
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
-/** Changes no session state, which a pooler in transaction mode would pass on to other clients. */
+/** Avoids session state, which a pooler in transaction mode would pass on to other clients. */
 record PostgresDialect(Connection connection) implements Dialect {
+
+  private static final String ENDS_TRANSACTION = "Projection.create must not commit or roll back";
+  private static final String NOT_ALLOWED_IN_TRANSACTION = "25001";
 
   private static final String EXTENSION_SCHEMAS =
       """
@@ -24,6 +30,25 @@ record PostgresDialect(Connection connection) implements Dialect {
             + (isolation == Connection.TRANSACTION_SERIALIZABLE
                 ? "SERIALIZABLE"
                 : "READ COMMITTED"));
+  }
+
+  /** The search path ends with the transaction, so it is set again for the next one. */
+  @Override
+  public Connection pinned(String schema, int isolation) {
+    Sql.Action reenter =
+        () -> {
+          begin(isolation);
+          enter(schema);
+        };
+    return intercepted(
+        () -> {
+          connection.commit();
+          reenter.run();
+        },
+        () -> {
+          connection.rollback();
+          reenter.run();
+        });
   }
 
   /** The cast fails for a missing schema, which the search path would silently skip. */
@@ -44,29 +69,76 @@ record PostgresDialect(Connection connection) implements Dialect {
    * next to an extension. Such an attempt is rolled back, and repeated without the extensions.
    */
   @Override
-  public void create(String schema, Projection projection) throws SQLException {
+  public void create(String schema, Projection projection, Sql.Action restart) throws SQLException {
     var visible =
         Sql.select(
             connection,
             "SELECT objid FROM pg_depend WHERE refclassid = 'pg_namespace'::regclass AND refobjid IN (%s)"
                 .formatted(EXTENSION_SCHEMAS));
     enter(schema);
-    var empty = connection.setSavepoint();
     try {
-      projection.create(withoutCommits());
+      createAtomically(projection);
       requireUnchanged(visible);
     } catch (SQLException | RuntimeException failure) {
-      if (visible.isEmpty()) {
-        throw failure;
-      }
       try {
-        connection.rollback(empty);
-        setPath(schema);
-        projection.create(withoutCommits());
+        createWithoutExtensions(schema, projection, restart);
       } catch (SQLException | RuntimeException withoutExtensions) {
         failure.addSuppressed(withoutExtensions);
         throw failure;
       }
+    }
+  }
+
+  /** A commit evaluates a held cursor, so this one makes a script's {@code COMMIT} fail. */
+  private void createAtomically(Projection projection) throws SQLException {
+    Sql.run(
+        connection,
+        "DECLARE troupe_guard CURSOR WITH HOLD FOR SELECT current_setting('%s')"
+            .formatted(ENDS_TRANSACTION));
+    projection.create(
+        intercepted(
+            () -> {},
+            () -> {
+              throw new SQLException(ENDS_TRANSACTION);
+            }));
+    Sql.run(connection, "CLOSE troupe_guard");
+  }
+
+  private void createWithoutExtensions(String schema, Projection projection, Sql.Action restart)
+      throws SQLException {
+    restart.run();
+    setPath(schema);
+    try {
+      createAtomically(projection);
+    } catch (SQLException | RuntimeException failure) {
+      if (Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+          .noneMatch(PostgresDialect::needsOwnTransactions)) {
+        throw failure;
+      }
+      restart.run();
+      createInSession(schema, projection);
+    }
+  }
+
+  private static boolean needsOwnTransactions(Throwable failure) {
+    return failure instanceof SQLException e
+        && (NOT_ALLOWED_IN_TRANSACTION.equals(e.getSQLState())
+            || e.toString().contains(ENDS_TRANSACTION));
+  }
+
+  /** Only the session's search path lasts for several transactions. */
+  private void createInSession(String schema, Projection projection) throws SQLException {
+    String before = Sql.select(connection, "SHOW search_path").getFirst();
+    Sql.run(connection, "SET search_path TO " + schema);
+    connection.commit();
+    try {
+      projection.create(connection);
+      connection.commit();
+    } finally {
+      connection.setAutoCommit(false);
+      connection.rollback();
+      Sql.select(connection, "SELECT set_config('search_path', ?, false)", before);
+      connection.commit();
     }
   }
 
@@ -83,23 +155,32 @@ record PostgresDialect(Connection connection) implements Dialect {
     }
   }
 
-  /** The search path ends with the transaction, so later statements would run in another schema. */
-  private Connection withoutCommits() {
+  /** Returns a connection that never auto-commits, and can be cast to the driver's interfaces. */
+  private Connection intercepted(Sql.Action commit, Sql.Action rollback) {
+    var type = connection.getClass();
     return (Connection)
         Proxy.newProxyInstance(
-            getClass().getClassLoader(),
-            new Class<?>[] {Connection.class},
+            type.getClassLoader(),
+            Stream.concat(Stream.of(Connection.class), Stream.of(type.getInterfaces()))
+                .filter(it -> Modifier.isPublic(it.getModifiers()))
+                .distinct()
+                .toArray(Class<?>[]::new),
             (self, method, arguments) -> {
-              if (method.getName().equals("rollback") && arguments == null) {
-                throw new SQLException("Projection.create must not roll back: use a savepoint");
+              String name = method.getName();
+              if (name.equals("commit")) {
+                commit.run();
+              } else if (name.equals("rollback") && arguments == null) {
+                rollback.run();
+              } else if (name.equals("equals")) {
+                return self == arguments[0];
+              } else if (!name.equals("setAutoCommit")) {
+                try {
+                  return method.invoke(connection, arguments);
+                } catch (InvocationTargetException e) {
+                  throw e.getCause();
+                }
               }
-              try {
-                return List.of("commit", "setAutoCommit").contains(method.getName())
-                    ? null
-                    : method.invoke(connection, arguments);
-              } catch (InvocationTargetException e) {
-                throw e.getCause();
-              }
+              return null;
             });
   }
 

@@ -107,7 +107,8 @@ record Schemas(Connection connection, String views) {
     var database = connection.getMetaData();
     String stored = database.storesUpperCaseIdentifiers() ? name.toUpperCase(Locale.ROOT) : name;
     var found = new ArrayList<String>();
-    try (var rows = database.getTables(null, null, pattern(stored), null)) {
+    try (var rows =
+        database.getTables(null, null, pattern(stored), new String[] {"TABLE", "BASE TABLE"})) {
       while (rows.next()) {
         found.add(Sql.quoted(connection, rows.getString("TABLE_SCHEM")) + "." + name);
       }

@@ -9,6 +9,11 @@ import java.util.List;
 /** Runs single statements. */
 final class Sql {
 
+  /** Statements without a result. */
+  interface Action {
+    void run() throws SQLException;
+  }
+
   private Sql() {}
 
   /** Returns the number of changed rows. */

@@ -20,7 +20,12 @@ record StandardDialect(Connection connection, String defaultSchema, int defaultI
   }
 
   @Override
-  public void create(String schema, Projection projection) throws SQLException {
+  public Connection pinned(String schema, int isolation) {
+    return connection;
+  }
+
+  @Override
+  public void create(String schema, Projection projection, Sql.Action restart) throws SQLException {
     enter(schema);
     projection.create(connection);
   }

@@ -35,11 +35,18 @@ record Customers(DataSource database, List<String> statements) implements Projec
   @Override
   public void create(Connection connection) throws SQLException {
     for (String sql : statements) {
-      if (sql.equals("commit()")) {
-        connection.commit();
-      } else {
-        Sql.run(connection, sql);
-      }
+      run(connection, sql);
+    }
+  }
+
+  /** Runs SQL, or the JDBC method of that name. */
+  static void run(Connection connection, String sql) throws SQLException {
+    switch (sql) {
+      case "commit()" -> connection.commit();
+      case "rollback()" -> connection.rollback();
+      case "setAutoCommit(true)" -> connection.setAutoCommit(true);
+      case "setAutoCommit(false)" -> connection.setAutoCommit(false);
+      default -> Sql.run(connection, sql);
     }
   }
 

@@ -101,6 +101,14 @@ abstract class SharedDatabaseContract {
     assertThat(schemas()).containsExactly("sales_1", "sales_5");
   }
 
+  @Test
+  void sqlViewOfTheProgressIsNotAnotherApplication() throws Exception {
+    var serving = loadEarlierRelease();
+    execute("south", "CREATE VIEW troupe_views AS SELECT * FROM north.troupe_views");
+    north.add(serving, "bob");
+    assertThat(north.rows()).containsExactly("ada", "bob");
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void schemaThatAnotherApplicationClaimsIsNeitherUpdatedNorDropped(boolean isMarked)

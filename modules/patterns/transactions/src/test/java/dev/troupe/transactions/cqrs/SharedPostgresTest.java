@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.PGConnection;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** Sharing PostgreSQL, with its roles, its extensions and PgBouncer. */
@@ -70,6 +71,43 @@ class SharedPostgresTest extends SharedDatabaseContract {
         .hasMessageContaining("outside the view's schema");
     assertThat(view.rows()).containsExactly("ada");
     assertThat(select("SELECT * FROM sales")).containsExactly("sue");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "BEGIN; DROP TABLE IF EXISTS sales; %s; COMMIT",
+        "COMMIT|DROP TABLE IF EXISTS sales|%s",
+        "%s|commit()|rollback()",
+        "%s|setAutoCommit(true)|CREATE INDEX CONCURRENTLY ON sales (customer)|setAutoCommit(false)"
+      })
+  void creationWithItsOwnTransactionsStaysInItsSchema(String script) throws SQLException {
+    POSTGRES.execute(NEIGHBOR);
+    try (var pool = new HikariDataSource()) {
+      pool.setDataSource(database("public"));
+      pool.setMaximumPoolSize(1);
+      var view = new Customers(pool, List.of(script.formatted(Customers.TABLE).split("[|]")));
+      view.build("ada");
+      assertThat(view.rows()).containsExactly("ada");
+      try (var reused = pool.getConnection()) {
+        assertThat(Sql.select(reused, "SELECT * FROM sales")).containsExactly("sue");
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"commit()", "rollback()", "setAutoCommit(true)"})
+  void queryThatEndsItsTransactionStaysInItsSchema(String call) throws SQLException {
+    POSTGRES.execute(NEIGHBOR);
+    var view = new Customers(database("public"));
+    view.build("ada");
+    ReadModel.Query<List<String>> query =
+        (connection, generation) -> {
+          assertThat(connection).isInstanceOf(PGConnection.class);
+          Customers.run(connection, call);
+          return Sql.select(connection, "SELECT * FROM sales");
+        };
+    assertThat(view.generations().read(query)).containsExactly("ada");
   }
 
   @Test
