@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apiguardian.api.API;
@@ -93,7 +94,8 @@ public final class ClusterCheck {
    * Sends a request for each id once a second, through the nodes in turn. Full health then includes
    * that new requests succeed, for every id and through every node. Replaces any earlier workload.
    *
-   * @param request runs in a step of a node; a stage that fails counts as no reply
+   * @param request runs in a step of a node; a stage that fails counts as no reply, but a failed
+   *     assertion in it fails the run
    */
   public ClusterCheck workload(
       List<String> ids, BiFunction<ActorSystem<?>, String, CompletionStage<?>> request) {
@@ -112,7 +114,8 @@ public final class ClusterCheck {
 
   /**
    * Adds an action for the start of the run. Use it for your own {@linkplain Simulation#always
-   * invariants}, {@linkplain Simulation#healthCheck health checks} and traffic.
+   * invariants}, {@linkplain Simulation#healthCheck health checks} and timers. The nodes may start
+   * only later, so send single requests from {@link #afterEachStage}.
    */
   public ClusterCheck onStart(Consumer<Simulation> action) {
     onStart = onStart.andThen(action);
@@ -133,7 +136,8 @@ public final class ClusterCheck {
    *     digits, {@code -} and {@code _}
    */
   public ClusterCheck stage(String name, Consumer<Simulation> action) {
-    if (!name.matches("[\\w-]+") || ownStages.putIfAbsent(name, action) != null) {
+    boolean isStandard = Stream.of(ClusterStage.values()).anyMatch(it -> it.name().equals(name));
+    if (!name.matches("[\\w-]+") || isStandard || ownStages.putIfAbsent(name, action) != null) {
       throw new IllegalArgumentException(
           "invalid stage name '%s': use a new name of letters, digits, - and _".formatted(name));
     }

@@ -19,7 +19,10 @@ record ClusterHealth(Simulation sim, Optional<Outages> workload, Duration timeou
     await("the application never became healthy", () -> all(Duration.ZERO));
   }
 
-  void awaitFailover() {
+  void awaitFailover(SimulatedNode lost) {
+    await(
+        NO_FAILOVER,
+        () -> Stream.of(lost + " is still a member").filter(it -> sim.cluster().isListed(lost)));
     Duration since = sim.time();
     await(NO_FAILOVER, () -> Stream.concat(services(), unanswered(since)));
   }

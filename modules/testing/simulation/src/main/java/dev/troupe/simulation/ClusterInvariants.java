@@ -25,6 +25,7 @@ final class ClusterInvariants {
   private final Set<Incarnation> stale = new LinkedHashSet<>();
   private long nextMembershipCheck;
   private boolean hasChanged;
+  private boolean hasSkippedHandover;
 
   ClusterInvariants(Simulation sim) {
     this.sim = sim;
@@ -91,6 +92,7 @@ final class ClusterInvariants {
     onSeveral.forEach(
         (name, all) -> {
           var nodes = all.stream().map(sim::node).filter(isExempt.negate()).toList();
+          hasSkippedHandover |= nodes.size() < all.size() && !name.endsWith("Coordinator");
           if (!hasOnePerDataCenter(nodes)) {
             findStaleMembers();
             require(hasOnePerDataCenter(nodes), () -> name + " runs on " + nodes);
@@ -106,11 +108,14 @@ final class ClusterInvariants {
         .allMatch(node -> seen.add(SimulatedCluster.clusterOf(node).selfDataCenter()));
   }
 
-  /** A stale member's write can conflict with its successor's next one at any later time. */
+  /** An exempt instance's write can conflict with its successor's next one at any later time. */
   private boolean hasNoConflict() {
     var database = sim.database();
     return require(
-        !database.isJournal() || !stale.isEmpty() || database.idsWithTwoWriters().isEmpty(),
+        !database.isJournal()
+            || !stale.isEmpty()
+            || hasSkippedHandover
+            || database.idsWithTwoWriters().isEmpty(),
         () -> "the database rejected a second writer of " + database.idsWithTwoWriters());
   }
 

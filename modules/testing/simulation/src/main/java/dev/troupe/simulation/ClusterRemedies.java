@@ -13,6 +13,8 @@ import org.apache.pekko.cluster.MemberStatus;
 /** Recognizes the failure modes of {@code PEKKO.md} in the state of a run that has failed. */
 record ClusterRemedies(Simulation sim, ClusterInvariants invariants) {
   private static final String MIN_MEMBERS = "pekko.cluster.min-nr-of-members";
+  private static final String JOIN_TIMEOUT =
+      "pekko.cluster.shutdown-after-unsuccessful-join-seed-nodes";
   private static final String DOWNING = "pekko.cluster.downing-provider-class";
   private static final String BOOTSTRAP =
       "pekko.management.cluster.bootstrap.contact-point-discovery.";
@@ -62,7 +64,7 @@ record ClusterRemedies(Simulation sim, ClusterInvariants invariants) {
               .formatted(BOOTSTRAP));
     }
     return Optional.of(
-            "A seed node that reached no member has formed a second cluster. Set troupe.cluster.formation = on (in troupe-core), or use Cluster Bootstrap.")
+            "A seed node that reached no member has formed a second cluster. Set troupe.cluster.formation = on (in troupe-core) with troupe.voters or your seed-nodes, or use Cluster Bootstrap.")
         .filter(it -> !config.getBoolean("troupe.cluster.formation"));
   }
 
@@ -72,6 +74,14 @@ record ClusterRemedies(Simulation sim, ClusterInvariants invariants) {
         views.stream().anyMatch(it -> !it.state().getUnreachable().isEmpty());
     if (isAnyUnreachable && config.getString(DOWNING).isEmpty()) {
       return Optional.of("Nothing removes an unreachable member. " + useResolver());
+    }
+    if (ManagementConfig.usesBootstrap(config)
+        && config.getString(JOIN_TIMEOUT).equals("off")
+        && sim.timesReached("ended") > 0
+        && sim.cluster().clustersOf(running).isEmpty()) {
+      return Optional.of(
+          "Cluster Bootstrap chooses its seed nodes once, and those have stopped. Set %s = 30s, so that such a node exits and starts again."
+              .formatted(JOIN_TIMEOUT));
     }
     var minimums = new TreeMap<>(Map.of(MIN_MEMBERS, (long) running.size()));
     for (String role : config.getObject("pekko.cluster.role").keySet()) {
@@ -102,8 +112,12 @@ record ClusterRemedies(Simulation sim, ClusterInvariants invariants) {
                   !config.getBoolean("troupe.cluster.watchdog") || config.getInt(MIN_MEMBERS) == 1);
     }
     return Optional.of(
-            "A singleton runs only on the oldest member with its role. Start it on every such node, or give it a role of its own.")
-        .filter(it -> sim.cluster().isWhole() && !locations.orphanedSingletons().isEmpty());
+            "A singleton runs only on the oldest member with its role. Give that role to at least two nodes, and start the singleton on all of them.")
+        .filter(
+            it ->
+                !isAnyUnreachable
+                    && running.stream().allMatch(sim.cluster()::isMember)
+                    && !locations.orphanedSingletons().isEmpty());
   }
 
   private static String useResolver() {

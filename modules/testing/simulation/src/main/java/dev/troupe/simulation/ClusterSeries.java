@@ -31,6 +31,7 @@ final class ClusterSeries {
     this.sim = sim;
     this.exits = exits;
     health = new ClusterHealth(sim, check.workload.map(it -> it.apply(sim)), check.recoveryTimeout);
+    health.workload().ifPresent(it -> sim.always("the workload's assertions", it::checkAssertions));
     orchestrator = Orchestrator.of(sim);
   }
 
@@ -106,7 +107,7 @@ final class ClusterSeries {
             node + " loses power, and stays down until the others serve",
             () -> {
               node.crash();
-              health.awaitFailover();
+              health.awaitFailover(node);
               node.restart();
             });
       }

@@ -1,5 +1,8 @@
 package dev.troupe.simulation;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigRenderOptions;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.simulation.kernel.Seeds;
@@ -11,7 +14,9 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -38,6 +43,7 @@ public final class Orchestrator {
   private final RandomGenerator faults;
   private final int originalSize;
   private final Deque<Runnable> operations = new ArrayDeque<>();
+  private final Map<NodeId, Config> ownSettings = new TreeMap<>();
   private String waitingFor; // null while no operation is in progress
   private int injections;
   private int major = 1;
@@ -47,6 +53,12 @@ public final class Orchestrator {
     this.random = simulation.seeds().stream("orchestrator");
     this.faults = simulation.context().faultStream("orchestrator");
     this.originalSize = simulation.registry().servers().size();
+    for (var own : simulation.settings().nodeConfigs) {
+      ownSettings.merge(
+          own.getKey(),
+          ConfigFactory.parseString(own.getValue()),
+          (old, next) -> next.withFallback(old));
+    }
   }
 
   /** Returns a new orchestrator. Use one per simulation. */
@@ -193,7 +205,7 @@ public final class Orchestrator {
     if (old.isEmpty()) {
       next();
     } else {
-      add(release, () -> retire(old.removeFirst(), () -> replace(old, release)));
+      add(old.getFirst(), release, () -> retire(old.removeFirst(), () -> replace(old, release)));
     }
   }
 
@@ -220,7 +232,7 @@ public final class Orchestrator {
   private void scale(int count) {
     List<SimulatedNode> servers = simulation.registry().servers();
     if (servers.size() < count) {
-      add(servers.getLast().guardian(), () -> scale(count));
+      add(servers.getLast(), servers.getLast().guardian(), () -> scale(count));
     } else if (servers.size() > count) {
       retire(servers.getLast(), () -> scale(count));
     } else {
@@ -237,12 +249,19 @@ public final class Orchestrator {
     whenReady(node, this::next);
   }
 
-  private void add(Function<NodeContext, Behavior<?>> guardian, Runnable then) {
+  /** The new node has the roles and other settings that the builder gave to its template. */
+  private void add(
+      SimulatedNode template, Function<NodeContext, Behavior<?>> guardian, Runnable then) {
     int number = 1;
     while (simulation.registry().withId(new NodeId("n" + number)) != null) {
       number++;
     }
-    whenReady(simulation.addNode("n" + number, guardian, ""), then);
+    Config settings = ownSettings.getOrDefault(template.id(), ConfigFactory.empty());
+    var node =
+        simulation.addNode(
+            "n" + number, guardian, settings.root().render(ConfigRenderOptions.concise()));
+    ownSettings.put(node.id(), settings);
+    whenReady(node, then);
   }
 
   private void retire(SimulatedNode node, Runnable then) {

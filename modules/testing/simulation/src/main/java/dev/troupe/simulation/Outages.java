@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -37,6 +38,7 @@ public final class Outages {
   private final Map<String, Duration> succeededFor = new TreeMap<>(); // the time of the request
   private final Map<String, Duration> succeededThrough = new TreeMap<>(); // likewise, by node
   private Throwable lastFailure;
+  private Throwable failedAssertion;
   private Outage longestEnded;
   private int rounds;
 
@@ -114,6 +116,11 @@ public final class Outages {
                 replied(entity);
               } else {
                 lastFailure = failure;
+                Throwable cause =
+                    failure instanceof CompletionException ? failure.getCause() : failure;
+                if (cause != null && SimulationFailure.isAssertion(cause)) {
+                  failedAssertion = cause;
+                }
               }
             });
   }
@@ -130,6 +137,14 @@ public final class Outages {
             it ->
                 "no request %s succeeds%s"
                     .formatted(it, lastFailure == null ? "" : " (" + lastFailure + ")"));
+  }
+
+  /** Throws if an assertion has failed in a request's stage. */
+  boolean checkAssertions() {
+    if (failedAssertion != null) {
+      throw new AssertionError(failedAssertion.getMessage(), failedAssertion);
+    }
+    return true;
   }
 
   private static List<String> before(

@@ -96,6 +96,18 @@ public final class SimulatedCluster {
                             .equals(MemberStatus.down())));
   }
 
+  /** Returns whether a running node has this one among its members. */
+  boolean isListed(SimulatedNode node) {
+    return simulation.nodes().stream()
+        .filter(SimulatedNode::isUp)
+        .anyMatch(
+            peer ->
+                clusterOf(peer)
+                    .state()
+                    .members()
+                    .exists(it -> it.address().host().contains(node.systemName())));
+  }
+
   /** Returns the members on which a replicator of Distributed Data has stopped. */
   List<SimulatedNode> withoutReplicator() {
     return nodes(locations.ofStoppedReplicators()).stream().filter(this::isMember).toList();
@@ -153,7 +165,8 @@ public final class SimulatedCluster {
    * can still act. The list is empty while the singleton moves.
    *
    * @param name the name of the {@code SingletonActor}, or an entity type followed by {@code
-   *     Coordinator}, such as {@code cartCoordinator}
+   *     Coordinator}, such as {@code cartCoordinator}; for a classic singleton, the path of its
+   *     manager
    */
   public List<SimulatedNode> singleton(String name) {
     return nodes(locations.ofSingleton(name));

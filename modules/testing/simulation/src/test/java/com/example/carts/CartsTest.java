@@ -1,6 +1,7 @@
 package com.example.carts;
 
 import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.simulation.ClusterCheck;
 import dev.troupe.simulation.ClusterStage;
@@ -9,6 +10,7 @@ import dev.troupe.simulation.junit.SimulationTest;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class CartsTest {
@@ -38,6 +40,19 @@ class CartsTest {
               sim.database().start();
             })
         .run(seed);
+  }
+
+  @Test
+  void missingJoinTimeoutIsNamed() {
+    String setting = "pekko.cluster.shutdown-after-unsuccessful-join-seed-nodes";
+    var check =
+        ClusterCheck.of(node -> Carts.guardian())
+            .config("include \"carts/application.conf\"")
+            .config(setting + " = off")
+            .sqlDatabase("carts/schema.sql")
+            .workload(List.of("c1", "c2", "c3"), Carts::addItem);
+
+    assertThatThrownBy(() -> check.run(3)).hasMessageContaining("Set " + setting);
   }
 
   private static boolean hasOneRowPerEvent(Simulation sim) {

@@ -1,5 +1,6 @@
 package dev.troupe.simulation.guard;
 
+import java.util.List;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -11,6 +12,7 @@ import org.objectweb.asm.Opcodes;
 final class JdbcSites extends Sites implements Opcodes {
   private static final String SIMULATED = "dev/troupe/simulation/pekko/SimulatedJdbc";
   private static final String HIKARI = "com/zaxxer/hikari/HikariDataSource";
+  private static final String STRING = "Ljava/lang/String;";
   private static final String CONNECTION = "Ljava/sql/Connection;";
 
   JdbcSites(Sites next, boolean usersOwn) {
@@ -27,7 +29,11 @@ final class JdbcSites extends Sites implements Opcodes {
           Label usual = unlessSimulated();
           mv.visitVarInsn(ALOAD, 0);
           mv.visitMethodInsn(INVOKEVIRTUAL, HIKARI, "isAutoCommit", "()Z", false);
-          call(SIMULATED, "connect", "(Z)" + CONNECTION);
+          for (String getter : List.of("getSchema", "getConnectionInitSql")) {
+            mv.visitVarInsn(ALOAD, 0);
+            mv.visitMethodInsn(INVOKEVIRTUAL, HIKARI, getter, "()" + STRING, false);
+          }
+          call(SIMULATED, "connect", "(Z" + STRING + STRING + ")" + CONNECTION);
           mv.visitInsn(ARETURN);
           mv.visitLabel(usual);
           mv.visitFrame(F_SAME, 0, null, 0, null);

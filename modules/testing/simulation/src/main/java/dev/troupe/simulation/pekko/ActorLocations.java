@@ -20,6 +20,8 @@ import org.apiguardian.api.API;
 public final class ActorLocations {
 
   private static final String MANAGER = "singletonManager";
+  private static final String PROXY = "singletonProxy";
+  private static final String OWN_DATA_CENTER = "-no-dc";
   private static final String SHARDING = "sharding";
   private static final String COORDINATOR = "Coordinator";
   private static final String SHARDING_PACKAGE = "org.apache.pekko.cluster.sharding.";
@@ -30,6 +32,7 @@ public final class ActorLocations {
 
   private final Instances singletons = new Instances();
   private final Instances entities = new Instances();
+  private final Instances proxies = new Instances();
   private final Instances stoppedReplicators = new Instances();
   private final Map<ActorCell, Incarnation> managers = new LinkedHashMap<>();
 
@@ -54,6 +57,10 @@ public final class ActorLocations {
       singletons.add(managedBy(actor.parent()), incarnation);
     } else if (isEntity(cell)) {
       entities.add(entity(actor), incarnation);
+    } else if (actor.name().startsWith(PROXY) && actor.name().endsWith(OWN_DATA_CENTER)) {
+      String name = actor.name();
+      proxies.add(
+          name.substring(PROXY.length(), name.length() - OWN_DATA_CENTER.length()), incarnation);
     }
   }
 
@@ -80,9 +87,11 @@ public final class ActorLocations {
         && !actor.props().actorClass().getName().startsWith(MANAGER_CLASS);
   }
 
-  /** A classic singleton and a shard coordinator have the name of their manager. */
+  /** A classic singleton has the path of its manager as its name. */
   private static String managedBy(ActorPath manager) {
-    return manager.name().replaceFirst("^" + MANAGER + "(?=.)", "");
+    return isCoordinator(manager)
+        ? manager.name()
+        : manager.toStringWithoutAddress().replaceFirst("^/system/" + MANAGER, "");
   }
 
   static boolean isSingleton(ActorPath actor) {
@@ -150,6 +159,7 @@ public final class ActorLocations {
   /** Returns the singletons that no manager is in charge of. One that stopped by itself has one. */
   public Set<String> orphanedSingletons() {
     var orphans = withManagerIn(state -> true);
+    orphans.addAll(proxies.names());
     orphans.removeAll(withManagerIn("Oldest"::equals));
     return orphans;
   }

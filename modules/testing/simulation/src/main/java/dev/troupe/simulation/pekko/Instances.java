@@ -36,6 +36,10 @@ final class Instances {
     return alive(name).filter(it -> !it.paused()).map(Incarnation::name).toList();
   }
 
+  List<String> names() {
+    return byName.keySet().stream().filter(it -> !nodesOf(it).isEmpty()).toList();
+  }
+
   List<String> nodes() {
     return byName.keySet().stream()
         .flatMap(it -> nodesOf(it).stream())

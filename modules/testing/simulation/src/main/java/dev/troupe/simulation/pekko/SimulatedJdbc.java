@@ -18,23 +18,35 @@ public final class SimulatedJdbc {
     return database().isPresent();
   }
 
-  public static Connection connect(boolean autoCommit) throws SQLException {
+  /** Applies a pool's settings, of which the last two may be null. */
+  public static Connection connect(boolean autoCommit, String schema, String initSql)
+      throws SQLException {
     Connection connection = database().orElseThrow().connect();
+    if (schema != null) {
+      connection.setSchema(schema);
+    }
+    if (initSql != null) {
+      try (var statement = connection.createStatement()) {
+        statement.execute(initSql);
+      }
+    }
     connection.setAutoCommit(autoCommit);
     return connection;
   }
 
   public static Connection getConnection(String url) throws SQLException {
-    return isActive() ? connect(true) : DriverManager.getConnection(url);
+    return isActive() ? connect(true, null, null) : DriverManager.getConnection(url);
   }
 
   public static Connection getConnection(String url, Properties info) throws SQLException {
-    return isActive() ? connect(true) : DriverManager.getConnection(url, info);
+    return isActive() ? connect(true, null, null) : DriverManager.getConnection(url, info);
   }
 
   public static Connection getConnection(String url, String user, String password)
       throws SQLException {
-    return isActive() ? connect(true) : DriverManager.getConnection(url, user, password);
+    return isActive()
+        ? connect(true, null, null)
+        : DriverManager.getConnection(url, user, password);
   }
 
   private static Optional<SimulatedDatabase> database() {

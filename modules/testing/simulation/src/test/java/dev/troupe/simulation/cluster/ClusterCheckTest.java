@@ -109,7 +109,7 @@ class ClusterCheckTest {
   @Test
   void missingDowningProviderIsNamed() {
     assertFails(
-        bank(FAILOVER).config("pekko.cluster.downing-provider-class = \"\""),
+        check(Behaviors::empty, FAILOVER).config("pekko.cluster.downing-provider-class = \"\""),
         "did not take over",
         "Set pekko.cluster.downing-provider-class");
   }
@@ -281,20 +281,7 @@ class ClusterCheckTest {
   void singletonWhoseRolesDifferBetweenReleasesRunsTwice() {
     Function<String, Release> withRole =
         role ->
-            Release.of(
-                    role.length() + ".0.0",
-                    node ->
-                        Behaviors.setup(
-                            context -> {
-                              var settings =
-                                  ClusterSingletonSettings.create(context.getSystem())
-                                      .withRole(role);
-                              ClusterSingleton.get(context.getSystem())
-                                  .init(
-                                      SingletonActor.of(Behaviors.empty(), "biller")
-                                          .withSettings(settings));
-                              return Behaviors.empty();
-                            }))
+            Release.of(role.length() + ".0.0", node -> withSingleton(Behaviors.empty(), role))
                 .withSettings("pekko.cluster.roles = [%s]".formatted(role));
     assertFails(
         ClusterCheck.of(withRole.apply("billing"))
@@ -320,5 +307,56 @@ class ClusterCheckTest {
         .afterEachStage(sim -> audits.add(sim.cluster().singleton("migration")))
         .run(1);
     assertThat(audits).containsExactly(List.of(), List.of());
+  }
+
+  private static Behavior<Void> withSingleton(Behavior<String> actor, String role) {
+    return Behaviors.setup(
+        context -> {
+          var settings = ClusterSingletonSettings.create(context.getSystem()).withRole(role);
+          ClusterSingleton.get(context.getSystem())
+              .init(SingletonActor.of(actor, "biller").withSettings(settings));
+          return Behaviors.empty();
+        });
+  }
+
+  @Test
+  void singletonWithAMisspelledRoleFails() {
+    assertFails(
+        check(() -> withSingleton(Behaviors.empty(), "bnak")),
+        "biller runs nowhere",
+        "Give that role");
+  }
+
+  @Test
+  void failedAssertionOnAReplyFailsTheRun() {
+    assertFails(
+        bank()
+            .workload(
+                List.of("a1"),
+                (system, id) ->
+                    Bank.deposit(system, id)
+                        .thenAccept(it -> assertThat(it.cents()).isNotEqualTo(7))),
+        "the workload's assertions");
+  }
+
+  @Test
+  void addedNodesHaveTheRolesOfTheirTemplate() {
+    var roles = new ArrayList<List<String>>();
+    check(
+            () ->
+                Behaviors.setup(
+                    context -> {
+                      roles.add(
+                          context
+                              .getSystem()
+                              .settings()
+                              .config()
+                              .getStringList("pekko.cluster.roles"));
+                      return Behaviors.empty();
+                    }),
+            ClusterStage.SCALING)
+        .customize(world -> world.roles("n3", "web"))
+        .run(1);
+    assertThat(roles.subList(3, roles.size())).containsOnly(List.of("web"));
   }
 }
