@@ -57,6 +57,10 @@ public final class CoordinationService implements Extension {
 
   final CoordinationSettings settings;
   final Tasks tasks;
+
+  /** They drain in an earlier phase, since a job may use locks. */
+  final Tasks workers;
+
   private final RaftGroup group;
   private final Coordination protocol;
 
@@ -66,6 +70,7 @@ public final class CoordinationService implements Extension {
     var client = shared.group();
     settings = CoordinationSettings.from(system.settings().config());
     tasks = new Tasks(system, Coordination.GROUP);
+    workers = new Tasks(system, "jobs");
     group = new RaftGroup(system, node, Coordination.GROUP);
     // Its own lease holder, because singletons and shards need their leases in later phases.
     var holder =
@@ -73,6 +78,8 @@ public final class CoordinationService implements Extension {
     var resuming = Behaviors.supervise(holder).onFailure(SupervisorStrategy.resume());
     var leases = system.systemActorOf(resuming, "troupe-extension-leases", Props.empty());
     protocol = new Coordination(system, node, client, leases, settings.timeout());
+    CoordinatedShutdown.get(system)
+        .addTask(CoordinatedShutdown.PhaseServiceRequestsDone(), "troupe-jobs", workers::stopAll);
     CoordinatedShutdown.get(system)
         .addTask(CoordinatedShutdown.PhaseServiceStop(), "troupe-coordination", this::shutDown);
   }

@@ -68,8 +68,8 @@ public final class JobQueue<T> {
   /**
    * Starts a worker that runs one job at a time. An attempt fails if its payload cannot be read,
    * the work throws or fails, {@code troupe.coordination.job-timeout} passes, or the worker is
-   * cancelled. At shutdown the worker takes no further job, and the phase {@code service-stop}
-   * waits for the one that runs.
+   * cancelled. At shutdown the worker takes no further job, and the phase {@code
+   * service-requests-done} waits for the one that runs.
    */
   public Cancellable process(Function<Attempt<T>, ? extends CompletionStage<?>> work) {
     Function<Job.Taken, Attempt<T>> typed =
@@ -78,7 +78,7 @@ public final class JobQueue<T> {
         job -> Stages.call(() -> work.apply(typed.apply(job)).thenApply(result -> job));
     var worker = Worker.create(service.protocol(), name, service.settings.jobTimeout(), guarded);
     var shutdown = new CompletableFuture<Done>();
-    return service.tasks.start(
+    return service.workers.start(
         Worker.until(shutdown, worker),
         () -> {
           shutdown.complete(Done.done());

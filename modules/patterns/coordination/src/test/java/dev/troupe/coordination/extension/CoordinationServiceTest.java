@@ -288,4 +288,45 @@ class CoordinationServiceTest {
           .containsExactly("second 0");
     }
   }
+
+  @Test
+  void drainingJobMayUseALockAndMovesWhenTheTimeIsUp() {
+    var shutdown = new CompletableFuture<Done>();
+    var steps = new ArrayList<String>();
+    try (var sim = Nodes.of(1, 4).start()) {
+      await(
+          sim,
+          "n4",
+          it ->
+              completedFuture(
+                  it.jobQueue("q", String.class)
+                      .process(
+                          job ->
+                              shutdown
+                                  .thenCompose(
+                                      begun ->
+                                          it.withLock(
+                                              "l",
+                                              ofSeconds(1),
+                                              lock -> completedFuture(steps.add("locked"))))
+                                  .thenCompose(done -> new CompletableFuture<>()))));
+      await(sim, "n1", it -> it.jobQueue("q", String.class).enqueue("endless"));
+      sim.runFor(ofSeconds(2));
+      await(
+          sim,
+          "n1",
+          it ->
+              completedFuture(
+                  it.jobQueue("q", String.class)
+                      .process(job -> completedFuture(steps.add("moved")))));
+
+      sim.node("n4").stop();
+      sim.runFor(ofSeconds(1))
+          .node("n4")
+          .call("continue", system -> shutdown.complete(Done.done()));
+      sim.runFor(ofSeconds(5));
+
+      assertThat(steps).containsExactly("locked", "moved");
+    }
+  }
 }
