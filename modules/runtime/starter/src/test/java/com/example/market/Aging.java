@@ -49,7 +49,7 @@ record Aging(Run run) {
   }
 
   private Map<String, Integer> objects() {
-    return HeapCensus.of(run.instances.values().stream().map(Instance::system).toList());
+    return HeapHistogram.of(run.instances.values().stream().map(Instance::system).toList());
   }
 
   /** Returns the mean of the voters, whose snapshots are staggered. */

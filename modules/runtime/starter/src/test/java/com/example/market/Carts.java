@@ -69,6 +69,17 @@ final class Carts extends Part<Replication> {
     additions.compareWith(
         union(
             ask(it -> it.store("carts", Cart.class).withLevel(Level.ALL).get("shared")).values()));
+    var left =
+        ask(
+            it -> {
+              var store = it.store("audits", Integer.class).withLevel(Level.ALL);
+              return store
+                  .update("key", old -> 1)
+                  .thenCompose(done -> store.get("key"))
+                  .thenCompose(store::delete)
+                  .thenCompose(done -> store.get("key"));
+            });
+    require(Promise.REQUESTS_TAKE_EFFECT, left.values().isEmpty(), "%s was deleted", left);
     var system = run.instances.get("n1").system();
     var reply =
         ask(

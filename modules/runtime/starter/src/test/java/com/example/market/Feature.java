@@ -44,6 +44,8 @@ enum Feature {
   // Variants of the stages.
   /** An operator waits for the journal's status after each node, instead of for its readiness. */
   MANUAL_ROLLOUT(0.5),
+  /** Otherwise the traffic pauses for a backup. */
+  BACKUP_UNDER_LOAD(0.7),
   /** Its millions of heartbeats take too long for a sweep, so it runs only by name. */
   DAY_LONG_OUTAGE(0),
   /** The account with the poison event gets a thousand more. */

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.DeathPactException;
 
 /** The stages in which something happens to the market. */
 record Incidents(Run run) {
@@ -40,7 +41,9 @@ record Incidents(Run run) {
    */
   void prepare(SimulationBuilder builder) {
     if (run.has(Feature.ENVIRONMENT_FAULTS)) {
-      builder.allowFailure(IOException.class); // A node exits if its disk fails.
+      builder
+          .allowFailure(IOException.class)
+          .allowFailure(DeathPactException.class); // A node exits if its disk fails.
     }
     builder
         .idlePeriod(ofMinutes(2))

@@ -2,13 +2,17 @@ package com.example.market;
 
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
+import static java.util.concurrent.CompletableFuture.completedStage;
 
 import com.example.market.Downstream.Site;
 import dev.troupe.coordination.extension.CoordinationService;
+import dev.troupe.coordination.extension.JobQueue;
 import dev.troupe.coordination.jobs.Job;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -22,6 +26,7 @@ final class Jobs extends Part<CoordinationService> {
 
   private final Calls enqueues = new Calls(run, "enqueue");
   private final Map<Long, Duration> due = new TreeMap<>();
+  private final Map<Long, Long> tokens = new TreeMap<>();
   private final Set<Long> done = new TreeSet<>();
   private final Set<Long> foundIdleWorkers = new TreeSet<>();
 
@@ -34,7 +39,7 @@ final class Jobs extends Part<CoordinationService> {
     for (String queue : queues(node)) {
       node.coordination()
           .jobQueue(queue, node.code().orderType())
-          .process(attempt -> work(node, attempt.payload().id()));
+          .process(attempt -> work(node, attempt));
     }
     return node.coordination();
   }
@@ -43,7 +48,23 @@ final class Jobs extends Part<CoordinationService> {
     return node.has(Feature.NEW_JOB_QUEUE) ? List.of(QUEUE, NEW_QUEUE) : List.of(QUEUE);
   }
 
-  private CompletionStage<Done> work(Instance node, long id) {
+  private CompletionStage<Done> work(
+      Instance node, JobQueue.Attempt<? extends Code.Identified> attempt) {
+    long id = attempt.payload().id();
+    if (run.protectsGoodWork()) {
+      long before = Objects.requireNonNullElse(tokens.put(id, attempt.token()), 0L);
+      require(
+          Promise.TOKENS_RISE,
+          attempt.token() > before && attempt.number() > 0,
+          "%s after token %d",
+          attempt,
+          before);
+      require(
+          Promise.REQUESTS_TAKE_EFFECT,
+          due.get(id).minus(run.sim.time()).toMillis() <= 1,
+          "%d started before its delay",
+          id);
+    }
     requirePrompt(id, due.get(id));
     if (foundIdleWorkers.remove(id) && run.isIn(Feature.CALM)) {
       Duration wait = run.sim.time().minus(due.get(id));
@@ -96,6 +117,29 @@ final class Jobs extends Part<CoordinationService> {
     var effects = new TreeSet<>(done);
     list(NEW_QUEUE).forEach(job -> effects.add(idOf(job)));
     enqueues.compareWith(effects);
+    if (run.isIn(Feature.CALM)) {
+      checkPriorities();
+    }
+  }
+
+  private void checkPriorities() {
+    for (int priority : List.of(1, 9, 5)) {
+      ask(it -> it.jobQueue("ranked", Integer.class).withPriority(priority).enqueue(priority));
+    }
+    var order = new ArrayList<Integer>();
+    var worker =
+        ask(
+            it ->
+                completedStage(
+                    it.jobQueue("ranked", Integer.class)
+                        .process(job -> completedStage(order.add(job.payload())))));
+    run.await(Promise.WORK_ENDS, name, () -> list("ranked"));
+    ask(it -> completedStage(worker.cancel()));
+    require(
+        Promise.REQUESTS_TAKE_EFFECT,
+        order.equals(List.of(9, 5, 1)),
+        "the priorities ran as %s",
+        order);
   }
 
   private List<Job.Details> redrive(List<Job.Details> jobs) {

@@ -3,6 +3,7 @@ package com.example.market;
 import static com.example.market.Feature.ACTORS_AT_STARTUP;
 import static com.example.market.Feature.ADDED_STATE_FIELD;
 import static com.example.market.Feature.AGING;
+import static com.example.market.Feature.BACKUP_UNDER_LOAD;
 import static com.example.market.Feature.BUSY_POISONED_KEY;
 import static com.example.market.Feature.CALM;
 import static com.example.market.Feature.DAMAGED_LOG;
@@ -15,6 +16,7 @@ import static com.example.market.Feature.LOW_LIMITS;
 import static com.example.market.Feature.MANUAL_ROLLOUT;
 import static com.example.market.Feature.MISTAKE_EMPTIES_ONE_FOLDER;
 import static com.example.market.Feature.MISTAKE_OMITS_RESIZE;
+import static com.example.market.Feature.MISTAKE_RESTORES_ONLY_ON_VOTERS;
 import static com.example.market.Feature.MISTAKE_ROLLS_BACK_GROUPS;
 import static com.example.market.Feature.MORE_GROUPS;
 import static com.example.market.Feature.NEW_COMMAND;
@@ -29,6 +31,7 @@ import static com.example.market.Feature.THIN_CLIENT;
 
 import com.example.market.Downstream.Site;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -60,11 +63,22 @@ enum KnownDefect {
       "of sagas in DOWNSTREAM_OUTAGE.*no answer to attempt 30",
       63,
       DOWNSTREAM_OUTAGE),
+  RESTORE_FROM_IS_SKIPPED_BY_A_CLIENT(
+      Handling.AVOIDED,
+      "IS_LOST of deposit in RESTORE",
+      1,
+      MISTAKE_RESTORES_ONLY_ON_VOTERS,
+      RESTORE),
   FINISHED_SAGAS_STAY_IN_MEMORY(Handling.COUNTED, "NO_GROWTH_WITH_AGE .*core.idempotent", 3, AGING),
   ONE_REPLICA_IS_REPORTED_HEALTHY(
       Handling.COUNTED, "it has one replica, and no problem", 3, LOST_QUORUM, MISTAKE_OMITS_RESIZE),
   BACKUP_HAS_EFFECTS_WITHOUT_THEIR_CAUSES(
-      Handling.COUNTED, "TOTALS_ADD_UP of sagas in RESTORE", 23, RESTORE, DOWNSTREAM_OUTAGE),
+      Handling.COUNTED,
+      "TOTALS_ADD_UP of sagas in RESTORE",
+      23,
+      BACKUP_UNDER_LOAD,
+      RESTORE,
+      DOWNSTREAM_OUTAGE),
   ROLLBACK_PARKS_SAGAS_OF_THE_NEW_VERSION(
       Handling.AVOIDED, "PARKED: version 2", 10, NEW_SAGA_VERSION, DEPLOYS),
 
@@ -107,7 +121,10 @@ enum KnownDefect {
   ;
 
   private enum Handling {
-    /** The sweep counts the failure as reached under the defect's name, and goes on. */
+    /**
+     * In a run with the first of the defect's features, the sweep counts the failure as reached
+     * under the defect's name, and goes on.
+     */
     COUNTED,
     /** The damage lasts, so the sweep does not enable the first of the defect's features. */
     AVOIDED
@@ -134,7 +151,9 @@ enum KnownDefect {
     return handling == Handling.AVOIDED && features.getFirst() == feature;
   }
 
-  boolean explains(String message) {
-    return handling == Handling.COUNTED && failure.matcher(message).find();
+  boolean explains(String message, Set<Feature> enabled) {
+    return handling == Handling.COUNTED
+        && enabled.contains(features.getFirst())
+        && failure.matcher(message).find();
   }
 }

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.Done;
 
 /** Keys: one that all nodes update and watch, and short-lived ones. */
 final class Prices extends Part<KeyValues<Prices.History>> {
@@ -54,7 +53,7 @@ final class Prices extends Part<KeyValues<Prices.History>> {
     }
   }
 
-  private <O extends Code.Identified> CompletionStage<Done> draft(
+  private <O extends Code.Identified> CompletionStage<Void> draft(
       Instance node, Code<O, ?, ?> code, long id) {
     var keys = node.coordination().keys(code.orderType());
     String key = "drafts/" + id;
@@ -76,7 +75,15 @@ final class Prices extends Part<KeyValues<Prices.History>> {
             second -> {
               require(Promise.APPLIED_ONCE, !second, "a stale revision of %s was accepted", key);
               return keys.delete(key);
-            });
+            })
+        .thenCompose(deleted -> keys.get(key))
+        .thenAccept(
+            read ->
+                require(
+                    Promise.REQUESTS_TAKE_EFFECT,
+                    read.value().isEmpty() || run.isIn(Feature.RESTORE, Feature.LOST_QUORUM),
+                    "%s was deleted",
+                    read));
   }
 
   @Override

@@ -57,15 +57,20 @@ final class Procedures {
     }
   }
 
-  /** Takes a backup at a peak of the load, and passes its file and the time at which it began. */
+  /** Takes a backup , and passes its file and the time at which it began. */
   private void withBackup(BiConsumer<Path, Duration> use) {
     try {
       Path file = Files.createTempDirectory("market").resolve("journal.gz");
       try {
-        for (int i = 0; i < 40; i++) {
-          run.sim.after(ofMillis(5 * i), run.traffic::round);
+        if (run.has(Feature.BACKUP_UNDER_LOAD)) {
+          for (int i = 0; i < 40; i++) {
+            run.sim.after(ofMillis(5 * i), run.traffic::round);
+          }
+          run.sim.runFor(ofMillis(100));
+        } else {
+          run.traffic.pause();
+          run.sim.runFor(ofSeconds(5));
         }
-        run.sim.runFor(ofMillis(100));
         Duration began = run.sim.time();
         operator.admin(it -> it.backup(file));
         operator.admin(it -> it.verifyBackup(file));
@@ -73,6 +78,7 @@ final class Procedures {
         if (!permissions.endsWith("------")) {
           run.broken(Promise.BACKUPS_ARE_PRIVATE, "backup", "its permissions are " + permissions);
         }
+        run.traffic.resume();
         use.accept(file, began);
       } finally {
         Files.deleteIfExists(file);

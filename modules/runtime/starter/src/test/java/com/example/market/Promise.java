@@ -20,6 +20,8 @@ enum Promise {
   ONE_HOLDER,
   TOKENS_RISE,
   LIMIT_IS_KEPT,
+  /** A delay, a priority, a deletion, a rebuild or a reset does what it says. */
+  REQUESTS_TAKE_EFFECT,
   /** Every accepted job, saga and message ends, and views and watches catch up. */
   WORK_ENDS,
   /** Valid work does not fail because of a deploy, a short outage or another item. */

@@ -75,6 +75,13 @@ final class Quotes extends Part<Quotes.Limiters> {
   @Override
   void audit() {
     guarded.compareWith(quoted);
+    run.await(
+        Promise.REQUESTS_TAKE_EFFECT,
+        name,
+        () ->
+            ask(it -> it.generous.acquire()) && ask(it -> completedStage(it.generous.tryAcquire()))
+                ? List.of()
+                : List.of("no permit without any load"));
     limited.compareWith(admitted);
   }
 }

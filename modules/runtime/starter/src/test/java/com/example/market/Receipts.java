@@ -113,6 +113,8 @@ final class Receipts extends Part<Outbox> {
         });
     if (!run.isIn(Feature.RESTORE, Feature.LOST_QUORUM)) { // which repeat steps in another order
       var known = Set.copyOf(expected);
+      var sent = List.copyOf(delivered).stream().filter(it -> !dropped.contains(it.id)).toList();
+      require(Promise.APPLIED_ONCE, missing(sent, expected()).isEmpty(), "a receipt has no entry");
       var byAccount =
           delivered.stream()
               .filter(known::contains)
@@ -140,6 +142,10 @@ final class Receipts extends Part<Outbox> {
 
   /** Publishes all events again, as for a receiver that has lost its data. */
   void publishAgain() {
+    run.auditWithinStage();
+    run.traffic.pause();
+    run.sim.runFor(ofSeconds(2));
+    delivered.clear();
     ask(Outbox::resetOffset);
   }
 }

@@ -159,7 +159,15 @@ final class Reports extends Part<ReadModel> {
   }
 
   void rebuild() {
-    copies().forEach(node -> ask(node, ReadModel::rebuild));
+    for (String node : copies()) {
+      int before = ask(node, ReadModel::generations).getLast().number();
+      ask(node, ReadModel::rebuild);
+      require(
+          Promise.REQUESTS_TAKE_EFFECT,
+          ask(node, ReadModel::generations).getLast().number() > before,
+          "%s has no new generation",
+          node);
+    }
   }
 
   void reset() {

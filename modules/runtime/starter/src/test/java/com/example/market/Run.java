@@ -169,7 +169,7 @@ public final class Run implements AutoCloseable {
     String name =
         "%s of %s in %s"
             .formatted(promise, subject, stage.map(Enum::name).orElse("a standard stage"));
-    var known = choices.hidden(it -> it.explains(name + ": " + details));
+    var known = choices.hidden(it -> it.explains(name + ": " + details, features));
     if (known.isPresent()) {
       sim.reached(known.get().name());
     } else if (Loop.running() != null && Loop.running().inStep()) {

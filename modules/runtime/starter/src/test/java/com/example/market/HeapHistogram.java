@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * Counts the references that Troupe keeps in actor systems. Unlike a heap's size, this is
  * repeatable.
  */
-final class HeapCensus {
+final class HeapHistogram {
   private static final List<String> OUTSIDE =
       List.of(
           "dev.troupe.simulation.",
@@ -34,7 +34,7 @@ final class HeapCensus {
 
   private record Reference(Object target, String owner) {}
 
-  private HeapCensus() {}
+  private HeapHistogram() {}
 
   /**
    * Returns the number of references by the class of Troupe's or Pekko's that is nearest on the
