@@ -6,9 +6,7 @@ import static java.time.Duration.ofSeconds;
 import dev.troupe.clusterjournal.JournalAdmin;
 import java.util.Map;
 
-/**
- * Compares heap and disk after two equal periods of traffic, the first of which fills all caches.
- */
+/** Compares heap and disk after a period of traffic that fills all caches, and after two more. */
 record Aging(Run run) {
   static final int PADDING_BYTES = 3600;
   private static final int ROUNDS = 200;
@@ -18,6 +16,8 @@ record Aging(Run run) {
     var objects = objects();
     long bytes = bytes();
     age();
+    age(); // The sagas' snapshots vary the disk's use by 200 kB, which would dominate one period.
+
     objects()
         .forEach(
             (type, count) -> {
@@ -26,11 +26,11 @@ record Aging(Run run) {
                 run.broken(
                     Promise.NO_GROWTH_WITH_AGE,
                     "the heap",
-                    "%d more of %s after %d requests".formatted(growth, type, ROUNDS));
+                    "%d more of %s after %d requests".formatted(growth, type, 2 * ROUNDS));
               }
             });
     // Each round leaves about 1 kB of entries and ids, and five paddings as garbage.
-    long perRound = (bytes() - bytes) / ROUNDS;
+    long perRound = (bytes() - bytes) / (2 * ROUNDS);
     if (perRound >= PADDING_BYTES / 2) {
       run.broken(
           Promise.NO_GROWTH_WITH_AGE, "the disk", "%d bytes more per request".formatted(perRound));
