@@ -19,9 +19,10 @@ class RegisteringClusterTest {
   @Test
   void acknowledgedWritesSurviveTheLeader() {
     var script = Scripts.named("leader-crash", ScriptsTest.FOLDER).withNodes(3);
+    // Only the second crash outlasts the 4 s after which writes-go-on counts writes.
     var checked =
         ClusterRun.holds(
-            Registering.job(), script.withFaults(script.faults().subList(0, 2)), folder);
+            Registering.job(), script.withFaults(script.faults().subList(2, 4)), folder);
     assertThat(checked.reached())
         .allSatisfy((what, count) -> assertThat(count).as(what).isPositive());
     assertThat(checked.figures()).containsKey("next-leader-after-crash-worst-ms");
