@@ -30,6 +30,7 @@ import static com.example.market.Feature.RESTORE;
 import static com.example.market.Feature.THIN_CLIENT;
 
 import com.example.market.Downstream.Site;
+import dev.troupe.simulation.ClusterStage;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -69,13 +70,21 @@ enum KnownDefect {
       1,
       MISTAKE_RESTORES_ONLY_ON_VOTERS,
       RESTORE),
+  VIEW_QUERY_FAILS_WITH_A_FOURTH_EXCEPTION(
+      Handling.COUNTED,
+      "THREE_EXCEPTIONS of view query .*NotBuiltException",
+      1011,
+      CALM,
+      ClusterStage.UPDATE,
+      ClusterStage.FAILOVER,
+      ClusterStage.SCALING),
   FINISHED_SAGAS_STAY_IN_MEMORY(Handling.COUNTED, "NO_GROWTH_WITH_AGE .*core.idempotent", 3, AGING),
   ONE_REPLICA_IS_REPORTED_HEALTHY(
       Handling.COUNTED, "it has one replica, and no problem", 3, LOST_QUORUM, MISTAKE_OMITS_RESIZE),
   BACKUP_HAS_EFFECTS_WITHOUT_THEIR_CAUSES(
       Handling.COUNTED,
       "TOTALS_ADD_UP of sagas in RESTORE",
-      23,
+      27,
       BACKUP_UNDER_LOAD,
       RESTORE,
       DOWNSTREAM_OUTAGE),
