@@ -36,8 +36,11 @@ public final class FeatureLevel {
   /** The level after {@link #LEVEL_1}. */
   public static final int LEVEL_2 = 2;
 
+  /** The level after {@link #LEVEL_2}. */
+  public static final int LEVEL_3 = 3;
+
   /** The highest level that this build supports. It grows, so never gate a change on it. */
-  public static final int NEWEST = LEVEL_2;
+  public static final int NEWEST = LEVEL_3;
 
   private FeatureLevel() {}
 }
