@@ -674,7 +674,7 @@
 
   <profiles>
     <profile>
-      <!-- Builds signed jars with sources and Javadoc; see modules/README.md. -->
+      <!-- Builds signed jars with sources and Javadoc; see modules/docs/internals/contributing.md. -->
       <id>release</id>
       <properties>
         <documentation.phase>package</documentation.phase>

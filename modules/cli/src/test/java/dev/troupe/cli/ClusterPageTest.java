@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Runs each kind of cluster on real JVMs, and injects and undoes faults by clicks in a browser. It
  * leaves a screenshot of each in {@code target/pages}. The one of invoices is the README's, {@code
- * modules/testing/reports/docs/page.png}.
+ * modules/docs/images/live-page.png}.
  */
 @Tag("cluster")
 @Timeout(300)

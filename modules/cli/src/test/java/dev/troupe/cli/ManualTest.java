@@ -30,6 +30,7 @@ import picocli.CommandLine.ParameterException;
 class ManualTest {
 
   private static final Path HOME = Path.of("../..").toAbsolutePath().normalize();
+  private static final Path DOCS = HOME.resolve("modules/docs");
   private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.+)$");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```$");
@@ -124,6 +125,17 @@ class ManualTest {
     assertThat(dead).isEmpty();
   }
 
+  /** The site's navigation is made from the first page. */
+  @Test
+  void everyPageIsListedOnTheFirstPage() {
+    Path first = DOCS.resolve("README.md");
+    assertThat(PAGES.keySet())
+        .filteredOn(page -> page.startsWith(DOCS) && !page.equals(first))
+        .allMatch(
+            page -> PAGES.get(first).contains("(" + DOCS.relativize(page) + ")"),
+            "listed in " + first);
+  }
+
   private static boolean leads(Path page, String link) {
     String[] parts = link.split("#", 2);
     Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]).normalize();
@@ -182,9 +194,9 @@ class ManualTest {
 
   @Test
   void everyPatternIsCreditedToASource() {
-    String sources = read(HOME.resolve("modules/SOURCES.md"));
+    String sources = read(DOCS.resolve("reference/sources.md"));
     assertThat(Catalog.rows())
-        .allSatisfy(row -> assertThat(sources).contains("#" + anchor(row.pattern()) + ")"));
+        .allSatisfy(row -> assertThat(sources).contains("/" + anchor(row.pattern()) + ".md)"));
   }
 
   private static boolean isExample(Path file) {
@@ -343,8 +355,7 @@ class ManualTest {
     Path module = HOME.resolve("modules/runtime/cluster-journal");
     var source = new StringBuilder();
     texts(module.resolve("src/main"), ".java", (file, text) -> source.append(text));
-    String table =
-        read(module.resolve("OPERATING.md")).split("## Troubleshooting")[1].split("\n#")[0];
+    String table = read(DOCS.resolve("operate/troubleshooting.md")).split("\n#")[0];
     assertThat(
             Pattern.compile("(?m)^\\| `([^`]+)`").matcher(table).results().map(row -> row.group(1)))
         .isNotEmpty()
@@ -353,14 +364,14 @@ class ManualTest {
 
   @Test
   void everyScenarioIsInTheTable() {
-    String page = read(HOME.resolve("modules/demos/scenarios/README.md"));
+    String page = read(DOCS.resolve("test/scenarios.md"));
     assertThat(Scripts.names(HOME.resolve("conf/scenarios")))
         .allSatisfy(name -> assertThat(page).contains("| [`" + name + "`]"));
   }
 
   @Test
   void everyEndpointIsExplained() {
-    String page = read(HOME.resolve("modules/runtime/node/API.md"));
+    String page = read(DOCS.resolve("reference/http-api.md"));
     assertThat(Api.listed())
         .isNotEmpty()
         .allSatisfy(
@@ -381,7 +392,7 @@ class ManualTest {
             pattern ->
                 assertThat(linked)
                     .as(pattern.name())
-                    .anyMatch(l -> l.endsWith("#" + anchor(pattern.name()) + ")")));
+                    .anyMatch(l -> l.endsWith("/" + anchor(pattern.name()) + ".md)")));
   }
 
   /** The live page describes each pattern in the same words as the manual. */
@@ -390,13 +401,10 @@ class ManualTest {
     assertThat(Catalog.rows())
         .allSatisfy(
             row ->
-                assertThat(PAGES.values())
-                    .anySatisfy(
-                        page ->
-                            assertThat(plain(page))
-                                .contains(
-                                    "## %s The failure. %s %s "
-                                        .formatted(row.pattern(), row.failure(), row.remedy()))));
+                assertThat(plain(read(DOCS.resolve("patterns/" + anchor(row.pattern()) + ".md"))))
+                    .startsWith(
+                        "# %s The failure. %s %s "
+                            .formatted(row.pattern(), row.failure(), row.remedy())));
   }
 
   private static String plain(String page) {

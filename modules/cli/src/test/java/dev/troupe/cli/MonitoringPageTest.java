@@ -23,7 +23,7 @@ class MonitoringPageTest {
 
   private static final Path MODULES = Path.of("..");
   private static final Path RULES = Path.of("../../conf/prometheus");
-  private static final String PAGE = read(MODULES.resolve("MONITORING.md"));
+  private static final String PAGE = read(MODULES.resolve("docs/operate/monitoring.md"));
   private static final String ALERTS = read(RULES.resolve("alerts.yml"));
   private static final List<String[]> LOGS = table("logs.txt");
   private static final List<String[]> METRICS = table("metrics.txt");

@@ -42,7 +42,7 @@ class RenamesTest {
 
   /** Returns the rows of the table in a section of the upgrade page. */
   private static List<String> documented(String section) throws IOException {
-    return Files.readAllLines(Path.of("../UPGRADING.md")).stream()
+    return Files.readAllLines(Path.of("../docs/operate/upgrading.md")).stream()
         .dropWhile(line -> !line.equals("## " + section))
         .skip(1)
         .takeWhile(line -> !line.startsWith("## "))

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the README on three real JVMs. */
+/** Follows the manual's "Getting started" on three real JVMs. */
 @Tag("cluster")
 class ThreeJvmsTest {
 

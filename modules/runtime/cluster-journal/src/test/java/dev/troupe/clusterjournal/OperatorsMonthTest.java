@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the procedures of {@code OPERATING.md} in random order under load, with random arguments.
+ * Runs the procedures of {@code modules/docs/operate} in random order under load, with random
+ * arguments.
  */
 @Tag("slow")
 class OperatorsMonthTest {

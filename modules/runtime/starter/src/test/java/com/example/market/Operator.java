@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** The steps of which the procedures of {@code OPERATING.md} consist. */
+/** The steps of which the procedures of {@code modules/docs/operate} consist. */
 record Operator(Run run) {
 
   <T> T admin(Function<JournalAdmin, CompletionStage<T>> request) {

@@ -78,9 +78,9 @@ class OperatorLogTest {
   private static void assertIsInTheManual(List<String> lines) throws IOException {
     var block = new StringBuilder("```text\n");
     lines.forEach(line -> block.append(line.strip().replaceFirst("\\S+ ", "")).append('\n'));
-    String page = Files.readString(Path.of("../../MONITORING.md"));
+    String page = Files.readString(Path.of("../../docs/operate/monitoring.md"));
     assertThat(page.replaceAll("\\d+", "0").contains((block + "```").replaceAll("\\d+", "0")))
-        .as("MONITORING.md shows%n%s", block)
+        .as("docs/operate/monitoring.md shows%n%s", block)
         .isTrue();
   }
 

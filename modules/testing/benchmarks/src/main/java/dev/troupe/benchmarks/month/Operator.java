@@ -15,8 +15,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Follows the procedures of {@code OPERATING.md}. Every node in {@code nodes} is a voter of every
- * group.
+ * Follows the procedures of {@code modules/docs/operate}. Every node in {@code nodes} is a voter of
+ * every group.
  */
 final class Operator {
 

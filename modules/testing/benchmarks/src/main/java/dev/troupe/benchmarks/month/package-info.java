@@ -1,6 +1,6 @@
 /**
- * An operator's month on real JVMs: one procedure of the cluster journal's {@code OPERATING.md} a
- * day, under load, with an audit of every acknowledged write.
+ * An operator's month on real JVMs: one procedure of {@code modules/docs/operate} a day, under
+ * load, with an audit of every acknowledged write.
  *
  * <p>{@code LedgerNode} is the application, and {@code Pods} runs it as Kubernetes would. {@code
  * Operator} uses only signals, folders, settings and {@code troupe journal}. {@code Clients} write

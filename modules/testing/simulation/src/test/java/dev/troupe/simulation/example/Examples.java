@@ -49,7 +49,7 @@ final class Examples {
             .getMessage()
             .replaceFirst("file:.*/target/", "file:///.../target/")
             .replace(CHECKS, "");
-    assertThat(withoutNumbers(Files.readString(Path.of("README.md"))))
+    assertThat(withoutNumbers(Files.readString(Path.of("../../docs/test/simulation.md"))))
         .contains(withoutNumbers(told));
   }
 

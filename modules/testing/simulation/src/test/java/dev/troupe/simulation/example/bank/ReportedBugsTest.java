@@ -31,7 +31,10 @@ import org.apache.pekko.management.javadsl.PekkoManagement;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Bugs that users reported to Pekko and Akka, each without and with its remedy; see PEKKO.md. */
+/**
+ * Bugs that users reported to Pekko and Akka, each without and with its remedy; the manual lists
+ * them.
+ */
 @Tag("slow")
 class ReportedBugsTest {
 
