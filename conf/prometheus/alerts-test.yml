@@ -64,6 +64,26 @@ tests:
           - {labels: '{alertname="TroupeOutboxBlocked",instance="bad"}', value: 1}
           - {labels: '{alertname="TroupeCircuitOpen",instance="bad"}', value: 1}
 
+  - name: dead letters of each kind and lasting failures fire, a short outage does not
+    interval: 1m
+    input_series:
+      - {series: 'troupe_dead_letters{kind="job",name="bad"}', values: 1x20}
+      - {series: 'troupe_dead_letters{kind="saga",name="bad"}', values: 1x20}
+      - {series: 'troupe_dead_letters{kind="outbox",name="bad"}', values: 1x20}
+      - {series: 'troupe_dead_letters{kind="view",name="bad"}', values: 1x20}
+      - {series: 'troupe_dead_letters{kind="job",name="fine"}', values: 0x20}
+      - {series: 'troupe_failed_attempts_total{kind="view",name="bad"}', values: 1+1x20}
+      - {series: 'troupe_failed_attempts_total{kind="view",name="fine"}', values: 1+1x5 6x14}
+    promql_expr_test:
+      - expr: count by (alertname, kind, name) (ALERTS{alertstate="firing"})
+        eval_time: 18m
+        exp_samples:
+          - {labels: '{alertname="TroupeDeadLetters",kind="job",name="bad"}', value: 1}
+          - {labels: '{alertname="TroupeDeadLetters",kind="saga",name="bad"}', value: 1}
+          - {labels: '{alertname="TroupeDeadLetters",kind="outbox",name="bad"}', value: 1}
+          - {labels: '{alertname="TroupeDeadLetters",kind="view",name="bad"}', value: 1}
+          - {labels: '{alertname="TroupeWorkKeepsFailing",kind="view",name="bad"}', value: 1}
+
   - name: the first and a later parked saga fire, an old one and other events do not
     interval: 1m
     input_series:

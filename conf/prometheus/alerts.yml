@@ -55,6 +55,18 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Outbox {{ $labels.outbox }} has dead letters. Redrive or drop them."
+      - alert: TroupeDeadLetters
+        expr: max by (job, kind, name) (troupe_dead_letters > 0)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The {{ $labels.kind }} {{ $labels.name }} has dead letters. Fix the cause, then retry or drop them."
+      - alert: TroupeWorkKeepsFailing
+        expr: sum by (job, kind, name) (increase(troupe_failed_attempts_total[3m])) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Attempts of the {{ $labels.kind }} {{ $labels.name }} keep failing. The log has their stack traces."
       - alert: TroupeCircuitOpen
         expr: troupe_circuit_open == 1
         for: 5m

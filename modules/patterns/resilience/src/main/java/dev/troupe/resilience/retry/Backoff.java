@@ -1,5 +1,6 @@
 package dev.troupe.resilience.retry;
 
+import dev.troupe.core.extension.RetryPolicy;
 import java.time.Duration;
 
 /**
@@ -20,8 +21,6 @@ public record Backoff(Duration first, double factor, Duration most, double jitte
    * @param draw a random number from 0, inclusive, to 1, exclusive
    */
   public Duration delay(int attempt, double draw) {
-    double whole = first.toNanos() * StrictMath.pow(factor, attempt - 1.0);
-    double capped = Math.min(most.toNanos(), whole);
-    return Duration.ofNanos((long) (capped * (1 - jitter + jitter * draw)));
+    return RetryPolicy.backoff(first, factor, most, jitter, attempt, draw);
   }
 }

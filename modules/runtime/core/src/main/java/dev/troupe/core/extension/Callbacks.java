@@ -3,7 +3,9 @@ package dev.troupe.core.extension;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import org.apiguardian.api.API;
 
@@ -35,5 +37,12 @@ public final class Callbacks {
     } catch (Throwable failure) { // Like any stage, it carries even a fatal error to its caller.
       return CompletableFuture.failedFuture(failure);
     }
+  }
+
+  /** Returns the failure without the wrappers that stages and futures add. */
+  public static Throwable cause(Throwable failure) {
+    boolean isWrapper =
+        failure instanceof CompletionException || failure instanceof ExecutionException;
+    return isWrapper && failure.getCause() != null ? cause(failure.getCause()) : failure;
   }
 }

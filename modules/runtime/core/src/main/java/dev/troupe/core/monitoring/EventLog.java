@@ -61,6 +61,10 @@ final class EventLog {
   }
 
   void write(String event, Details details) {
+    write(event, details, null);
+  }
+
+  void write(String event, Details details, Throwable failure) {
     Rule rule = RULES.get(event);
     if (rule == null) {
       return;
@@ -80,6 +84,6 @@ final class EventLog {
             .matcher(rule.sentence())
             .replaceAll(name -> Matcher.quoteReplacement(details.text(name.group(1))));
     String note = suppressed == 0 ? "" : " (similar lines suppressed: " + suppressed + ")";
-    sink.write(rule.level(), event, line + note);
+    sink.write(rule.level(), event, line + note, failure);
   }
 }

@@ -14,6 +14,11 @@ public final class LogSetup extends Setup {
   @FunctionalInterface
   public interface Sink {
     void write(Level level, String event, String line);
+
+    /** Receives a line with the failure that it reports, which may be null. */
+    default void write(Level level, String event, String line, Throwable failure) {
+      write(level, event, line);
+    }
   }
 
   private final Sink sink;
@@ -23,15 +28,23 @@ public final class LogSetup extends Setup {
   }
 
   static Sink sink(ActorSystem<?> system) {
-    return system.settings().setup().get(LogSetup.class).map(it -> it.sink).orElse(LogSetup::slf4j);
+    return system.settings().setup().get(LogSetup.class).map(it -> it.sink).orElseGet(Slf4j::new);
   }
 
-  private static void slf4j(Level level, String event, String line) {
-    var logger = LoggerFactory.getLogger("dev.troupe.event." + event);
-    switch (level) { // not atLevel, which applications on SLF4J 1.7 lack
-      case ERROR -> logger.error(line);
-      case WARN -> logger.warn(line);
-      default -> logger.info(line);
+  private static final class Slf4j implements Sink {
+    @Override
+    public void write(Level level, String event, String line) {
+      write(level, event, line, null);
+    }
+
+    @Override
+    public void write(Level level, String event, String line, Throwable failure) {
+      var logger = LoggerFactory.getLogger("dev.troupe.event." + event);
+      switch (level) { // not atLevel, which applications on SLF4J 1.7 lack
+        case ERROR -> logger.error(line, failure);
+        case WARN -> logger.warn(line, failure);
+        default -> logger.info(line, failure);
+      }
     }
   }
 }

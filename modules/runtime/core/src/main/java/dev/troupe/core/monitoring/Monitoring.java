@@ -40,9 +40,15 @@ public final class Monitoring implements Extension, Trace {
 
   @Override
   public void emit(String what, Object... details) {
+    emitFailure(null, what, details);
+  }
+
+  /** Like {@link #emit}, and logs the failure's stack trace with the line. */
+  @API(status = API.Status.INTERNAL)
+  public void emitFailure(Throwable failure, String what, Object... details) {
     measure("event", "what", what);
     measure(what, details);
-    log.write(what, new Details(details));
+    log.write(what, new Details(details), failure);
   }
 
   @Override

@@ -1,0 +1,44 @@
+package dev.troupe.core.extension;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.apiguardian.api.API;
+
+/**
+ * The jobs, sagas, outbox messages or view events that their {@link RetryPolicy} no longer retries.
+ * A job queue, a saga definition, an outbox and a view each return theirs from {@code
+ * deadLetterQueue()}. Thread-safe. Each stage has a timeout, and fails with a {@link
+ * TroupeException}.
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public interface DeadLetters {
+  /**
+   * One dead letter.
+   *
+   * @param id identifies it in {@link #retry} and {@link #drop}
+   * @param payload the item as text, which may be truncated, or empty if it is not available
+   * @param reason the last failure, with its causes
+   * @param attempts the number of failed attempts
+   */
+  record Entry(String id, String payload, String reason, int attempts) {}
+
+  /** Returns the first dead letters in a stable order, at most {@code max} of them. */
+  CompletionStage<List<Entry>> list(int max);
+
+  /** Redrives a dead letter with all its attempts. Returns false if there is none with this id. */
+  CompletionStage<Boolean> retry(String id);
+
+  /** Redrives all dead letters, each at most once, and returns their number. */
+  CompletionStage<Integer> retryAll();
+
+  /**
+   * Gives up a dead letter: deletes the job or message, abandons the saga, or skips the event.
+   * Items that wait behind it continue. Returns false if there is none with this id.
+   */
+  CompletionStage<Boolean> drop(String id);
+
+  /** Returns the time after which a dead letter is dropped automatically; empty for never. */
+  Optional<Duration> retention();
+}
