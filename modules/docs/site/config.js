@@ -1,0 +1,51 @@
+// VitePress reads this file in the project that stage.js writes.
+import fs from 'node:fs';
+
+const STATIC = /^\/(javadoc|replays|files)\//;
+
+/** Each section of the first page is a group. In a list item, further links are children of the first. */
+function sidebar() {
+  const sections = fs.readFileSync(new URL('../index.md', import.meta.url), 'utf8').split('\n## ').slice(1);
+  return sections.map(section => ({
+    text: section.split('\n')[0],
+    collapsed: false,
+    items: section.split('\n- ').slice(1).map(item => {
+      const [first, ...items] = [...item.matchAll(/\[(.*?)\]\((.*?)\)/g)].map(([, text, link]) => ({ text, link: `/${link}` }));
+      return items.length ? { ...first, items, collapsed: true } : first;
+    }),
+  }));
+}
+
+function extendMarkdown({ renderer: { rules } }) {
+  const { fence, link_open } = rules;
+  rules.fence = (tokens, i, ...rest) =>
+    tokens[i].info === 'mermaid'
+      ? `<Diagram source="${encodeURIComponent(tokens[i].content)}" />`
+      : fence(tokens, i, ...rest);
+  rules.link_open = (tokens, i, ...rest) => {
+    // A target makes VitePress's router leave the link to the browser.
+    if (STATIC.test(tokens[i].attrGet('href'))) tokens[i].attrSet('target', '_self');
+    return link_open(tokens, i, ...rest);
+  };
+}
+
+export default {
+  title: 'Troupe',
+  description: 'Distributed systems patterns for Apache Pekko',
+  outDir: '../../site',
+  srcExclude: ['public/**'],
+  markdown: {
+    // GitHub's anchors, which the pages link to.
+    anchor: { slugify: heading => heading.toLowerCase().replace(/[^\p{L}\p{N} _-]/gu, '').trim().replaceAll(' ', '-') },
+    attrs: { disable: true },
+    languages: ['ini'],
+    languageAlias: { hocon: 'ini' },
+    config: extendMarkdown,
+  },
+  themeConfig: {
+    nav: [{ text: 'Javadoc', link: '/javadoc/index.html', target: '_self' }],
+    sidebar: sidebar(),
+    outline: [2, 3],
+    search: { provider: 'local', options: { detailedView: true, miniSearch: { searchOptions: { combineWith: 'AND' } } } },
+  },
+};
