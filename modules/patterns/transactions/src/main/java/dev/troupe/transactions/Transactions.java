@@ -18,9 +18,10 @@ import org.apiguardian.api.API;
 /**
  * The Pekko extension for sagas, outboxes and views. Thread-safe.
  *
- * <p>Start each of them on every node, when the node starts. If the nodes share a journal, each
- * name runs once, as a cluster singleton. Otherwise each node runs its own outboxes and views, and
- * sagas need a single node. Starting a name again returns a handle to the running one.
+ * <p>Start each of them on every node that may run it, when the node starts. If the nodes share a
+ * journal, each name runs once, on the oldest node that has started it. Otherwise each node runs
+ * its own outboxes and views, and sagas need a single node. Starting a name again returns a handle
+ * to the running one.
  */
 @API(status = API.Status.EXPERIMENTAL)
 public final class Transactions implements Extension {

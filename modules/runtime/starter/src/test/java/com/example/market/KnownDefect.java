@@ -27,7 +27,6 @@ import static com.example.market.Feature.ORDERED_SET;
 import static com.example.market.Feature.POISON_ITEMS;
 import static com.example.market.Feature.RENAMED_FIELD;
 import static com.example.market.Feature.RESTORE;
-import static com.example.market.Feature.THIN_CLIENT;
 
 import com.example.market.Downstream.Site;
 import dev.troupe.simulation.ClusterStage;
@@ -115,8 +114,6 @@ enum KnownDefect {
   OLD_WORKER_DEAD_LETTERS_NEW_DATA(
       Handling.AVOIDED, "GOOD_WORK_SUCCEEDS of jobs .*EXPRESS", 1, NEW_ENUM_CONSTANT, DEPLOYS),
   PARTICIPANT_IGNORES_MIGRATION(Handling.AVOIDED, "TOTALS_ADD_UP", 3, RENAMED_FIELD, DEPLOYS),
-  SAGAS_STOP_WHEN_A_CLIENT_IS_OLDEST(
-      Handling.AVOIDED, "did not serve sagas", 1, THIN_CLIENT, DEPLOYS),
   NEW_JOB_STALLS_ROLLOUT(
       Handling.AVOIDED, "PROCEDURES_WORK .*archiving", 1, NEW_LEADER_JOB, DEPLOYS, MANUAL_ROLLOUT),
   EMPTIED_LOG_FOLDER_KEEPS_ITS_VOTE(

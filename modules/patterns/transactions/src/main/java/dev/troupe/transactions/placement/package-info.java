@@ -1,2 +1,25 @@
-/** Runs the actors of the {@code Transactions} extension once per journal. Internal. */
+/**
+ * Runs each actor of the {@code Transactions} extension once per journal, on the oldest member that
+ * has registered its name. Internal.
+ *
+ * <p>Pekko's cluster singleton cannot do that, because it selects members by roles, which are fixed
+ * before the application registers anything. So the members use two flags per name. Each flag is an
+ * actor that others look up with {@code Identify}, which even a node without Troupe answers.
+ *
+ * <ol>
+ *   <li>A member that registers the name starts a <i>candidate</i>.
+ *   <li>If no older member has a candidate and no younger one a claim, it starts a <i>claim</i>.
+ *   <li>It asks the older members again. If they still have no candidate, it runs the actor as a
+ *       child of the claim.
+ * </ol>
+ *
+ * <p>Of any two members, each raises its flag before it reads the other's, so at most one runs the
+ * actor. A member that does not reply is awaited until it is removed, and then for the down-removal
+ * margin. The other members watch the claim, and send nothing while it lives.
+ *
+ * <p>Candidate and claim have the paths of a singleton's manager and of its singleton. So members
+ * that run the name as a cluster singleton, as earlier builds do, take part unchanged. They do not
+ * read the flags, so they must register a name before a younger member runs it. Otherwise it runs
+ * twice until the younger member's next check, for up to ten seconds.
+ */
 package dev.troupe.transactions.placement;

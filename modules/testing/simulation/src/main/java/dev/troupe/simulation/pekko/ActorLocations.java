@@ -55,6 +55,8 @@ public final class ActorLocations {
       managers.put(cell, incarnation);
     } else if (isManaged(cell)) {
       singletons.add(managedBy(actor.parent()), incarnation);
+    } else if (isPlacedByTroupe(cell)) {
+      singletons.add(actor.parent().name(), incarnation);
     } else if (isEntity(cell)) {
       entities.add(entity(actor), incarnation);
     } else if (actor.name().startsWith(PROXY) && actor.name().endsWith(OWN_DATA_CENTER)) {
@@ -68,6 +70,8 @@ public final class ActorLocations {
     ActorPath actor = cell.self().path();
     if (isManaged(cell)) {
       singletons.remove(managedBy(actor.parent()), incarnation);
+    } else if (isPlacedByTroupe(cell)) {
+      singletons.remove(actor.parent().name(), incarnation);
     } else if (isEntity(cell)) {
       entities.remove(entity(actor), incarnation);
     } else if (is(REPLICATOR_CLASS, cell)) {
@@ -85,6 +89,13 @@ public final class ActorLocations {
     return actor.parent() instanceof ActorRefWithCell parent
         && managers.containsKey(parent.underlying())
         && !actor.props().actorClass().getName().startsWith(MANAGER_CLASS);
+  }
+
+  /** Sagas, outboxes and views run below the path of a singleton, but without Pekko's manager. */
+  private boolean isPlacedByTroupe(ActorCell actor) {
+    return isSingleton(actor.self().path().parent())
+        && actor.parent() instanceof LocalActorRef parent
+        && !isManaged(parent.underlying());
   }
 
   /** A classic singleton has the path of its manager as its name. */
