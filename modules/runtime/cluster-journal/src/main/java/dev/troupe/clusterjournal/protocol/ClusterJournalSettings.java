@@ -59,6 +59,11 @@ public record ClusterJournalSettings(
    */
   public static ClusterJournalSettings from(Config config) {
     var keys = new Keys(config);
+    // These plugins start on first use, when an invalid setting would fail only their callers.
+    for (String plugin : List.of("troupe.cluster-read-journal", "troupe.cluster-state-store")) {
+      keys.duration(plugin + ".poll-interval", Duration.ofMillis(1));
+    }
+
     var nodes = keys.texts(PATH + ".nodes").stream().map(NodeId::new).toList();
     int configured = keys.integer(PATH + ".replication-factor", 1, 9);
     // A single voter is the development setup, of which the Troupe extension warns.

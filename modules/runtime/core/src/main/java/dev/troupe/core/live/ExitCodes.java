@@ -1,0 +1,111 @@
+package dev.troupe.core.live;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import dev.troupe.core.settings.SettingsException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.ExtensionId;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apiguardian.api.API;
+
+/**
+ * Makes a node that cannot start exit with a failure, if its settings include {@code
+ * troupe-exit.conf}.
+ *
+ * <p>Pekko reports a failed start as a call of {@code ActorSystem.terminate()}, and exits with 0
+ * after both. That file therefore leaves this exit to this extension, which starts before all
+ * others.
+ */
+@API(status = API.Status.INTERNAL)
+public final class ExitCodes implements Extension {
+
+  /** Named in {@code reference.conf}. */
+  public static final class Id extends ExtensionId<ExitCodes> {
+    private static final Id INSTANCE = new Id();
+
+    /** Called by Pekko. */
+    public static Id getInstance() {
+      return INSTANCE;
+    }
+
+    @Override
+    public ExitCodes createExtension(ActorSystem<?> system) {
+      return new ExitCodes(system);
+    }
+  }
+
+  private static final String ON_TERMINATE =
+      "reason-overrides.\"org.apache.pekko.actor.CoordinatedShutdown$ActorSystemTerminateReason$\"";
+
+  private static final String ON_DOWNING =
+      "reason-overrides.\"org.apache.pekko.actor.CoordinatedShutdown$ClusterDowningReason$\"";
+
+  /**
+   * How long the exception of a failed start may take to end the thread that created the system.
+   */
+  private static final Duration UNWINDING = Duration.ofSeconds(2);
+
+  private final ActorSystem<?> system;
+  private final Config settings;
+  private final Thread creator = Thread.currentThread();
+  private volatile boolean creatorFailed;
+
+  private ExitCodes(ActorSystem<?> system) {
+    this.system = system;
+    this.settings = system.settings().config().getConfig("pekko.coordinated-shutdown");
+    if (settings.getBoolean("exit-jvm") && settings.hasPath(ON_TERMINATE + ".exit-by-troupe")) {
+      var shutdown = CoordinatedShutdown.get(system);
+      var handler = creator.getUncaughtExceptionHandler();
+      creator.setUncaughtExceptionHandler(
+          (thread, failure) -> {
+            handler.uncaughtException(thread, failure);
+            if (isInvalidSetup(failure) || shutdown.getShutdownReason().isPresent()) {
+              creatorFailed = true;
+              system.terminate();
+            }
+          });
+      // Not a daemon, or the JVM would exit with 0 when Pekko's threads have stopped.
+      Runnable exit =
+          () -> Thread.ofPlatform().name("troupe-exit").daemon(false).start(() -> exit(shutdown));
+      Adapter.toClassic(system).registerOnTermination(exit);
+    }
+  }
+
+  /** An extension that {@code main} starts rejects its settings and arguments in this way. */
+  private static boolean isInvalidSetup(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .anyMatch(
+            it ->
+                it instanceof SettingsException
+                    || it instanceof IllegalArgumentException
+                    || it instanceof ConfigException);
+  }
+
+  private void exit(CoordinatedShutdown shutdown) {
+    system.getWhenTerminated().toCompletableFuture().join();
+    var reason = shutdown.getShutdownReason();
+    if (reason.equals(Optional.of(CoordinatedShutdown.clusterDowningReason()))) {
+      // After a guardian's failure, the system terminates before Pekko is certain to exit.
+      Config own = settings.getConfig(ON_DOWNING).withFallback(settings);
+      if (own.getBoolean("exit-jvm")) {
+        System.exit(own.getInt("exit-code"));
+      }
+    } else if (reason.equals(Optional.of(CoordinatedShutdown.actorSystemTerminateReason()))) {
+      try {
+        creator.join(UNWINDING);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+      System.exit(
+          creatorFailed
+              ? 1
+              : settings.getConfig(ON_TERMINATE).withFallback(settings).getInt("exit-code"));
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package dev.troupe.starter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.consensus.extension.Consensus;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Tag("slow")
+class ExitCodeTest {
+
+  /** Its arguments say what it does, and add a setting. */
+  public static final class Application {
+    public static void main(String[] args) {
+      var config =
+          ConfigFactory.parseString(
+              """
+    include required(classpath("troupe.conf"))
+    pekko.remote.artery.canonical.port = 0
+    """
+                  + args[1]);
+      ActorSystem<Void> system =
+          ActorSystem.create(
+              Behaviors.setup(
+                  context -> {
+                    if (args[0].equals("job-in-guardian")) {
+                      startJob(context.getSystem());
+                    }
+                    return Behaviors.empty();
+                  }),
+              "app",
+              ConfigFactory.load(config));
+      Executors.newSingleThreadExecutor().execute(() -> {}); // This thread keeps the JVM alive.
+      if (args[0].equals("job-in-main")) {
+        startJob(system);
+      } else if (args[0].equals("terminate")) {
+        system.terminate();
+      }
+    }
+
+    private static void startJob(ActorSystem<?> system) {
+      Consensus.get(system).runOnLeader("job", lease -> Behaviors.ignore());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "run, troupe.replicated-log.snapshot-evry = 1, 1, snapshot-evry",
+    "run, pekko.remote.artery.canonical.port = TAKEN, 1, Failed to bind",
+    "run, troupe.snapshot-store.folder = output, 1, output",
+    "run, troupe.cluster-state-store.poll-interval = soon, 1, poll-interval",
+    "job-in-guardian, troupe.replicated-log.groups.job.lease = 1h, 255, replicated-log.lease",
+    "job-in-main, troupe.replicated-log.groups.job.lease = 1h, 1, replicated-log.lease",
+    "terminate, '', 0, single node"
+  })
+  void nodeExitsWithAFailureOnlyIfItCannotStart(
+      String action, String setting, int code, String message, @TempDir Path folder)
+      throws Exception {
+    Path output = folder.resolve("output");
+    try (var taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      Process node =
+          new ProcessBuilder(
+                  ProcessHandle.current().info().command().orElseThrow(),
+                  "-XX:TieredStopAtLevel=1",
+                  "-XX:+UseSerialGC",
+                  "-cp",
+                  System.getProperty(
+                      "surefire.test.class.path", System.getProperty("java.class.path")),
+                  Application.class.getName(),
+                  action,
+                  setting.replace("TAKEN", String.valueOf(taken.getLocalPort())))
+              .directory(folder.toFile())
+              .redirectErrorStream(true)
+              .redirectOutput(output.toFile())
+              .start();
+      try {
+        assertThat(node.waitFor(60, TimeUnit.SECONDS)).as(Files.readString(output)).isTrue();
+        assertThat(node.exitValue()).as(Files.readString(output)).isEqualTo(code);
+        assertThat(output).content().contains(message);
+      } finally {
+        node.destroyForcibly().waitFor();
+      }
+    }
+  }
+}
