@@ -1,0 +1,247 @@
+package com.example.upgrade;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.troupe.clusterjournal.JournalAdmin;
+import dev.troupe.consensus.extension.Consensus;
+import dev.troupe.consensus.extension.RecordMachine;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog;
+import dev.troupe.coordination.extension.CoordinationService;
+import dev.troupe.core.extension.Troupe;
+import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.saga.Saga;
+import dev.troupe.transactions.saga.SagaDefinition;
+import dev.troupe.transactions.saga.SagaStatus;
+import dev.troupe.transactions.saga.Step;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.AskPattern;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.h2.jdbcx.JdbcConnectionPool;
+
+/**
+ * One node. {@code /FEATURE/ID} writes an id through a feature, and {@code /FEATURE} lists its ids.
+ */
+public final class Application {
+
+  /** Until this file exists, no saga whose id ends in 0 passes its pivot. */
+  static final String GATE = "gate";
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  private static final int ENTITIES = 4;
+
+  record Item(String id) {}
+
+  record Append(String id) implements RecordMachine.Command<Ids, String> {
+    @Override
+    public RecordMachine.Result<Ids, String> applyTo(Ids state) {
+      return new RecordMachine.Result<>(state.with(id), id);
+    }
+  }
+
+  record Read() implements RecordMachine.Query<Ids, Ids> {
+    @Override
+    public Ids answer(Ids state) {
+      return state;
+    }
+  }
+
+  private final ActorSystem<?> system = ActorSystem.create(Behaviors.empty(), "upgrade");
+  private final String host = system.address().getHost().orElseThrow();
+  private final Map<String, Function<String, CompletionStage<?>>> writes = new TreeMap<>();
+  private final Map<String, Callable<List<String>>> reads = new TreeMap<>();
+
+  private Application() {}
+
+  /** Takes the HTTP port. All nodes share the working directory. */
+  public static void main(String[] args) throws IOException {
+    var node = new Application();
+    node.startEntities();
+    node.startGroups();
+    node.startSagas();
+    node.startOutboxAndView();
+    node.reads.put("problems", () -> await(JournalAdmin.get(node.system).status()).problems());
+    node.reads.put("levels", node::levels);
+    var server = HttpServer.create(new InetSocketAddress(node.host, Integer.parseInt(args[0])), 0);
+    server.createContext("/", node::serve);
+    server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+    server.start();
+  }
+
+  private void startEntities() {
+    ClusterSharding.get(system).init(Entity.of(Register.KEY, it -> new Register(it.getEntityId())));
+    writes.put("entities", id -> register(Integer.parseInt(id) % ENTITIES, Optional.of(id)));
+    reads.put(
+        "entities",
+        () ->
+            IntStream.range(0, ENTITIES)
+                .boxed()
+                .flatMap(it -> await(register(it, Optional.empty())).all().stream())
+                .toList());
+  }
+
+  private CompletionStage<Ids> register(int number, Optional<String> add) {
+    return ClusterSharding.get(system)
+        .entityRefFor(Register.KEY, "r" + number)
+        .ask(replyTo -> new Register.Request(add, replyTo), TIMEOUT);
+  }
+
+  private void startGroups() {
+    var machine = Consensus.get(system).stateMachine("machine", Ids.NONE, Append.class, Read.class);
+    writes.put("machine", id -> machine.submit(new Append(id)));
+    reads.put("machine", () -> await(machine.query(new Read())).all());
+
+    var keys = CoordinationService.get(system).keys(Ids.class);
+    writes.put("keys", id -> keys.update("ids", before -> before.orElse(Ids.NONE).with(id)));
+    reads.put("keys", () -> await(keys.get("ids")).value().orElseThrow().all());
+
+    var jobs = CoordinationService.get(system).jobQueue("jobs", Item.class);
+    jobs.process(attempt -> deliver("jobs", attempt.payload().id()));
+    writes.put("jobs", id -> jobs.enqueue(new Item(id)));
+    reads.put("jobs", () -> delivered("jobs"));
+  }
+
+  private void startSagas() {
+    var transactions = Transactions.get(system);
+    for (String name : List.of("participant", "first-step", "last-step")) {
+      var participant =
+          transactions
+              .participant(name, Item.class, Ids.class)
+              .statePer(item -> "all", Ids.NONE)
+              .action(name, (ids, item) -> ids.with(item.id()))
+              .compensation("undo", (ids, item) -> ids.with(item.id()))
+              .start();
+      writes.put(name, id -> participant.perform(id, name, new Item(id)));
+      reads.put(name, () -> await(participant.state("all")).all());
+    }
+    transactions.service(
+        "gate",
+        Item.class,
+        (call, item) ->
+            item.id().endsWith("0") && !Files.exists(Path.of(GATE))
+                ? new CompletableFuture<>()
+                : CompletableFuture.completedStage(item));
+    var sagas =
+        transactions.sagas(
+            Item.class,
+            SagaDefinition.named("order", 1)
+                .step(Step.of("first-step", "first-step").undoneBy("undo"))
+                .pivot(Step.of("gate", "pass"))
+                .step(Step.of("last-step", "last-step"))
+                .build());
+    writes.put("sagas", id -> sagas.start(id, new Item(id)));
+    reads.put(
+        "sagas",
+        () -> {
+          var found = new TreeMap<String, CompletionStage<Optional<Saga.Standing>>>();
+          reads.get("last-step").call().forEach(id -> found.put(id, sagas.find(id)));
+          found.values().removeIf(it -> await(it).orElseThrow().status() != SagaStatus.COMPLETED);
+          return List.copyOf(found.keySet());
+        });
+  }
+
+  private void startOutboxAndView() {
+    var transactions = Transactions.get(system);
+    transactions
+        .outbox("outbox", Register.Added.class)
+        .tag(Register.TAG)
+        .forEach((message, added) -> deliver("outbox", added.id()));
+    reads.put("outbox", () -> delivered("outbox"));
+
+    String url = "jdbc:h2:./view-%s;WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE".formatted(host);
+    var view =
+        transactions
+            .view("ids")
+            .tag(Register.TAG)
+            .create("CREATE TABLE ids (id VARCHAR(20))")
+            .on(Register.Added.class, "INSERT INTO ids VALUES (?)", it -> List.of(it.id()))
+            .startOnThisNode(JdbcConnectionPool.create(url, "", ""));
+    reads.put(
+        "view",
+        () ->
+            await(
+                view.query(
+                    (connection, generation) -> {
+                      var ids = new ArrayList<String>();
+                      try (var query = connection.createStatement();
+                          var rows = query.executeQuery("SELECT id FROM ids ORDER BY id")) {
+                        while (rows.next()) {
+                          ids.add(rows.getString(1));
+                        }
+                      }
+                      return ids;
+                    })));
+  }
+
+  private static CompletionStage<?> deliver(String file, String id) {
+    try {
+      Files.write(Path.of(file), List.of(id), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+      return CompletableFuture.completedStage(id);
+    } catch (IOException e) {
+      return CompletableFuture.failedStage(e);
+    }
+  }
+
+  /** Jobs and messages are delivered at least once, so their receiver ignores duplicates. */
+  private static List<String> delivered(String file) throws IOException {
+    return Files.readAllLines(Path.of(file)).stream().distinct().toList();
+  }
+
+  /** Returns the distinct feature levels of this node's members. */
+  private List<String> levels() {
+    var node = Troupe.get(system).node();
+    var levels = new ArrayList<String>();
+    for (var group : await(JournalAdmin.get(system).status()).groups()) {
+      var member =
+          node.discovery().peers(ReplicatedLog.key(group.name())).find(node.id()).orElseThrow();
+      CompletionStage<ReplicatedLog.Reply> reply =
+          AskPattern.ask(
+              member, to -> new ReplicatedLog.GetStatus(0, to), TIMEOUT, system.scheduler());
+      levels.add(String.valueOf(((ReplicatedLog.Status) await(reply)).members().featureLevel()));
+    }
+    return levels.stream().distinct().toList();
+  }
+
+  private void serve(HttpExchange exchange) throws IOException {
+    String[] path = exchange.getRequestURI().getPath().substring(1).split("/");
+    int status = 200;
+    String body = "";
+    try {
+      if (path.length == 1) {
+        body = String.join("\n", reads.get(path[0]).call());
+      } else {
+        await(writes.get(path[0]).apply(path[1]));
+      }
+    } catch (Exception e) {
+      status = 503;
+      body = e.toString();
+    }
+    try (exchange) {
+      exchange.sendResponseHeaders(status, 0);
+      exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
+    }
+  }
+
+  private static <T> T await(CompletionStage<T> stage) {
+    return stage.toCompletableFuture().join();
+  }
+}
