@@ -128,6 +128,17 @@ public final class JournalCommand extends CommandGroup {
   }
 
   @Command(
+      name = "delete-group",
+      description = "Deletes a leader's job or a state machine that no node runs, with its data.")
+  int deleteGroup(
+      @Parameters(paramLabel = "GROUP", description = "its name, as the status shows it")
+          String group)
+      throws InterruptedException {
+    return run(
+        request("delete-group").put("group", group), none -> "Deleted the group " + group + ".\n");
+  }
+
+  @Command(
       name = "force-new-cluster",
       description = {
         "Continues the groups that have permanently lost their quorum on their surviving replicas.",

@@ -24,6 +24,9 @@ final class JournalText {
     for (JsonNode problem : status.path("problems")) {
       text.append("  - ").append(TextFormat.wrapped(problem.asText(), "    ").stripLeading());
     }
+    for (JsonNode notice : status.path("notices")) {
+      text.append(TextFormat.wrapped("Notice: " + notice.asText(), "    ").stripLeading());
+    }
     if (status.has("resizing")) {
       text.append("Resizing: ").append(status.path("resizing").asText()).append('\n');
     }

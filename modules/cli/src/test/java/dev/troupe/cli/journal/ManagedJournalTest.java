@@ -108,6 +108,9 @@ class ManagedJournalTest {
     assertThat(journal(url, "members"))
         .containsPattern("\na +up +1 +1 +[\\d.]+ \\w*B +[\\d.]+ \\w*B\n");
     assertThat(journal(url, "compact")).startsWith("0 Compacted");
+    assertThat(journal(url, "delete-group typo"))
+        .startsWith("1 troupe: rejected")
+        .contains("no group 'typo'");
     assertThat(journal(url, "backup here.gz"))
         .startsWith("1 troupe: rejected")
         .contains("absolute path");

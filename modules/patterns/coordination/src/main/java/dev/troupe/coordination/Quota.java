@@ -87,7 +87,7 @@ public record Quota(
 
   private static String exceeded(Pool pool, long needed, String limit, long value) {
     return ("%s would use %d, which exceeds %s = %d. Nothing was changed. Free some, or raise the"
-            + " limit with PUT /groups/%s/rules")
-        .formatted(pool.description, needed, limit, value, Coordination.GROUP);
+            + " setting troupe.coordination.%s on all voters")
+        .formatted(pool.description, needed, limit, value, limit);
   }
 }

@@ -23,13 +23,9 @@ final class StartupWarnings {
       return Optional.empty();
     }
     return Optional.of(
-        "The heap of %d MiB is too small for troupe.coordination.max-bytes = %d and history-bytes = %d, which need %d MiB. Clients can make this node run out of memory. Raise -Xmx, or lower the limits (in an existing group with PUT /groups/%s/rules)."
+        "The heap of %d MiB is too small for troupe.coordination.max-bytes = %d and history-bytes = %d, which need %d MiB. Clients can make this node run out of memory. Raise -Xmx, or lower the limits on all voters."
             .formatted(
-                heapBytes >> 20,
-                settings.maxBytes(),
-                settings.historyBytes(),
-                required >> 20,
-                Coordination.GROUP));
+                heapBytes >> 20, settings.maxBytes(), settings.historyBytes(), required >> 20));
   }
 
   /**

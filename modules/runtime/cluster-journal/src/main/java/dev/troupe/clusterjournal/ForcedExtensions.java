@@ -47,7 +47,7 @@ record ForcedExtensions(ActorSystem<?> system, JournalGroups groups) {
   /** A group without any surviving replica must not prevent the recovery of the others. */
   private static List<ForcedGroup> withoutQuorum(Survey survey, List<String> lostNodes) {
     var leaderless =
-        survey.extensions().stream()
+        survey.fullyDeployed().extensions().stream()
             .filter(it -> it.leader().isEmpty())
             .filter(it -> it.replies().keySet().stream().anyMatch(it::hasVote))
             .toList();

@@ -185,6 +185,18 @@ public final class JournalAdmin implements Extension {
   }
 
   /**
+   * Deletes the Raft group of a leader's job or a state machine, <b>with its data</b>. A voter that
+   * is down erases its replica when it returns. If the name is used again, its group starts empty,
+   * with higher fencing tokens. Repeating the call has no effect.
+   *
+   * @return fails with {@link RejectedException} while any node runs the group, if only as a
+   *     client, and with {@link UnavailableException} while a member of the cluster does not reply
+   */
+  public CompletionStage<Done> deleteGroup(String name) {
+    return new GroupDeletion(groups, name).run();
+  }
+
+  /**
    * Writes a backup while actors keep writing, and verifies it. {@link JournalBackup} describes its
    * content. A failure leaves no file.
    *

@@ -222,6 +222,7 @@ final class JournalNode {
     shared.local().opened(splitter.group(), storage);
     stored = LayoutFile.read(storage, splitter.group());
     fence.update(stored);
+    shared.local().stored(stored);
     // Until the member reports who else is one, any listed node may be.
     var recorded = stored.voters(splitter.group()).orElse(List.of());
     usePeers(
@@ -360,6 +361,7 @@ final class JournalNode {
         context.getLog().debug("Could not write to {}: {}", storage.describe(), e.toString());
       }
     }
+    shared.local().stored(stored);
   }
 
   private void usePeers(Stream<NodeId> first, Collection<NodeId> rest) {

@@ -10,6 +10,7 @@ import dev.troupe.clusterjournal.admin.Survey;
 import dev.troupe.clusterjournal.protocol.Admin.Plan;
 import dev.troupe.clusterjournal.replica.NodeInfo;
 import dev.troupe.clusterjournal.replica.Placement;
+import dev.troupe.consensus.extension.MovableGroups;
 import dev.troupe.consensus.replicatedlog.Members;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Follower;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
@@ -20,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Turns a survey into a {@link JournalStatus}. */
 final class StatusReport {
@@ -38,19 +40,44 @@ final class StatusReport {
   }
 
   private JournalStatus status() {
-    var groups = survey.allGroups().filter(GroupSurvey::exists).map(this::group).toList();
-    survey.allGroups().filter(it -> !it.exists()).map(this::whyAbsent).forEach(problems::add);
-    var names = survey.members();
+    Survey deployed = survey.fullyDeployed();
+    var all = survey.allGroups().filter(GroupSurvey::exists).map(this::group).toList();
+    var counted = deployed.allGroups().map(GroupSurvey::name).toList();
+    var groups = all.stream().filter(it -> counted.contains(it.name())).toList();
+    deployed.allGroups().filter(it -> !it.exists()).map(this::whyAbsent).forEach(problems::add);
+    var names = deployed.members();
     names.addAll(survey.nodes().keySet());
     var nodes = names.stream().map(name -> node(name, groups)).toList();
     return new JournalStatus(
         survey.layout().journal(),
         groups.stream().mapToInt(Group::toleratedFailures).min().orElse(-1),
-        groups,
+        all,
         nodes,
         survey.layout().plan().filter(plan -> !plan.done()).map(this::progress),
         lastBackup(),
-        List.copyOf(problems));
+        List.copyOf(problems),
+        notices());
+  }
+
+  private List<String> notices() {
+    var partial =
+        survey.extensions().stream()
+            .filter(survey::isPartlyDeployed)
+            .map(
+                group ->
+                    "the voters %s are running without the group %s, which is %s. Complete the deploy that adds or removes it, or start it on every voter"
+                        .formatted(
+                            survey.runningWithout(group).stream().map(NodeInfo::node).toList(),
+                            group.name(),
+                            group.leader().isPresent() ? "less redundant" : "unavailable"));
+    var unused =
+        survey.layout().extensionNames().stream()
+            .filter(MovableGroups::isDeletable)
+            .filter(name -> survey.running(name).isEmpty())
+            .map(
+                "no reachable node runs the group %1$s. Its data is kept, but does not move to new nodes. If no rollback needs it, use 'troupe journal delete-group %1$s'"
+                    ::formatted);
+    return Stream.concat(partial, unused).toList();
   }
 
   private String whyAbsent(GroupSurvey group) {
@@ -97,9 +124,10 @@ final class StatusReport {
     var learning = group.members().map(Members::learners).orElse(List.of());
     var up = voters.stream().filter(it -> it.state() == State.UP).map(Replica::node).toList();
     int spare = up.size() - (voters.size() / 2 + 1);
-    if (group.isExtension() && group.newest().isEmpty()) {
+    boolean runsOnAll = survey.runningWithout(group).isEmpty();
+    if (group.isExtension() && group.newest().isEmpty() && !survey.isPartlyDeployed(group)) {
       problems.add(whyAbsent(group));
-    } else if (group.leader().isEmpty()) {
+    } else if (group.leader().isEmpty() && runsOnAll) {
       problems.add(
           spare >= 0
               ? group.name()
@@ -181,7 +209,7 @@ final class StatusReport {
     info.restore()
         .flatMap(NodeInfo.Restore::obstacle)
         .ifPresent(it -> problems.add("on " + name + ", " + it));
-    var members = survey.members();
+    var members = survey.fullyDeployed().members();
     if (members.contains(name) && !info.listed().containsAll(members)) {
       problems.add(
           "%s has troupe.cluster-journal.nodes = %s, but the journal is on %s, so that node could not rejoin with an empty disk. Update its settings and restart it"
@@ -190,7 +218,8 @@ final class StatusReport {
     return new Node(name, true, info.usedBytes(), info.freeBytes());
   }
 
-  private static Optional<String> problem(String node, State state, List<String> groups) {
+  private Optional<String> problem(String node, State state, List<String> groups) {
+    boolean isStarting = survey.nodes().containsKey(node) && survey.nodes().get(node).starting();
     Optional<String> text =
         switch (state) {
           case UP -> Optional.empty();
@@ -199,7 +228,10 @@ final class StatusReport {
               Optional.of(
                   "%s has no vote in %s, because its disk is empty or its version too old. A leader re-admits an empty disk once it has caught up");
           case UNREACHABLE ->
-              Optional.of("%s is unreachable, and a voter of %s. Start it, or replace it");
+              Optional.of(
+                  isStarting
+                      ? "%s is starting, and still unreachable as a voter of %s. Stop no other node yet"
+                      : "%s is unreachable, and a voter of %s. Start it, or replace it");
         };
     return text.map(it -> it.formatted(node, groups));
   }

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionStage;
   @Type(value = Request.Verify.class, name = "verify"),
   @Type(value = Request.Restore.class, name = "restore"),
   @Type(value = Request.Compact.class, name = "compact"),
+  @Type(value = Request.DeleteGroup.class, name = "delete-group"),
   @Type(value = Request.ForceNewCluster.class, name = "force-new-cluster")
 })
 sealed interface Request {
@@ -39,6 +40,8 @@ sealed interface Request {
 
   record Compact() implements Request {}
 
+  record DeleteGroup(String group) implements Request {}
+
   record ForceNewCluster(List<String> lostNodes, boolean dryRun) implements Request {}
 
   /** Starts the operation. The stage's value is its result. */
@@ -50,6 +53,7 @@ sealed interface Request {
       case Verify(var file) -> admin.verifyBackup(path(file));
       case Restore(var file) -> admin.restore(path(file));
       case Compact() -> admin.compact().thenApply(done -> null);
+      case DeleteGroup(var group) -> admin.deleteGroup(group).thenApply(done -> null);
       case ForceNewCluster(var lost, boolean dryRun) -> admin.forceNewCluster(lost, dryRun);
     };
   }

@@ -13,7 +13,6 @@ import static com.example.market.Feature.FIXED_BUG;
 import static com.example.market.Feature.FULL_QUEUE;
 import static com.example.market.Feature.LOST_QUORUM;
 import static com.example.market.Feature.LOW_LIMITS;
-import static com.example.market.Feature.MANUAL_ROLLOUT;
 import static com.example.market.Feature.MISTAKE_EMPTIES_ONE_FOLDER;
 import static com.example.market.Feature.MISTAKE_OMITS_RESIZE;
 import static com.example.market.Feature.MISTAKE_RESTORES_ONLY_ON_VOTERS;
@@ -21,7 +20,6 @@ import static com.example.market.Feature.MISTAKE_ROLLS_BACK_GROUPS;
 import static com.example.market.Feature.MORE_GROUPS;
 import static com.example.market.Feature.NEW_COMMAND;
 import static com.example.market.Feature.NEW_ENUM_CONSTANT;
-import static com.example.market.Feature.NEW_LEADER_JOB;
 import static com.example.market.Feature.NEW_SAGA_VERSION;
 import static com.example.market.Feature.ORDERED_SET;
 import static com.example.market.Feature.POISON_ITEMS;
@@ -43,8 +41,6 @@ enum KnownDefect {
   RATE_LIMITER_REJECTS_FAR_BELOW_ITS_LIMIT(
       Handling.COUNTED, "CALLS_SUCCEED of rate limiter .*no permit", 3, CALM),
   FULL_QUEUE_BLOCKS_THE_OTHERS(Handling.COUNTED, "a full queue blocks an empty one", 3, FULL_QUEUE),
-  JOB_LIMIT_CANNOT_BE_RAISED(
-      Handling.COUNTED, "raising max-bytes on all nodes had no effect", 3, FULL_QUEUE),
   BACKUP_OMITS_THE_EXTENSIONS(
       Handling.COUNTED, "IS_LOST of (enqueue|submit|update) in RESTORE", 3, RESTORE),
   TOKENS_START_AGAIN_AFTER_A_RESTORE(
@@ -114,8 +110,6 @@ enum KnownDefect {
   OLD_WORKER_DEAD_LETTERS_NEW_DATA(
       Handling.AVOIDED, "GOOD_WORK_SUCCEEDS of jobs .*EXPRESS", 1, NEW_ENUM_CONSTANT, DEPLOYS),
   PARTICIPANT_IGNORES_MIGRATION(Handling.AVOIDED, "TOTALS_ADD_UP", 3, RENAMED_FIELD, DEPLOYS),
-  NEW_JOB_STALLS_ROLLOUT(
-      Handling.AVOIDED, "PROCEDURES_WORK .*archiving", 1, NEW_LEADER_JOB, DEPLOYS, MANUAL_ROLLOUT),
   EMPTIED_LOG_FOLDER_KEEPS_ITS_VOTE(
       Handling.AVOIDED, "IS_LOST of deposit", 3, MISTAKE_EMPTIES_ONE_FOLDER, DAMAGED_LOG),
   ROLLBACK_OF_GROUPS_PASSES_READINESS(

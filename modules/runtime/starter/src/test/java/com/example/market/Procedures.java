@@ -99,6 +99,11 @@ final class Procedures {
       }
     }
     operator.admin(JournalAdmin::compact);
+    Throwable inUse =
+        operator.admin(it -> it.deleteGroup("billing").handle((done, e) -> Guard.cause(e)));
+    if (!(inUse instanceof RejectedException)) {
+      run.broken(Promise.PROBLEMS_ARE_VISIBLE, "deleteGroup", "it was not rejected: " + inUse);
+    }
     run.reports.rebuild();
     run.receipts.publishAgain();
   }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -33,6 +34,9 @@ final class OperatedApplication implements AutoCloseable {
   /** Whether the nodes that start from now on run the job. */
   boolean hasJob = true;
 
+  /** What else those nodes start. */
+  Consumer<ActorSystem<?>> startup = system -> {};
+
   OperatedApplication(long seed, String... voters) {
     var world =
         Simulation.seeded(seed)
@@ -50,6 +54,7 @@ final class OperatedApplication implements AutoCloseable {
   Behavior<?> guardian(NodeContext node) {
     return Behaviors.setup(
         context -> {
+          startup.accept(context.getSystem());
           if (hasJob) {
             Consensus.get(context.getSystem())
                 .runOnLeader(

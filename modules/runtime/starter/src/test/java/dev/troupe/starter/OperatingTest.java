@@ -98,7 +98,9 @@ class OperatingTest {
 
       app.hasJob = false;
       app.restart("n3");
-      JournalStatus status = app.awaitStatus(it -> it.groups().getFirst().toleratedFailures() == 1);
+      JournalStatus status =
+          app.awaitStatus(
+              it -> it.groups().getFirst().toleratedFailures() == 1); // It may still start the job.
       assertThat(status.toleratedFailures()).isZero();
       assertThat(status.problems()).singleElement().asString().contains("n3", "[job]");
     }

@@ -32,7 +32,7 @@ public final class Consensus implements Extension {
       };
 
   /** The groups of Troupe's other modules. Two members with one name would share a log. */
-  private static final String RESERVED = "coordination|transactions|cluster-journal-.*";
+  static final String RESERVED = "coordination|transactions|cluster-journal-.*";
 
   private final ActorSystem<?> system;
   private final Troupe troupe;

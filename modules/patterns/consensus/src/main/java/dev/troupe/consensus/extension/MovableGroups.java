@@ -1,17 +1,22 @@
 package dev.troupe.consensus.extension;
 
 import com.typesafe.config.Config;
+import dev.troupe.consensus.replicatedlog.Incarnation;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
+import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -24,8 +29,8 @@ import org.apiguardian.api.API;
 
 /**
  * The groups of the extensions that the cluster journal operates together with its own: it reports
- * them, changes their members, and remembers that they exist. Those are the groups on {@code
- * troupe.voters}, if the journal is on the same nodes. Thread-safe.
+ * them, changes their members, remembers that they exist, and deletes them. Those are the groups on
+ * {@code troupe.voters}, if the journal is on the same nodes. Thread-safe.
  */
 @API(status = API.Status.INTERNAL)
 public final class MovableGroups implements Extension {
@@ -35,6 +40,9 @@ public final class MovableGroups implements Extension {
 
     /** Returns whether the group is known never to have existed. */
     boolean isNew(String group);
+
+    /** Returns the newest incarnation of the group that a node has reported. */
+    Incarnation incarnation(String group);
 
     /** Returns the nodes to which the groups may have been moved. */
     List<NodeId> candidates();
@@ -52,7 +60,10 @@ public final class MovableGroups implements Extension {
       };
 
   private final ActorSystem<?> system;
-  private final Set<String> hosted = new ConcurrentSkipListSet<>();
+  private final Map<String, CompletableFuture<Incarnation>> hosted = new ConcurrentSkipListMap<>();
+  private final Set<String> clients = new ConcurrentSkipListSet<>();
+  private final CompletableFuture<Void> opened = new CompletableFuture<>();
+  private final DeletedLogs deleted;
   private final Set<String> existing = new ConcurrentSkipListSet<>();
 
   /** Empty until the journal has started, which may be after a group has. */
@@ -60,6 +71,7 @@ public final class MovableGroups implements Extension {
 
   private MovableGroups(ActorSystem<?> system) {
     this.system = system;
+    this.deleted = new DeletedLogs(system);
   }
 
   public static MovableGroups get(ActorSystem<?> system) {
@@ -72,10 +84,52 @@ public final class MovableGroups implements Extension {
 
   /** Returns the groups of which this node runs a member, if only an idle one. */
   public List<String> hosted() {
-    return List.copyOf(hosted);
+    return List.copyOf(hosted.keySet());
   }
 
-  /** Returns the groups in which this node's member has seen a committed entry. */
+  /** Returns the groups of which this node runs a client. */
+  public List<String> clients() {
+    return List.copyOf(clients);
+  }
+
+  /** Returns whether this is the name of an application's group, and not one of Troupe's. */
+  public static boolean isDeletable(String group) {
+    return !group.matches(Consensus.RESERVED);
+  }
+
+  /** Lets the members open their logs. Until then, this node may be unaware of a deletion. */
+  public void open() {
+    opened.complete(null);
+  }
+
+  /**
+   * Erases the logs that precede an incarnation. If a member has opened one, it shuts the node down
+   * instead.
+   *
+   * @param current must be stored on this node's disk, so that it is known after a restart
+   */
+  public void eraseBefore(Incarnation current) {
+    var running = hosted.get(current.group());
+    if (running != null && running.getNow(current).number() < current.number()) {
+      Troupe.get(system)
+          .shutDown(
+              "Group %s was deleted while this node was absent, so this node shuts down. Restart it to erase its replica"
+                  .formatted(current.group()));
+    } else {
+      deleted.eraseBefore(current);
+    }
+  }
+
+  /** Returns the ids of the incarnations whose logs this node has erased. */
+  public List<String> erased() {
+    return deleted.erased();
+  }
+
+  void addClient(String group) {
+    clients.add(group);
+  }
+
+  /** Returns the ids of the incarnations in which this node's member has seen a committed entry. */
   public List<String> existing() {
     return List.copyOf(existing);
   }
@@ -96,17 +150,27 @@ public final class MovableGroups implements Extension {
     return directory.map(Directory::candidates).orElse(List.of());
   }
 
-  boolean isNew(String group) {
-    return directory.filter(it -> it.isNew(group)).isPresent();
+  boolean isNew(Incarnation own) {
+    return directory
+        .filter(it -> it.isNew(own.group()) && it.incarnation(own.group()).equals(own))
+        .isPresent();
   }
 
-  /** Notes that this node runs a member of the group. */
-  void host(NodeContext node, String group) {
-    hosted.add(group);
+  private Incarnation newest(String group) {
+    int reported = directory.orElseThrow().incarnation(group).number();
+    return new Incarnation(group, Math.max(reported, deleted.count(group)));
+  }
+
+  /** Notes that this node runs a member of the group, and returns that member's incarnation. */
+  CompletableFuture<Incarnation> host(NodeContext node, String group) {
+    var incarnation =
+        isDeletable(group) ? opened.thenApply(now -> newest(group)) : Incarnation.first(group);
+    hosted.put(group, incarnation);
     system.systemActorOf(
         Behaviors.supervise(awaitCommit(node, group)).onFailure(SupervisorStrategy.resume()),
         "troupe-first-commit-" + group,
         Props.empty());
+    return incarnation;
   }
 
   private Behavior<Object> awaitCommit(NodeContext node, String group) {
@@ -118,8 +182,8 @@ public final class MovableGroups implements Extension {
               (context, message) -> {
                 if (!(message instanceof Status status)) {
                   members.tell(node.id(), new GetStatus(0, context.getSelf().<Reply>narrow()));
-                } else if (status.commit() > 0) {
-                  existing.add(group);
+                } else if (status.commit() > 0 && hosted.get(group).isDone()) {
+                  existing.add(hosted.get(group).resultNow().id());
                   return Behaviors.stopped();
                 }
                 return Behaviors.same();

@@ -49,7 +49,7 @@ import org.apiguardian.api.API;
 public final class RaftGroup {
 
   /** A member's log must be on its own disk, whatever the system's default journal is. */
-  private static final Plugins PLUGINS = new Plugins("troupe.journal", "troupe.snapshot-store");
+  static final Plugins PLUGINS = new Plugins("troupe.journal", "troupe.snapshot-store");
 
   private static final String VOTERS = "troupe.replicated-log.voters";
   private static final Duration STATUS_TIMEOUT = Duration.ofMillis(500);
@@ -97,6 +97,7 @@ public final class RaftGroup {
     var settings = settings(system, name);
     boolean isVoter = settings.founders().isVoter(node.id());
     var movable = MovableGroups.get(system);
+    movable.addClient(name);
     var client =
         movable.includes(node, name)
             ? state.createStandby(
@@ -112,7 +113,8 @@ public final class RaftGroup {
   ActorRef<Command> startElection() {
     var hosting = hosting(system, node, name);
     Supplier<StateMachine> machine = () -> new NoCommands(hosting.allowsBootstrap());
-    var member = Replicator.create(node, name, machine, settings, hosting.plugins());
+    var member =
+        Replicator.create(node, name, machine, settings, hosting.plugins(), hosting.incarnation());
     return Troupe.get(system).spawnEssential(member, "group-" + name);
   }
 
@@ -122,10 +124,11 @@ public final class RaftGroup {
   private static StateGroup.Hosting hosting(ActorSystem<?> system, NodeContext node, String name) {
     var movable = MovableGroups.get(system);
     if (!movable.includes(node, name)) {
-      return new StateGroup.Hosting(PLUGINS, () -> true);
+      return new StateGroup.Hosting(PLUGINS, name);
     }
-    movable.host(node, name);
-    return new StateGroup.Hosting(PLUGINS, () -> movable.isNew(name));
+    var incarnation = movable.host(node, name);
+    return new StateGroup.Hosting(
+        PLUGINS, () -> movable.isNew(incarnation.resultNow()), incarnation);
   }
 
   /** Sends a request. After a timeout, finding the cause takes up to half a second more. */

@@ -133,15 +133,19 @@ final class Bootstrap {
     String group = server.group;
     if (!server.isBlank() && !members.voters().equals(settings.founders().voters())) {
       ignored.add(
-          "The log of group %s records %s, so troupe.replicated-log.voters = %s is ignored. To add a node, make it a learner and then a voter (ChangeMembers, or PUT /groups/%s/members/NODE)"
+          "The log of group %s records %s, so troupe.replicated-log.voters = %s is ignored. To change the voters, use 'troupe journal resize' with the cluster journal, PUT /groups/%s/members/NODE on a Troupe node, or else ReplicatedLog.ChangeMembers"
               .formatted(group, members, settings.founders().voters(), group));
     }
-    Rules own = Rules.of(settings).raisedTo(members.featureLevel(), settings);
-    if (members.rules().isPresent() && !members.rules().get().equals(own)) {
+    Rules own = Rules.of(settings);
+    if (members.rules().isPresent() && !members.rules().get().quorum().equals(own.quorum())) {
       ignored.add(
-          "The log of group %s records %s, so %s in this node's settings is ignored. Change the rules for all members at once (ChangeRules, or PUT /groups/%s/rules)"
-              .formatted(group, members.rules().get(), own, group));
+          "The log of group %s records the quorum rule %s, so the one in this node's settings is ignored. Change it with PUT /groups/%s/rules on a Troupe node, or else with ReplicatedLog.ChangeRules"
+              .formatted(
+                  group,
+                  members.rules().get().quorum().map(Object::toString).orElse("of the application"),
+                  group));
     }
+    ignored.addAll(LimitAdoption.ignored(server));
     return ignored;
   }
 

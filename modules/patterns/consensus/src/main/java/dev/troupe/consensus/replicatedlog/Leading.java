@@ -39,6 +39,7 @@ final class Leading implements Role {
   private final LeaderReads reads;
   private final MembershipChange change;
   private final Readmission readmission;
+  private final LimitAdoption limits;
   private final LeadershipTransfer handover;
   private final Lease lease;
 
@@ -61,6 +62,7 @@ final class Leading implements Role {
     this.reads = new LeaderReads(server);
     this.change = new MembershipChange(server, replication);
     this.readmission = new Readmission(server, replication, change);
+    this.limits = new LimitAdoption(server, replication, change);
     this.handover = new LeadershipTransfer(server, replication);
     this.lease = new Lease(timing, replication, handover, this::mayChangeMembers, now);
     server.carried.leaderIs(server.self).ifPresent(server::answer);
@@ -145,6 +147,7 @@ final class Leading implements Role {
       if (mayChangeMembers()) {
         readmission.advance(now);
         change.raiseFeatureLevel(now);
+        limits.advance(now);
       }
       replication.resend(now, sureUntil(now));
       beginRound(now);
@@ -217,6 +220,7 @@ final class Leading implements Role {
           replication.sendChunk(follower, now);
         }
       }
+      case Letter.Limits(var configured) -> limits.replied(from, configured);
       case AskReadIndex ask -> read(new Member(from, ask.id()), ask.lease(), now);
       case Append append ->
           // Impossible while votes are durable and each counts once, but it must be visible if it

@@ -6,6 +6,7 @@ import dev.troupe.core.Bytes;
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeId;
 import java.util.List;
+import java.util.SortedMap;
 import org.apiguardian.api.API;
 
 /**
@@ -50,6 +51,8 @@ public record Letter(
     @JsonSubTypes.Type(value = Chunk.class, name = "chunk"),
     @JsonSubTypes.Type(value = ChunkAnswer.class, name = "chunk-answer"),
     @JsonSubTypes.Type(value = EntriesLost.class, name = "entries-lost"),
+    @JsonSubTypes.Type(value = AskLimits.class, name = "ask-limits"),
+    @JsonSubTypes.Type(value = Limits.class, name = "limits"),
     @JsonSubTypes.Type(value = TimeoutNow.class, name = "timeout-now"),
     @JsonSubTypes.Type(value = AskReadIndex.class, name = "ask-read-index"),
     @JsonSubTypes.Type(value = ReadIndex.class, name = "read-index")
@@ -165,6 +168,12 @@ public record Letter(
    * @param identity of the affected journal, so that a duplicate has no effect
    */
   public record EntriesLost(long identity) implements Message {}
+
+  /** Requests a voter's {@link Limits}. Sent only to members that support feature level 3. */
+  public record AskLimits() implements Message {}
+
+  /** The limits in the sender's settings. */
+  public record Limits(SortedMap<String, Long> limits) implements Message {}
 
   /** Tells the recipient to start an election at once (thesis §3.10). */
   public record TimeoutNow() implements Message {}

@@ -7,6 +7,7 @@ import dev.troupe.consensus.replicatedlog.Internal.Stored;
 import dev.troupe.core.retention.PersistentActor;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -45,31 +46,45 @@ final class LogStore extends PersistentActor<LogStore.Message, Event, StoredLog>
    */
   record Saved(long sequenceNr, Snapshot snapshot) implements Message {}
 
+  private record Open() implements Message {}
+
   private final String journalPlugin;
   private final String snapshotPlugin;
   private final ActorContext<Message> context;
   private final ActorRef<ReplicatedLog.Command> replicator;
 
+  /** Creates a store that recovers as soon as the incarnation is known. */
   static Behavior<Store> create(
-      String group,
+      CompletableFuture<Incarnation> incarnation,
       String node,
       String journalPlugin,
       String snapshotPlugin,
       ActorRef<ReplicatedLog.Command> replicator) {
-    return Behaviors.<Message>setup(
+    Behavior<Message> store =
+        Behaviors.setup(
             context ->
-                new LogStore(context, group, node, journalPlugin, snapshotPlugin, replicator))
-        .narrow();
+                new LogStore(
+                    context,
+                    incarnation.resultNow().persistenceId(node),
+                    journalPlugin,
+                    snapshotPlugin,
+                    replicator));
+    Behavior<Message> waiting =
+        Behaviors.setup(
+            context -> {
+              context.pipeToSelf(incarnation, (known, never) -> new Open());
+              return Behaviors.receive(Message.class).onMessage(Open.class, open -> store).build();
+            });
+    return (incarnation.isDone() ? store : waiting).narrow();
   }
 
   private LogStore(
       ActorContext<Message> context,
-      String group,
-      String node,
+      PersistenceId id,
       String journalPlugin,
       String snapshotPlugin,
       ActorRef<ReplicatedLog.Command> replicator) {
-    super(PersistenceId.of("replicated-log-" + group, node), context, NO_SNAPSHOTS);
+    super(id, context, NO_SNAPSHOTS);
     this.journalPlugin = journalPlugin;
     this.snapshotPlugin = snapshotPlugin;
     this.context = context;
@@ -100,6 +115,7 @@ final class LogStore extends PersistentActor<LogStore.Message, Event, StoredLog>
   public CommandHandler<Message, Event, StoredLog> commandHandler() {
     return (log, message) ->
         switch (message) {
+          case Open() -> Effect().unhandled();
           case Store batch -> store(batch);
           case Saved(long sequenceNr, Snapshot snapshot) -> {
             log.compactTo(snapshot);

@@ -129,6 +129,7 @@ final class Machine {
     };
   }
 
+  /** Applies the feature level and the limits of a configuration. */
   private void follow(Members members) {
     if (members.featureLevel() > FeatureLevel.NEWEST) {
       throw new IllegalStateException(

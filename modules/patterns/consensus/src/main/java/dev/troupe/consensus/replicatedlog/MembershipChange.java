@@ -55,7 +55,8 @@ final class MembershipChange {
    * Keeps the limits that are not named. Otherwise each member would fall back to its own settings.
    */
   private Rules completed(Rules wanted) {
-    var limits = new TreeMap<>(server.members().rules().orElse(Rules.of(server.settings)).limits());
+    Rules before = server.members().rules().orElse(Rules.of(server.settings));
+    var limits = new TreeMap<>(before.limits());
     wanted
         .limits()
         .forEach(
@@ -67,11 +68,12 @@ final class MembershipChange {
               limits.put(name, limit);
             });
     return new Rules(
-        wanted.quorum(),
-        wanted.sessions(),
-        wanted.answersEach(),
-        limits,
-        server.members().featureLevel());
+            wanted.quorum(),
+            wanted.sessions(),
+            wanted.answersEach(),
+            limits,
+            server.members().featureLevel())
+        .overriding(before, server.settings);
   }
 
   private void begin(
@@ -126,6 +128,7 @@ final class MembershipChange {
     if (common > server.members().featureLevel() && !isInProgress()) {
       append(server.members().raisedTo(common, server.settings));
       server.report("feature-level-raised", "level", common);
+      LimitAdoption.ignored(server).forEach(server::warn);
     }
   }
 
@@ -166,7 +169,7 @@ final class MembershipChange {
     Members now = server.members();
     // The level is left out: the leader raises it by itself, and older clients do not see it.
     var basedOn = request.basedOn().map(seen -> seen.atFeatureLevel(now.featureLevel()));
-    if (basedOn.isPresent() && !basedOn.get().equals(now)) {
+    if (basedOn.isPresent() && !basedOn.get().equals(now.atFeatureLevel(now.featureLevel()))) {
       return Optional.of("the members were changed meanwhile: check the group's status, and retry");
     }
     for (NodeId voter : target.voters()) {

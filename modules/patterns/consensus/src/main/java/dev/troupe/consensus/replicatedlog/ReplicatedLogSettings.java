@@ -20,7 +20,7 @@ import java.util.TreeSet;
  * @param founders the initial voters. After bootstrap, the log records the members
  * @param quorum the quorum rule; the same on all members
  * @param protocolTrace whether each protocol step is traced as a line of JSON
- * @param limits the state machine's initial limits, see {@link #withLimits}
+ * @param limits the state machine's limits, see {@link #withLimits}
  * @param zones the zone of each node, for reads from nodes without a member; may be empty
  * @param maxFeatureLevel the highest {@link FeatureLevel} that this member agrees to
  */
@@ -174,7 +174,7 @@ public record ReplicatedLogSettings(
   public record Snapshots(int everyEntries, int everyBytes, int trailing, int chunkBytes) {}
 
   /**
-   * The initial limits on client sessions. After bootstrap, the {@link Rules} hold them.
+   * The limits on client sessions. They take effect through the {@link Rules}.
    *
    * @param sessions the maximum number of sessions
    * @param answersEach the number of replies cached for each session
@@ -228,8 +228,8 @@ public record ReplicatedLogSettings(
   }
 
   /**
-   * Returns these settings with the state machine's initial limits. The group's first leader writes
-   * its limits to the log, and all members take them from there.
+   * Returns these settings with the state machine's limits. Members take them from the log; {@link
+   * Rules} says when they are written to it.
    */
   public ReplicatedLogSettings withLimits(SortedMap<String, Long> others) {
     return new ReplicatedLogSettings(

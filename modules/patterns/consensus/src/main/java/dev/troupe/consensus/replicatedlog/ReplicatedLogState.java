@@ -149,7 +149,7 @@ final class ReplicatedLogState {
   }
 
   void receive(Letter letter, long now) {
-    if (!letter.group().equals(server.group) || letter.from().equals(server.self)) {
+    if (!letter.group().equals(server.incarnation().id()) || letter.from().equals(server.self)) {
       server.report("stranger-ignored", "from", letter.from().name(), "of", letter.group());
       return;
     }
@@ -165,6 +165,8 @@ final class ReplicatedLogState {
       }
       case Founder answer ->
           server.bootstrap().answered(letter.from(), letter.identity(), letter.level(), answer);
+      case Letter.AskLimits() ->
+          server.send(letter.from(), new Letter.Limits(Rules.of(server.settings).allLimits()));
       // Vote requests have their own rules for adopting a term.
       case PreVote asked -> answerPreVote(letter.from(), asked, now);
       case RequestVote asked -> answerVote(letter.from(), letter.term(), asked, now);

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -37,6 +38,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.StashBuffer;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apiguardian.api.API;
 
 /**
  * The actor of a member. It passes messages to the protocol state and runs the resulting effects.
@@ -103,12 +105,24 @@ public final class Replicator {
       Supplier<StateMachine> machine,
       ReplicatedLogSettings settings,
       Plugins plugins) {
+    return create(node, group, machine, settings, plugins, Incarnation.first(group));
+  }
+
+  /** Creates a member that opens its log once it is known which incarnation the name stands for. */
+  @API(status = API.Status.INTERNAL)
+  public static Behavior<Command> create(
+      NodeContext node,
+      String group,
+      Supplier<StateMachine> machine,
+      ReplicatedLogSettings settings,
+      Plugins plugins,
+      CompletableFuture<Incarnation> incarnation) {
     var trace = node.trace();
     var observer =
         settings.protocolTrace()
             ? new ProtocolTrace(line -> trace.emit("protocol-step", "line", line, "group", group))
             : Observer.NONE;
-    return create(node, group, machine, settings, plugins, observer);
+    return create(node, group, machine, settings, plugins, incarnation, observer);
   }
 
   static Behavior<Command> create(
@@ -117,7 +131,8 @@ public final class Replicator {
       Supplier<StateMachine> machine,
       ReplicatedLogSettings settings,
       Observer observer) {
-    return create(node, group, machine, settings, Plugins.OF_THE_SYSTEM, observer);
+    return create(
+        node, group, machine, settings, Plugins.OF_THE_SYSTEM, Incarnation.first(group), observer);
   }
 
   private static Behavior<Command> create(
@@ -126,6 +141,7 @@ public final class Replicator {
       Supplier<StateMachine> machine,
       ReplicatedLogSettings settings,
       Plugins plugins,
+      CompletableFuture<Incarnation> incarnation,
       Observer observer) {
     var key = ReplicatedLog.key(group);
     return Behaviors.setup(
@@ -134,7 +150,7 @@ public final class Replicator {
           var store =
               context.spawn(
                   LogStore.create(
-                      group,
+                      incarnation,
                       node.id().name(),
                       plugins.journal(),
                       plugins.snapshots(),
@@ -158,6 +174,7 @@ public final class Replicator {
                                       stored,
                                       node.monotonic().nanos(),
                                       node.random("replicated-log-" + group));
+                              protocol.server().belongTo(incarnation.resultNow());
                               node.discovery().announce(key, context.getSelf());
                               yield begin(node, context, key, store, protocol, observer, early);
                             }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.consensus.quorum.NamedRule;
 import dev.troupe.consensus.quorum.QuorumRule;
 import java.util.Collections;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -11,7 +12,8 @@ import java.util.TreeMap;
 /**
  * The parameters that must be the same on all members of a group, and are therefore recorded in its
  * log. They start as the first leader's settings, and {@link ReplicatedLog.ChangeRules} changes
- * them.
+ * them. From {@link FeatureLevel#LEVEL_3}, a limit also follows its setting when that changes to
+ * the same value on all voters.
  *
  * @param quorum the quorum rule; empty if the application supplies its own in code
  * @param sessions the maximum number of client sessions
@@ -20,13 +22,20 @@ import java.util.TreeMap;
  *     SizeLimits}
  * @param featureLevel see {@link FeatureLevel}. Only the leader raises it; {@link
  *     ReplicatedLog.ChangeRules} ignores it
+ * @param overriddenSettings for each limit that an operator has set, the value that its setting had
+ *     then. Only another value of the setting changes that limit. {@link ReplicatedLog.ChangeRules}
+ *     ignores it
  */
 public record Rules(
     Optional<NamedRule> quorum,
     int sessions,
     int answersEach,
     SortedMap<String, Long> limits,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) int featureLevel) {
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) int featureLevel,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, Long> overriddenSettings) {
+
+  private static final String SESSIONS = "troupe.replicated-log.max-sessions";
+  private static final String RESPONSES = "troupe.replicated-log.responses-per-session";
 
   /**
    * @throws IllegalArgumentException if {@code sessions} or {@code answersEach} is less than 1
@@ -38,6 +47,20 @@ public record Rules(
               .formatted(sessions, answersEach));
     }
     limits = Collections.unmodifiableSortedMap(new TreeMap<>(limits));
+    overriddenSettings =
+        overriddenSettings == null // absent from stored data if empty
+            ? Collections.emptySortedMap()
+            : Collections.unmodifiableSortedMap(new TreeMap<>(overriddenSettings));
+  }
+
+  /** Creates rules that override no setting. */
+  public Rules(
+      Optional<NamedRule> quorum,
+      int sessions,
+      int answersEach,
+      SortedMap<String, Long> limits,
+      int featureLevel) {
+    this(quorum, sessions, answersEach, limits, featureLevel, Collections.emptySortedMap());
   }
 
   /** Creates rules at {@link FeatureLevel#INITIAL}. */
@@ -46,6 +69,7 @@ public record Rules(
     this(quorum, sessions, answersEach, limits, FeatureLevel.INITIAL);
   }
 
+  /** Returns these rules at another level, and without the overridden settings. */
   Rules atFeatureLevel(int level) {
     return new Rules(quorum, sessions, answersEach, limits, level);
   }
@@ -60,7 +84,51 @@ public record Rules(
     if (level >= FeatureLevel.LEVEL_1 && command > SizeLimits.DEFAULT.replyBytes()) {
       raised.putIfAbsent(SizeLimits.MAX_REPLY_BYTES, 2L * command);
     }
-    return new Rules(quorum, sessions, answersEach, raised, level);
+    var next = new Rules(quorum, sessions, answersEach, raised, level, overriddenSettings);
+    // Earlier levels do not record the origin of a limit, so any difference may be an operator's.
+    return featureLevel < FeatureLevel.LEVEL_3 ? next.overriding(of(settings), settings) : next;
+  }
+
+  /** Returns the limits by name, including those of the sessions. */
+  SortedMap<String, Long> allLimits() {
+    var all = new TreeMap<>(limits);
+    all.put(SESSIONS, (long) sessions);
+    all.put(RESPONSES, (long) answersEach);
+    return all;
+  }
+
+  /** Returns these rules, in which each limit that differs from before overrides its setting. */
+  Rules overriding(Rules before, ReplicatedLogSettings settings) {
+    if (featureLevel < FeatureLevel.LEVEL_3) {
+      return this;
+    }
+    var overridden = of(settings).allLimits();
+    overridden
+        .keySet()
+        .removeIf(name -> Objects.equals(allLimits().get(name), before.allLimits().get(name)));
+    before.overriddenSettings.forEach(overridden::putIfAbsent);
+    overridden.entrySet().removeAll(allLimits().entrySet());
+    return new Rules(quorum, sessions, answersEach, limits, featureLevel, overridden);
+  }
+
+  /** Returns the limits whose settings have changed since these rules took or overrode them. */
+  SortedMap<String, Long> changedIn(ReplicatedLogSettings settings) {
+    var known = allLimits();
+    known.putAll(overriddenSettings);
+    var changed = of(settings).allLimits();
+    changed.entrySet().removeAll(known.entrySet());
+    return changed;
+  }
+
+  /** Returns these rules with the values of changed settings. */
+  Rules adopting(SortedMap<String, Long> changed) {
+    var all = allLimits();
+    all.putAll(changed);
+    int maxSessions = Math.toIntExact(all.remove(SESSIONS));
+    int responses = Math.toIntExact(all.remove(RESPONSES));
+    var overridden = new TreeMap<>(overriddenSettings);
+    overridden.keySet().removeAll(changed.keySet());
+    return new Rules(quorum, maxSessions, responses, all, featureLevel, overridden);
   }
 
   static Rules of(ReplicatedLogSettings settings) {

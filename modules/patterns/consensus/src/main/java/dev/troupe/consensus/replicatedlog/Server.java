@@ -42,6 +42,7 @@ final class Server {
   private final Snapshots snapshots;
   private final Bootstrap bootstrap;
 
+  private Incarnation incarnation;
   private long term;
   private Optional<NodeId> votedFor;
   private long commit;
@@ -67,6 +68,7 @@ final class Server {
       StoredLog.Image stored,
       RandomGenerator random) {
     this.group = group;
+    this.incarnation = new Incarnation(group, 0);
     this.self = self;
     this.settings = settings;
     this.random = random;
@@ -90,7 +92,19 @@ final class Server {
     this.bootstrap = new Bootstrap(this);
   }
 
+  /** Sets the incarnation that the log belongs to, before this member handles any message. */
+  void belongTo(Incarnation actual) {
+    incarnation = actual;
+    if (term < actual.firstTerm()) {
+      startTerm(actual.firstTerm());
+    }
+  }
+
   // Queries
+
+  Incarnation incarnation() {
+    return incarnation;
+  }
 
   /** The identity of this member's journal. */
   long identity() {
@@ -188,7 +202,7 @@ final class Server {
   }
 
   Letter letter(Letter.Message message) {
-    return new Letter(group, self, term, message, identity(), supportedLevel());
+    return new Letter(incarnation.id(), self, term, message, identity(), supportedLevel());
   }
 
   /** Sends a message that does not depend on durable state. */

@@ -87,10 +87,10 @@
  * bootstrap-waiting}, {@code follower-unreachable}, {@code follower-lagging}, {@code
  * follower-caught-up}, {@code truncated}, {@code log-compacted}, {@code snapshot-sent}, {@code
  * snapshot-installed}, {@code snapshot-failed}, {@code members-appended}, {@code members-changed},
- * {@code feature-level-raised}, {@code voter-readmitted}, {@code follower-lost-entries}, {@code
- * log-store-ended}, and {@code two-leaders-in-one-term}, which indicates a defect. With {@code
- * protocol-trace = on}, each step is a {@code protocol-step} whose {@code line} is JSON in the
- * vocabulary of etcd-io/raft's state trace.
+ * {@code feature-level-raised}, {@code limits-adopted}, {@code voter-readmitted}, {@code
+ * follower-lost-entries}, {@code log-store-ended}, and {@code two-leaders-in-one-term}, which
+ * indicates a defect. With {@code protocol-trace = on}, each step is a {@code protocol-step} whose
+ * {@code line} is JSON in the vocabulary of etcd-io/raft's state trace.
  *
  * <p><b>Tests.</b> {@code Figure3} states the five properties. {@code ModelTest} checks them after
  * every step of the protocol state alone, over hundreds of seeds (more with {@code

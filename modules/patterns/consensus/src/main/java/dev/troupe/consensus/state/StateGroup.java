@@ -1,6 +1,7 @@
 package dev.troupe.consensus.state;
 
 import dev.troupe.consensus.replicatedlog.Forwarder;
+import dev.troupe.consensus.replicatedlog.Incarnation;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Request;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
@@ -14,6 +15,7 @@ import dev.troupe.core.node.ProtocolKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -44,7 +46,16 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
    *     dev.troupe.consensus.replicatedlog.StateMachine#allowsBootstrap}
    */
   @API(status = API.Status.INTERNAL)
-  public record Hosting(Replicator.Plugins plugins, BooleanSupplier allowsBootstrap) {}
+  public record Hosting(
+      Replicator.Plugins plugins,
+      BooleanSupplier allowsBootstrap,
+      CompletableFuture<Incarnation> incarnation) {
+
+    /** Hosts a group that the cluster journal does not operate. */
+    public Hosting(Replicator.Plugins plugins, String group) {
+      this(plugins, () -> true, Incarnation.first(group));
+    }
+  }
 
   /** Returns the key under which a node discovers its own client of the group. */
   public static ProtocolKey<StateClient.Message> key(String name) {
@@ -74,7 +85,7 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
         context -> {
           Optional<ActorRef<Command>> member =
               hasMember
-                  ? Optional.of(member(context, node, settings, new Hosting(plugins, () -> true)))
+                  ? Optional.of(member(context, node, settings, new Hosting(plugins, name)))
                   : Optional.empty();
           var client =
               StateClient.create(
@@ -99,7 +110,7 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
   @API(status = API.Status.INTERNAL)
   public Behavior<StateClient.Message> createStandby(
       NodeContext node, ReplicatedLogSettings settings, List<NodeId> candidates) {
-    var hosting = new Hosting(DEFAULT_PLUGINS, () -> true);
+    var hosting = new Hosting(DEFAULT_PLUGINS, name);
     return createStandby(node, settings, () -> candidates, Optional.of(hosting));
   }
 
@@ -155,7 +166,8 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
                   }
                 },
             limits.isEmpty() ? settings : settings.withLimits(limits),
-            hosting.plugins()),
+            hosting.plugins(),
+            hosting.incarnation()),
         "member");
   }
 

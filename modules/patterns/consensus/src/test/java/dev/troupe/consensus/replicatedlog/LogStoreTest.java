@@ -64,7 +64,7 @@ class LogStoreTest {
   }
 
   private Behavior<Store> store() {
-    return LogStore.create("test", "n1", "", "", replicator.getRef());
+    return LogStore.create(Incarnation.first("test"), "n1", "", "", replicator.getRef());
   }
 
   @Test

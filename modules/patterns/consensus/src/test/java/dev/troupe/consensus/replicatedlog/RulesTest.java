@@ -146,9 +146,10 @@ class RulesTest {
     assertThat(member.protocol.server().committing())
         .isEqualTo(QuorumRule.flexible(2).of(member.protocol.server().committing().voters()));
     assertThat(member.protocol.server().bootstrap().ignoredSettings())
-        .hasSize(2)
+        .hasSize(3)
         .anySatisfy(it -> assertThat(it).contains("PUT /groups/test/members/NODE"))
-        .anySatisfy(it -> assertThat(it).contains("PUT /groups/test/rules", "77"));
+        .anySatisfy(it -> assertThat(it).contains("PUT /groups/test/rules"))
+        .anySatisfy(it -> assertThat(it).contains("max-sessions", "77"));
     assertThat(new MemberFixture("").protocol.server().bootstrap().ignoredSettings()).isEmpty();
   }
 }

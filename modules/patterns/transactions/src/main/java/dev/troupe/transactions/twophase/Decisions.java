@@ -143,8 +143,8 @@ record Decisions(
         entries.size() < maxDecisions
             ? new Undecided(newest, newestExpired)
             : new Ask.Refusal(
-                "the group already stores its limit of %d decisions: retry when some have expired (after %d ms), or raise max-decisions with PUT /groups/%s/rules"
-                    .formatted(entries.size(), ttl, TwoPhase.GROUP)));
+                "the group already stores its limit of %d decisions: retry when some have expired (after %d ms), or raise troupe.two-phase.max-decisions on all voters"
+                    .formatted(entries.size(), ttl)));
   }
 
   // Expiry
@@ -192,8 +192,7 @@ record Decisions(
         : Math.ceilDiv(next, EXPIRY_GRANULARITY) * EXPIRY_GRANULARITY;
   }
 
-  // Limits are recorded in the log, so they are equal on all members. The settings give only the
-  // initial values; PUT /groups/transactions/rules changes them.
+  // Limits are recorded in the log, so they are equal on all members.
 
   @Override
   public SortedMap<String, Long> foundingLimits() {

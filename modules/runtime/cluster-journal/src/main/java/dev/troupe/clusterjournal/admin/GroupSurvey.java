@@ -71,6 +71,10 @@ public record GroupSurvey(
                     .map(names -> Members.of(names.stream().map(NodeId::new).toList())));
   }
 
+  boolean canMoveTo(List<String> voters) {
+    return leader().isPresent() && voters.stream().map(NodeId::new).allMatch(replies::containsKey);
+  }
+
   public List<String> voterNames() {
     return members().map(Members::voters).orElse(List.of()).stream().map(NodeId::name).toList();
   }

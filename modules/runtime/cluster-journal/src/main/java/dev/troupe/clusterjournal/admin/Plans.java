@@ -98,6 +98,7 @@ public record Plans(Survey survey, Optional<Plan> last) {
   /** Returns why this node cannot take replicas now. */
   public static Optional<String> absent(Survey survey, String node) {
     return survey
+        .fullyDeployed()
         .allGroups()
         .filter(GroupSurvey::exists)
         .filter(group -> !group.replies().containsKey(new NodeId(node)))

@@ -4,6 +4,7 @@ import dev.troupe.clusterjournal.protocol.Admin.Layout;
 import dev.troupe.clusterjournal.protocol.Admin.Plan;
 import dev.troupe.clusterjournal.replica.NodeInfo;
 import dev.troupe.consensus.replicatedlog.Members;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
 import dev.troupe.core.node.NodeId;
 import java.util.List;
 import java.util.SortedMap;
@@ -29,12 +30,56 @@ public record Survey(
   /** A group, and the voters that it is to have. */
   public record Target(GroupSurvey group, List<String> voters) {}
 
-  /** Returns what a plan means for each group. The extensions get the voters of group 0. */
+  /**
+   * Returns what a plan means for each group. The extensions get the voters of group 0, but one
+   * that is {@linkplain #isPartlyDeployed partly deployed} only if it can move now.
+   */
   public List<Target> targets(Plan plan) {
     var own = plan.groups().stream().map(it -> new Target(group(it.group()), it.voters()));
     List<String> first = plan.groups().getFirst().voters();
-    var others = extensions.stream().filter(GroupSurvey::exists).map(it -> new Target(it, first));
+    var others =
+        extensions.stream()
+            .filter(GroupSurvey::exists)
+            .filter(it -> !isPartlyDeployed(it) || it.canMoveTo(first))
+            .map(it -> new Target(it, first));
     return Stream.concat(own, others).toList();
+  }
+
+  /** Returns the voters of an extension's group whose nodes have replied, but do not run it. */
+  public List<NodeInfo> runningWithout(GroupSurvey group) {
+    return group
+        .members()
+        .or(() -> group.replies().values().stream().map(Status::members).findFirst())
+        .stream()
+        .flatMap(it -> it.voters().stream())
+        .flatMap(it -> Stream.ofNullable(nodes.get(it.name())))
+        .filter(it -> group.isExtension() && !it.extensions().contains(group.name()))
+        .toList();
+  }
+
+  /**
+   * Returns whether a voter runs a release without this group, as during a deploy that adds or
+   * removes it. A node that has just started proves nothing about a group that exists: it may be
+   * about to run it.
+   */
+  public boolean isPartlyDeployed(GroupSurvey group) {
+    return runningWithout(group).stream().anyMatch(it -> !it.starting() || !group.exists());
+  }
+
+  /**
+   * Returns this survey without the groups that are partly deployed, for which no procedure waits.
+   */
+  public Survey fullyDeployed() {
+    return new Survey(
+        layout, nodes, groups, extensions.stream().filter(it -> !isPartlyDeployed(it)).toList());
+  }
+
+  /** Returns the nodes that run a member or a client of an extension's group. */
+  public List<String> running(String group) {
+    return nodes.values().stream()
+        .filter(it -> it.extensions().contains(group) || it.clients().contains(group))
+        .map(NodeInfo::node)
+        .toList();
   }
 
   private GroupSurvey group(int number) {

@@ -5,9 +5,12 @@ import dev.troupe.clusterjournal.protocol.Journal.Change;
 import dev.troupe.clusterjournal.protocol.Journal.ConsumerOffset;
 import dev.troupe.clusterjournal.protocol.Journal.OfId;
 import dev.troupe.clusterjournal.protocol.Journal.Question;
+import dev.troupe.consensus.replicatedlog.FeatureLevel;
+import dev.troupe.consensus.replicatedlog.Incarnation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
@@ -24,7 +27,14 @@ public final class Admin {
 
   private Admin() {}
 
-  public sealed interface Operation extends Change {}
+  public sealed interface Operation extends Change {
+
+    default int requiredFeatureLevel() {
+      return this instanceof Amend(Layout it) && it.deletions().isPresent()
+          ? FeatureLevel.LEVEL_3
+          : FeatureLevel.LEVEL_2;
+    }
+  }
 
   sealed interface Inquiry extends Question {}
 
@@ -68,8 +78,9 @@ public final class Admin {
   public record Forced(List<LostDisk> lost) implements Operation {}
 
   /**
-   * Merges a plan into the group's layout, and replies with that {@link Layout}. In logs that
-   * predate {@link Forced} it can also have lost disks, which make the group skip positions.
+   * Merges a plan or a deletion into the group's layout, and replies with that {@link Layout}. In
+   * logs that predate {@link Forced} it can also have lost disks, which make the group skip
+   * positions.
    */
   public record Amend(Layout layout) implements Operation {}
 
@@ -78,8 +89,10 @@ public final class Admin {
    *
    * @param journal the journal's random identity; 0 if it is not recorded yet
    * @param plan the newest one. Only that in the log of group 0 is carried out
-   * @param extensions the groups of the extensions that have existed, sorted. They spread through
-   *     the nodes' reports and files, and are in no log, so a restored journal has none
+   * @param extensions the ids of the incarnations of the extensions' groups that have existed,
+   *     sorted. They spread through the nodes' reports and files, and are in no log, so a restored
+   *     journal has none
+   * @param deletions how often each group of an extension was deleted. Needs feature level 3
    */
   @JsonInclude(JsonInclude.Include.NON_ABSENT)
   public record Layout(
@@ -87,19 +100,27 @@ public final class Admin {
       List<Membership> groups,
       Optional<Plan> plan,
       Optional<List<LostDisk>> lostDisks,
-      Optional<List<String>> extensions) {
+      Optional<List<String>> extensions,
+      Optional<SortedMap<String, Integer>> deletions) {
     public static final Layout NONE = new Layout(0, List.of());
 
     public Layout(long journal, List<Membership> groups) {
-      this(journal, groups, Optional.empty(), Optional.empty(), Optional.empty());
+      this(journal, groups, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     public static Layout of(Plan plan) {
-      return new Layout(0, List.of(), Optional.of(plan), Optional.empty(), Optional.empty());
+      return new Layout(
+          0, List.of(), Optional.of(plan), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     public static Layout of(List<LostDisk> lost) {
-      return new Layout(0, List.of(), Optional.empty(), Optional.of(lost), Optional.empty());
+      return new Layout(
+          0, List.of(), Optional.empty(), Optional.of(lost), Optional.empty(), Optional.empty());
+    }
+
+    /** Returns the layout that deletes this incarnation. Merging it again has no effect. */
+    public static Layout deleting(Incarnation it) {
+      return NONE.withDeletions(List.of(new Incarnation(it.group(), it.number() + 1)));
     }
 
     /** Merges two layouts. The newer plan wins, and for each group the newer membership. */
@@ -115,29 +136,62 @@ public final class Admin {
               .distinct()
               .toList();
       return new Layout(
-          journal != 0 ? journal : other.journal,
-          List.copyOf(all.values()),
-          Stream.concat(plan.stream(), other.plan.stream())
-              .reduce(
-                  BinaryOperator.maxBy(
-                      Comparator.comparingLong(Plan::number).thenComparing(Plan::done))),
-          Optional.of(lost).filter(it -> !it.isEmpty()),
-          withExtensionsOf(other).extensions);
+              journal != 0 ? journal : other.journal,
+              List.copyOf(all.values()),
+              Stream.concat(plan.stream(), other.plan.stream())
+                  .reduce(
+                      BinaryOperator.maxBy(
+                          Comparator.comparingLong(Plan::number).thenComparing(Plan::done))),
+              Optional.of(lost).filter(it -> !it.isEmpty()),
+              extensions,
+              deletions)
+          .withExtensionsOf(other);
     }
 
     public Layout withExtensionsOf(Layout other) {
-      return withExtensions(other.extensions.orElse(List.of()));
+      return withExtensions(other.extensions.orElse(List.of())).withDeletions(other.successors());
+    }
+
+    private Layout withDeletions(List<Incarnation> successors) {
+      SortedMap<String, Integer> all = new TreeMap<>();
+      deletions.ifPresent(all::putAll);
+      successors.forEach(it -> all.merge(it.group(), it.number(), Math::max));
+      return new Layout(
+          journal,
+          groups,
+          plan,
+          lostDisks,
+          extensions,
+          Optional.of(all).filter(it -> !it.isEmpty()));
+    }
+
+    /** Returns the current incarnation of each name whose group was deleted. */
+    public List<Incarnation> successors() {
+      return deletions.stream().flatMap(it -> it.keySet().stream()).map(this::incarnation).toList();
+    }
+
+    public Incarnation incarnation(String name) {
+      return new Incarnation(name, deletions.map(it -> it.get(name)).orElse(0));
+    }
+
+    /** Returns the names of the extensions' groups that exist. */
+    public List<String> extensionNames() {
+      return extensions.orElse(List.of()).stream()
+          .map(Incarnation::groupOf)
+          .distinct()
+          .filter(this::hasExtension)
+          .toList();
     }
 
     public Layout withExtensions(List<String> names) {
       var all = new TreeSet<>(names);
       extensions.ifPresent(all::addAll);
       var sorted = Optional.of(List.copyOf(all)).filter(it -> !it.isEmpty());
-      return new Layout(journal, groups, plan, lostDisks, sorted);
+      return new Layout(journal, groups, plan, lostDisks, sorted, deletions);
     }
 
     public boolean hasExtension(String name) {
-      return extensions.isPresent() && extensions.get().contains(name);
+      return extensions.isPresent() && extensions.get().contains(incarnation(name).id());
     }
 
     public boolean isLost(LostDisk disk) {

@@ -1,5 +1,6 @@
 package dev.troupe.clusterjournal.replica;
 
+import dev.troupe.clusterjournal.protocol.Admin.Layout;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.consensus.extension.MovableGroups;
 import dev.troupe.core.node.NodeContext;
@@ -10,6 +11,7 @@ import dev.troupe.log.storage.Storage;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +30,10 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class LocalNode {
 
+  /** How long an application has to start its groups. */
+  private static final Duration STARTUP = Duration.ofSeconds(30);
+
+  private final long startedAt;
   private final ActorSystem<?> system;
   private final NodeContext node;
   private final ClusterJournalSettings settings;
@@ -40,11 +46,17 @@ public final class LocalNode {
   public LocalNode(ActorSystem<?> system, NodeContext node, ClusterJournalSettings settings) {
     this.system = system;
     this.node = node;
+    this.startedAt = node.monotonic().nanos();
     this.settings = settings;
   }
 
   public void opened(int group, Storage folder) {
     folders.put(group, folder);
+  }
+
+  /** Erases the groups that a layout on this node's disk has as deleted. */
+  public void stored(Layout layout) {
+    layout.successors().forEach(MovableGroups.get(system)::eraseBefore);
   }
 
   /** Notes that this node's member of the group has a leader. */
@@ -102,10 +114,14 @@ public final class LocalNode {
       problem = problem.or(() -> Optional.of("its folders cannot be read: " + e));
     }
     var listed = settings.nodes().stream().map(NodeId::name).toList();
+    var extensions = MovableGroups.get(system);
     return new NodeInfo(
         node.id().name(),
         replicas,
-        MovableGroups.get(system).hosted(),
+        extensions.hosted(),
+        extensions.clients(),
+        extensions.erased(),
+        node.monotonic().nanos() - startedAt < STARTUP.toNanos(),
         used,
         replicas.isEmpty() ? 0 : free,
         listed,

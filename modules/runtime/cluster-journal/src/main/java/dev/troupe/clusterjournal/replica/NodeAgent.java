@@ -1,6 +1,7 @@
 package dev.troupe.clusterjournal.replica;
 
 import dev.troupe.clusterjournal.protocol.Admin.Layout;
+import dev.troupe.consensus.extension.MovableGroups;
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeId;
 import java.time.Duration;
@@ -34,6 +35,11 @@ public final class NodeAgent {
 
   /** A discovered agent may have crashed, so an unlisted one delays a bootstrap only this long. */
   private static final int TICKS_TO_REPORT = 3;
+
+  /**
+   * How long the extensions' members wait for the reports of a majority before they start anyway.
+   */
+  private static final int TICKS_TO_OPEN = 15;
 
   private static final int TICKS_PER_WARNING = 30;
 
@@ -144,7 +150,14 @@ public final class NodeAgent {
             .allMatch(
                 it ->
                     reported.containsValue(it.getKey()) || ticks - it.getValue() > TICKS_TO_REPORT);
-    placement.update(new Placement.View(all, new TreeMap<>(reported), isComplete));
+    var members =
+        reported.keySet().stream().filter(it -> discovered.containsKey(reported.get(it))).toList();
+    placement.update(new Placement.View(all, new TreeMap<>(reported), members, isComplete));
+    // A survey must find the members without a majority too, in order to force a new cluster.
+    if (ticks >= TICKS_TO_OPEN
+        || starting.isEmpty() && (placement.knowsDeletions() || message instanceof Inspect)) {
+      MovableGroups.get(context.getSystem()).open();
+    }
     return Behaviors.same();
   }
 

@@ -10,6 +10,9 @@ import org.apiguardian.api.API;
  *
  * @param replicas the groups of which it runs a member, if only an idle one
  * @param extensions the groups of the extensions of which it runs a member, if only an idle one
+ * @param clients the groups of the extensions of which it runs a client
+ * @param erased the ids of the deleted incarnations whose logs it has erased
+ * @param starting whether it has started so recently that its application may still start groups
  * @param usedBytes the size of its table files and Raft logs
  * @param freeBytes the least free space of their folders
  * @param listed its setting {@code nodes}
@@ -22,6 +25,9 @@ public record NodeInfo(
     String node,
     List<Replica> replicas,
     List<String> extensions,
+    List<String> clients,
+    List<String> erased,
+    boolean starting,
     long usedBytes,
     long freeBytes,
     List<String> listed,
@@ -32,6 +38,8 @@ public record NodeInfo(
 
   public NodeInfo {
     extensions = extensions == null ? List.of() : extensions; // absent from an older build
+    clients = clients == null ? List.of() : clients;
+    erased = erased == null ? List.of() : erased;
   }
 
   /**

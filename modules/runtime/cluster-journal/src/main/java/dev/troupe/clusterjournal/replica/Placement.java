@@ -3,6 +3,7 @@ package dev.troupe.clusterjournal.replica;
 import dev.troupe.clusterjournal.protocol.Admin.Layout;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.consensus.extension.MovableGroups;
+import dev.troupe.consensus.replicatedlog.Incarnation;
 import dev.troupe.core.node.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -22,13 +23,17 @@ public final class Placement implements MovableGroups.Directory {
   /**
    * @param layout everything that any node has reported since this node started
    * @param agents the nodes that have reported
+   * @param members those of them that are still members of the cluster
    * @param isComplete whether all nodes that were discovered have had time to report
    */
   public record View(
-      Layout layout, SortedMap<String, ActorRef<NodeAgent.Message>> agents, boolean isComplete) {}
+      Layout layout,
+      SortedMap<String, ActorRef<NodeAgent.Message>> agents,
+      List<String> members,
+      boolean isComplete) {}
 
   private final ClusterJournalSettings settings;
-  private volatile View view = new View(Layout.NONE, new TreeMap<>(), false);
+  private volatile View view = new View(Layout.NONE, new TreeMap<>(), List.of(), false);
 
   public Placement(ClusterJournalSettings settings) {
     this.settings = settings;
@@ -45,6 +50,24 @@ public final class Placement implements MovableGroups.Directory {
   /** Returns the names of the nodes that have reported. They may have stopped since. */
   public List<String> nodes() {
     return List.copyOf(view.agents().keySet());
+  }
+
+  /** Returns the nodes that have reported, and that the cluster has not removed since. */
+  public List<String> clusterMembers() {
+    return view.members();
+  }
+
+  /**
+   * Returns whether a majority of group 0 has reported, which includes every completed deletion.
+   */
+  boolean knowsDeletions() {
+    List<NodeId> voters = voters(0).isEmpty() ? settings.nodes() : voters(0);
+    return voters.stream().filter(it -> agent(it.name()).isPresent()).count() > voters.size() / 2;
+  }
+
+  @Override
+  public Incarnation incarnation(String extension) {
+    return layout().incarnation(extension);
   }
 
   public List<NodeId> voters(int group) {
@@ -74,7 +97,7 @@ public final class Placement implements MovableGroups.Directory {
     View now = view;
     if (now.layout().hasExtension(extension)) {
       return Optional.of(
-          "%s has existed, and is never started again empty. Run it on its former voters, with their folders, and resize the journal. If those are lost, use another name for it, or restore a backup of the journal"
+          "%s has existed, and is never started again empty. Run it on its former voters, with their folders, and resize the journal. If those are lost, use another name for it, or stop running it and use 'troupe journal delete-group'"
               .formatted(extension));
     }
     return unconfirmed(now, extension, settings.nodes());

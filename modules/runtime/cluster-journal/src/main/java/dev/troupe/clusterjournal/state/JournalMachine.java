@@ -160,8 +160,8 @@ public final class JournalMachine implements StateMachine {
           return Optional.of(change.getClass().getSimpleName() + " is not a change");
         }
         if (change instanceof SetConsumer && level < FeatureLevel.LEVEL_1
-            || (change instanceof Admin.Operation || change instanceof SaveChunk)
-                && level < FeatureLevel.LEVEL_2) {
+            || change instanceof Admin.Operation it && level < it.requiredFeatureLevel()
+            || change instanceof SaveChunk && level < FeatureLevel.LEVEL_2) {
           return Optional.of(Journal.NEEDS_UPGRADE);
         }
       }

@@ -137,16 +137,22 @@ public final class Troupe implements Extension {
   }
 
   private Behavior<Void> shutDownAfter(String name) {
+    shutDown(
+        "Troupe's actor '%s' has stopped, so this node shuts down. See the errors above"
+            .formatted(name));
+    return Behaviors.stopped();
+  }
+
+  /**
+   * Logs an error and shuts the actor system down as failed, unless it is already shutting down.
+   */
+  @API(status = API.Status.INTERNAL)
+  public void shutDown(String error) {
     var shutdown = CoordinatedShutdown.get(system);
     if (shutdown.getShutdownReason().isEmpty()) {
-      system
-          .log()
-          .error(
-              "Troupe's actor '{}' has stopped, so this node shuts down. See the errors above",
-              name);
+      system.log().error(error);
       shutdown.runAll(Reason.ESSENTIAL_ACTOR_STOPPED);
     }
-    return Behaviors.stopped();
   }
 
   private NodeId name(Keys keys) {

@@ -1,0 +1,95 @@
+package dev.troupe.consensus.extension;
+
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.consensus.replicatedlog.Incarnation;
+import dev.troupe.core.extension.Troupe;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.persistence.DeleteMessagesSuccess;
+import org.apache.pekko.persistence.DeleteSnapshotsSuccess;
+import org.apache.pekko.persistence.JournalProtocol.DeleteMessagesTo;
+import org.apache.pekko.persistence.Persistence;
+import org.apache.pekko.persistence.SnapshotProtocol.DeleteSnapshots;
+import org.apache.pekko.persistence.SnapshotSelectionCriteria;
+
+/** Erases this node's logs and snapshots of deleted groups, again after each start. Thread-safe. */
+final class DeletedLogs {
+
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
+
+  private record Attempt() {}
+
+  private final ActorSystem<?> system;
+  private final Map<String, Integer> counts = new TreeMap<>();
+  private final Set<String> erased = new ConcurrentSkipListSet<>();
+
+  DeletedLogs(ActorSystem<?> system) {
+    this.system = system;
+  }
+
+  /** Returns how many incarnations of the group are erased, or being erased. */
+  synchronized int count(String group) {
+    return counts.getOrDefault(group, 0);
+  }
+
+  List<String> erased() {
+    return List.copyOf(erased);
+  }
+
+  synchronized void eraseBefore(Incarnation current) {
+    for (int number = count(current.group()); number < current.number(); number++) {
+      var former = new Incarnation(current.group(), number);
+      counts.put(current.group(), number + 1);
+      system.systemActorOf(
+          Behaviors.supervise(eraser(former)).onFailure(SupervisorStrategy.resume()),
+          "troupe-erase-" + former.id(),
+          Props.empty());
+    }
+  }
+
+  private Behavior<Object> eraser(Incarnation former) {
+    return Behaviors.setup(
+        context -> {
+          String id = former.persistenceId(Troupe.get(system).node().id().name()).id();
+          var persistence = Persistence.get(system);
+          var journal = persistence.journalFor(RaftGroup.PLUGINS.journal(), ConfigFactory.empty());
+          var snapshots =
+              persistence.snapshotStoreFor(RaftGroup.PLUGINS.snapshots(), ConfigFactory.empty());
+          var self = Adapter.toClassic(context.getSelf());
+          context.setReceiveTimeout(RETRY_INTERVAL, new Attempt());
+          context.getSelf().tell(new Attempt());
+          return Behaviors.receiveMessage(
+              message -> {
+                switch (message) {
+                  case Attempt() ->
+                      journal.tell(new DeleteMessagesTo(id, Long.MAX_VALUE, self), self);
+                  case DeleteMessagesSuccess done ->
+                      snapshots.tell(
+                          new DeleteSnapshots(id, SnapshotSelectionCriteria.latest()), self);
+                  case DeleteSnapshotsSuccess done -> {
+                    erased.add(former.id());
+                    return Behaviors.stopped();
+                  }
+                  default ->
+                      context
+                          .getLog()
+                          .warn(
+                              "Erasing the deleted group {} failed, and is retried: {}",
+                              former.group(),
+                              message);
+                }
+                return Behaviors.same();
+              });
+        });
+  }
+}

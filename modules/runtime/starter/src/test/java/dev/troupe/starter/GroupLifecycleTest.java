@@ -1,0 +1,175 @@
+package dev.troupe.starter;
+
+import static dev.troupe.starter.OperatedApplication.TIMEOUT;
+import static dev.troupe.starter.OperatedApplication.settings;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.troupe.clusterjournal.JournalStatus;
+import dev.troupe.consensus.extension.Consensus;
+import dev.troupe.consensus.extension.RecordMachine;
+import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.journal.query.LogReadJournal;
+import dev.troupe.simulation.junit.SimulationTest;
+import java.time.Duration;
+import java.util.List;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * Releases that add and remove a leader's job and a state machine, and the deletion of their
+ * groups.
+ */
+@Tag("slow")
+class GroupLifecycleTest {
+
+  record Count(int value) {}
+
+  record Increment() implements RecordMachine.Command<Count, Integer> {
+    @Override
+    public RecordMachine.Result<Count, Integer> applyTo(Count state) {
+      return new RecordMachine.Result<>(new Count(state.value() + 1), state.value() + 1);
+    }
+  }
+
+  private static RecordMachine<Count> counter(ActorSystem<?> system) {
+    return Consensus.get(system).stateMachine("counter", new Count(0), Increment.class);
+  }
+
+  private static int increment(OperatedApplication app) {
+    return app.on("n1", it -> counter(it).submit(new Increment()));
+  }
+
+  private static void release(OperatedApplication app, boolean hasGroups) {
+    app.hasJob = hasGroups;
+    app.startup = hasGroups ? GroupLifecycleTest::counter : system -> {};
+  }
+
+  /** Follows the manual: the status must be healthy before the next node stops. */
+  private static JournalStatus rollOut(OperatedApplication app, String... nodes) {
+    for (String node : nodes) {
+      app.restart(node);
+      assertThat(app.awaitHealth().toleratedFailures()).isOne();
+    }
+    return app.awaitHealth();
+  }
+
+  private static void restart(OperatedApplication app, String... nodes) {
+    List.of(nodes).forEach(app::restart);
+  }
+
+  private static boolean hasFirstLog(OperatedApplication app, String node) {
+    return app.on(
+            node,
+            system ->
+                PersistenceQuery.get(system)
+                    .getReadJournalFor(LogReadJournal.class, "troupe.read-journal")
+                    .currentEventsByPersistenceId(
+                        "replicated-log-counter|" + node, 0, Long.MAX_VALUE)
+                    .runWith(Sink.headOption(), system))
+        .isPresent();
+  }
+
+  private static void assertNotDeleted(
+      OperatedApplication app, String group, Class<? extends Throwable> failure, String reason) {
+    assertThatThrownBy(() -> app.admin(it -> it.deleteGroup(group)))
+        .hasCauseInstanceOf(failure)
+        .hasMessageContaining(reason);
+  }
+
+  @SimulationTest(seeds = 1)
+  void groupsAreAddedAndRemovedWithoutAStallAndARollbackFindsTheirData(long seed) {
+    try (var app = new OperatedApplication(seed, "n1", "n2", "n3")) {
+      release(app, true);
+      assertThat(rollOut(app, "n3").notices())
+          .singleElement()
+          .asString()
+          .contains("[n1, n2]", "counter");
+      assertThat(rollOut(app, "n2", "n1").notices()).isEmpty();
+      assertThat(increment(app)).isOne();
+
+      release(app, false);
+      rollOut(app, "n3", "n2");
+      String voters = settings("n1", "n2", "n3", "n4");
+      app.add("n4", voters);
+      app.admin(it -> it.replace("n3", "n4", TIMEOUT));
+      app.stop("n3");
+      app.sim.node("n3").remove();
+      app.sim.nodes().forEach(node -> node.configure(voters));
+      app.restart("n2");
+      assertThat(rollOut(app, "n1").notices())
+          .hasSize(2)
+          .allMatch(it -> it.contains("delete-group"));
+
+      release(app, true);
+      restart(app, "n4", "n2", "n1");
+      assertThat(increment(app)).isEqualTo(2);
+      app.admin(it -> it.replace("n3", "n4", TIMEOUT));
+      assertThat(app.awaitHealth().toleratedFailures()).isOne();
+    }
+  }
+
+  @SimulationTest(seeds = 1)
+  void deletedNameStartsEmptyAlsoIfAVoterMissedTheDeletion(long seed) {
+    try (var app = new OperatedApplication(seed, "n1", "n2", "n3")) {
+      release(app, true);
+      restart(app, "n1", "n2", "n3");
+      app.add("client", "");
+      assertThat(increment(app)).isOne();
+      assertNotDeleted(app, "coordination", RejectedException.class, "Troupe's own");
+      assertNotDeleted(app, "typo", RejectedException.class, "check the name");
+
+      release(app, false);
+      restart(app, "n1", "n2");
+      assertNotDeleted(app, "counter", RejectedException.class, "[client, n3] still run");
+      app.stop("client");
+      app.sim.node("client").remove();
+      app.awaitCluster();
+      app.sim.node("n3").crash();
+      app.sim.runFor(Duration.ofSeconds(3));
+      assertNotDeleted(app, "counter", UnavailableException.class, "n3] did not reply");
+      app.sim.runFor(Duration.ofSeconds(40)); // The cluster removes it.
+      assertThat(hasFirstLog(app, "n1")).isTrue();
+      List.of("counter", "job", "job").forEach(group -> app.admin(it -> it.deleteGroup(group)));
+      assertThat(hasFirstLog(app, "n1")).isFalse();
+      assertThat(app.awaitStatus(any -> true).notices()).isEmpty();
+
+      int starts = app.tokens.size();
+      release(app, true);
+      app.sim.node("n3").restart();
+      app.awaitCluster();
+      rollOut(app, "n2", "n1");
+      assertThat(increment(app)).isOne();
+      assertThat(hasFirstLog(app, "n3")).isFalse();
+      assertThat(app.tokens).hasSizeGreaterThan(starts).isSorted().doesNotHaveDuplicates();
+      restart(app, "n1", "n2");
+      assertThat(increment(app)).isEqualTo(2);
+    }
+  }
+
+  @SimulationTest(seeds = 1)
+  void voterThatOpenedADeletedGroupWhileAloneShutsDownOnce(long seed) {
+    try (var app = new OperatedApplication(seed, "n1", "n2", "n3")) {
+      release(app, false);
+      restart(app, "n1", "n2");
+      app.stop("n3");
+      app.sim.runFor(Duration.ofSeconds(10));
+      app.admin(it -> it.deleteGroup("job"));
+      List.of("n1", "n2").forEach(app::stop);
+
+      int starts = app.tokens.size();
+      app.hasJob = true;
+      app.sim.node("n3").restart();
+      app.sim.runFor(Duration.ofSeconds(20));
+      List.of("n1", "n2").forEach(node -> app.sim.node(node).restart());
+      app.sim.eventually(TIMEOUT, "n3 shuts down", () -> !app.sim.node("n3").isUp());
+      assertThat(app.tokens).hasSize(starts);
+      app.sim.node("n3").restart();
+      app.sim.eventually(TIMEOUT, "the job runs", () -> app.tokens.size() > starts);
+      assertThat(app.tokens).isSorted().doesNotHaveDuplicates();
+    }
+  }
+}
