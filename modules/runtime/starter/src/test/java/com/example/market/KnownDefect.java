@@ -2,7 +2,6 @@ package com.example.market;
 
 import static com.example.market.Feature.ACTORS_AT_STARTUP;
 import static com.example.market.Feature.ADDED_STATE_FIELD;
-import static com.example.market.Feature.AGING;
 import static com.example.market.Feature.BACKUP_UNDER_LOAD;
 import static com.example.market.Feature.BUSY_POISONED_KEY;
 import static com.example.market.Feature.CALM;
@@ -20,7 +19,6 @@ import static com.example.market.Feature.MISTAKE_ROLLS_BACK_GROUPS;
 import static com.example.market.Feature.MORE_GROUPS;
 import static com.example.market.Feature.NEW_COMMAND;
 import static com.example.market.Feature.NEW_ENUM_CONSTANT;
-import static com.example.market.Feature.NEW_SAGA_VERSION;
 import static com.example.market.Feature.ORDERED_SET;
 import static com.example.market.Feature.POISON_ITEMS;
 import static com.example.market.Feature.RENAMED_FIELD;
@@ -54,11 +52,6 @@ enum KnownDefect {
 
   SHORT_OUTAGE_DEAD_LETTERS_ALL_JOBS(
       Handling.COUNTED, "GOOD_WORK_SUCCEEDS of jobs in DOWNSTREAM_OUTAGE", 6, DOWNSTREAM_OUTAGE),
-  SAGAS_GIVE_UP_AFTER_FIVE_MINUTES(
-      Handling.COUNTED,
-      "of sagas in DOWNSTREAM_OUTAGE.*no answer to attempt 30",
-      63,
-      DOWNSTREAM_OUTAGE),
   RESTORE_FROM_IS_SKIPPED_BY_A_CLIENT(
       Handling.AVOIDED,
       "IS_LOST of deposit in RESTORE",
@@ -73,7 +66,6 @@ enum KnownDefect {
       ClusterStage.UPDATE,
       ClusterStage.FAILOVER,
       ClusterStage.SCALING),
-  FINISHED_SAGAS_STAY_IN_MEMORY(Handling.COUNTED, "NO_GROWTH_WITH_AGE .*core.idempotent", 3, AGING),
   ONE_REPLICA_IS_REPORTED_HEALTHY(
       Handling.COUNTED, "it has one replica, and no problem", 3, LOST_QUORUM, MISTAKE_OMITS_RESIZE),
   BACKUP_HAS_EFFECTS_WITHOUT_THEIR_CAUSES(
@@ -83,8 +75,6 @@ enum KnownDefect {
       BACKUP_UNDER_LOAD,
       RESTORE,
       DOWNSTREAM_OUTAGE),
-  ROLLBACK_PARKS_SAGAS_OF_THE_NEW_VERSION(
-      Handling.AVOIDED, "PARKED: version 2", 10, NEW_SAGA_VERSION, DEPLOYS),
 
   ONE_KEY_STOPS_THE_WHOLE_OUTBOX(
       Handling.AVOIDED,

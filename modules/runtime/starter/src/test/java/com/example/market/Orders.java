@@ -6,7 +6,6 @@ import static java.util.concurrent.CompletableFuture.failedStage;
 
 import com.example.market.Account.Kind;
 import com.example.market.Downstream.Site;
-import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.saga.Saga;
@@ -160,15 +159,13 @@ final class Orders extends Part<Orders.Handle<?, ?>> {
     found.ifPresentOrElse(saga -> observe(id, saga), () -> outcomes.put(id, Optional.empty()));
     found
         .filter(saga -> saga.status() == SagaStatus.PARKED)
-        .ifPresent(
-            saga ->
-                ask(
-                    it ->
-                        Asks.get(it.system)
-                            .<Saga.Command, Saga.OperatorReply>ask(
-                                it.sagas.orchestrator(),
-                                replyTo -> new Saga.Resume(saga.id(), "operator", replyTo),
-                                ofSeconds(5))));
+        .ifPresent(saga -> ask(it -> it.sagas.deadLetterQueue().retry("o" + id)));
+  }
+
+  /** Returns whether a rollback has left sagas that only the newer release can continue. */
+  boolean needNewerRelease() {
+    return ask(it -> it.sagas.deadLetterQueue().list(100)).stream()
+        .anyMatch(it -> it.attempts() == 0);
   }
 
   private void checkTotals() {

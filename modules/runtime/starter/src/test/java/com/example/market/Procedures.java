@@ -45,16 +45,26 @@ final class Procedures {
 
   private void deployAndRollBack() {
     var orchestrator = Orchestrator.of(run.sim);
+    int previous = 1;
     for (int number : run.swarm.pick("releases", List.of(2, 1), List.of(2, 3, 2))) {
-      Release release = Releases.of(number, run);
-      if (run.has(Feature.MANUAL_ROLLOUT)) {
-        operator.rollOut(node -> node.deploy(release));
-      } else {
-        orchestrator.updateInPlace(release).awaitCompletion(Run.TIMEOUT.multipliedBy(2));
+      deploy(orchestrator, number);
+      if (number < previous && run.orders.needNewerRelease()) {
+        run.sim.reached("sagas wait for a newer release");
+        deploy(orchestrator, previous);
       }
-      run.sim.runFor(ofSeconds(5));
+      previous = number;
       run.auditWithinStage();
     }
+  }
+
+  private void deploy(Orchestrator orchestrator, int number) {
+    Release release = Releases.of(number, run);
+    if (run.has(Feature.MANUAL_ROLLOUT)) {
+      operator.rollOut(node -> node.deploy(release));
+    } else {
+      orchestrator.updateInPlace(release).awaitCompletion(Run.TIMEOUT.multipliedBy(2));
+    }
+    run.sim.runFor(ofSeconds(5));
   }
 
   /** Takes a backup , and passes its file and the time at which it began. */

@@ -46,6 +46,7 @@ public final class Run implements AutoCloseable {
   final List<Calls> calls = new ArrayList<>();
   final Accounts accounts;
   final Jobs jobs;
+  final Orders orders;
   final Receipts receipts;
   final Reports reports;
   final Carts carts;
@@ -63,13 +64,14 @@ public final class Run implements AutoCloseable {
     traffic = new Traffic(this);
     accounts = new Accounts(this);
     jobs = new Jobs(this);
+    orders = new Orders(this);
     receipts = new Receipts(this);
     reports = new Reports(this);
     carts = new Carts(this);
     parts =
         List.of(
             accounts,
-            new Orders(this),
+            orders,
             receipts,
             reports,
             jobs,

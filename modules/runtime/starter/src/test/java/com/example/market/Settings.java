@@ -30,7 +30,7 @@ final class Settings {
     if (run.has(Feature.AGING)) {
       settings.append(
           """
-          troupe.saga { max-finished = 2, sessions { window = 20s, max-retry-duration = 20s } }
+          troupe.saga { max-finished = 2, finished-ttl = 20s, sessions { window = 20s, max-retry-duration = 20s } }
           troupe.coordination.history = 10
           troupe.replicated-log.responses-per-session = 16
           troupe.journal { segment-size = 256KiB, checkpoint-interval = 128KiB }

@@ -75,8 +75,7 @@ public record ShopRoles(UnaryOperator<Sink> sinks) {
   }
 
   private Ensemble ensemble(OrdersSettings orders, SagaSettings sagas) {
-    return new Ensemble(
-        OrderSaga.CHOREOGRAPHY, sagas, orders::home, orders.retry().patience(), sinks);
+    return new Ensemble(OrderSaga.CHOREOGRAPHY, sagas, orders::home, orders.timeout(), sinks);
   }
 
   /** Prepares the check of the recorded owners, for a node that takes no orders itself. */

@@ -4,7 +4,6 @@ import dev.troupe.transactions.choreography.Choreography;
 import dev.troupe.transactions.saga.Definitions;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Known;
-import dev.troupe.transactions.saga.Retry;
 import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.Step;
 
@@ -26,21 +25,24 @@ public final class OrderSaga {
    * should not wait for both in sequence. If one is refused, the other is compensated.
    */
   private static SagaDefinition version1(OrdersSettings settings) {
-    Retry retry = settings.retry();
+    var retry = settings.retry();
+    var timeout = settings.timeout();
     return SagaDefinition.named(NAME, 1)
         .deadline(settings.deadline())
         .step(
             Step.of("reserve", Stock.NAME, Stock.RESERVE, OrderSaga::pieces)
-                .retried(retry)
-                .undoneBy(Stock.RELEASE, OrderSaga::pieces, retry))
+                .retried(retry, timeout)
+                .undoneBy(Stock.RELEASE, OrderSaga::pieces, retry, timeout))
         .together(
             Step.of("charge", Payments.NAME, Payments.CHARGE, OrderSaga::money)
-                .retried(retry)
-                .undoneBy(Payments.REFUND, OrderSaga::money, retry),
+                .retried(retry, timeout)
+                .undoneBy(Payments.REFUND, OrderSaga::money, retry, timeout),
             Step.of("book", Shipping.NAME, Shipping.BOOK, OrderSaga::parcel)
-                .retried(retry)
-                .undoneBy(Shipping.CANCEL, OrderSaga::parcel, retry))
-        .pivot(Step.of("ship", Shipping.NAME, Shipping.SHIP, OrderSaga::parcel).retried(retry))
+                .retried(retry, timeout)
+                .undoneBy(Shipping.CANCEL, OrderSaga::parcel, retry, timeout))
+        .pivot(
+            Step.of("ship", Shipping.NAME, Shipping.SHIP, OrderSaga::parcel)
+                .retried(retry, timeout))
         .build();
   }
 

@@ -1,10 +1,10 @@
 package dev.troupe.node.orders;
 
 import com.typesafe.config.Config;
+import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.settings.Keys;
-import dev.troupe.transactions.saga.Retry;
 import dev.troupe.transactions.saga.SagaHomes;
 import java.time.Duration;
 import java.util.List;
@@ -16,10 +16,15 @@ import java.util.stream.Stream;
  * @param lists the lists of owner nodes, oldest first; an empty list if the cluster has no shop
  * @param deadline the time after which an order that is not being shipped is compensated
  * @param retry the retry policy of every step
+ * @param timeout of one attempt
  * @param choreographed whether orders use a choreography instead of an orchestrator
  */
 public record OrdersSettings(
-    List<List<NodeId>> lists, Duration deadline, Retry retry, boolean choreographed) {
+    List<List<NodeId>> lists,
+    Duration deadline,
+    RetryPolicy retry,
+    Duration timeout,
+    boolean choreographed) {
 
   private static final String PATH = "troupe.orders.";
 
@@ -42,12 +47,13 @@ public record OrdersSettings(
     return new OrdersSettings(
         lists(keys),
         keys.duration(PATH + "deadline", millisecond),
-        new Retry(
-            keys.duration(PATH + "retry.timeout", millisecond),
+        new RetryPolicy(
             keys.integer(PATH + "retry.max-attempts", 1, 1_000),
             first,
             keys.number(PATH + "retry.exponential-backoff-multiplier", 1, 100),
-            keys.duration(PATH + "retry.exponential-max-wait-duration", first)),
+            keys.duration(PATH + "retry.exponential-max-wait-duration", first),
+            RetryPolicy.DEFAULT.jitter()),
+        keys.duration(PATH + "retry.timeout", millisecond),
         keys.flag(PATH + "choreographed"));
   }
 

@@ -61,7 +61,7 @@ final class NaiveOrchestrator extends AbstractBehavior<Object> {
 
   /** Replaces the role {@code orders}. */
   static Roles.Starter role(NodeId id, Config config) {
-    var timeout = OrdersSettings.from(config).retry().patience();
+    var timeout = OrdersSettings.from(config).timeout();
     var homes = SagaSettings.from(config).homes();
     return (node, spawner) -> spawner.spawn(create(node, homes, timeout), "sagas");
   }

@@ -105,6 +105,7 @@ public final class Placement {
   /** Sends a request, unless the reply completes or is cancelled before the actor is located. */
   public void request(String name, Object message, CompletableFuture<?> reply) {
     placed(name)
+        .filter(it -> !reply.isDone())
         .ifPresent(
             it ->
                 it.entrance()

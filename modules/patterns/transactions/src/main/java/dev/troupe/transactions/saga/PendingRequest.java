@@ -8,6 +8,7 @@ import dev.troupe.transactions.saga.Saga.StepDone;
 import dev.troupe.transactions.saga.Saga.StepRefused;
 import dev.troupe.transactions.saga.Saga.StepUnknown;
 import java.time.Instant;
+import java.util.Optional;
 
 /** A request whose reply still matters, with the events for its possible outcomes. */
 record PendingRequest(Progress saga, StepProgress step) {
@@ -46,9 +47,13 @@ record PendingRequest(Progress saga, StepProgress step) {
     return lost("the participant's cached reply has expired", false, now);
   }
 
-  /** The last attempt has timed out. */
-  Event unanswered(Instant now) {
-    return lost("no answer to attempt %d, the last".formatted(step.attempts()), true, now);
+  /** The last attempt has timed out or failed. */
+  Event unanswered(Optional<Setback> setback, Instant now) {
+    String cause = setback.map(it -> ": " + it.reason()).orElse("");
+    return lost(
+        Saga.cut("no answer to attempt %d, the last".formatted(step.attempts()) + cause),
+        true,
+        now);
   }
 
   private Event lost(String reason, boolean keyLives, Instant now) {

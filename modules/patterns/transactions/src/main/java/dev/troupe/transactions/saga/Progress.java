@@ -107,7 +107,7 @@ public record Progress(
         others);
   }
 
-  private Progress to(SagaStatus next, boolean back, String why, Instant at) {
+  Progress to(SagaStatus next, boolean back, String why, Instant at) {
     return new Progress(
         id,
         definition,
@@ -129,6 +129,10 @@ public record Progress(
    */
   Optional<Duration> untilDeadline(Instant now) {
     return deadline.map(due -> Duration.between(now.isBefore(started) ? started : now, due));
+  }
+
+  boolean isActive() {
+    return !status.ended() && status != SagaStatus.PARKED;
   }
 
   StepProgress step(String name) {

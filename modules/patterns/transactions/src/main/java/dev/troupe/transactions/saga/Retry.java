@@ -1,6 +1,6 @@
 package dev.troupe.transactions.saga;
 
-import dev.troupe.resilience.retry.Backoff;
+import dev.troupe.core.extension.RetryPolicy;
 import java.time.Duration;
 
 /**
@@ -13,7 +13,9 @@ import java.time.Duration;
  * @param first the delay after the first attempt, before jitter
  * @param factor the multiplier of the delay, from 1 to 100
  * @param most the maximum delay
+ * @deprecated use {@link RetryPolicy} with {@link Step#retried(RetryPolicy, Duration)}
  */
+@Deprecated
 public record Retry(Duration patience, int attempts, Duration first, double factor, Duration most) {
 
   /** Unlimited attempts. Allowed only for an action before the pivot of a saga with a deadline. */
@@ -21,10 +23,7 @@ public record Retry(Duration patience, int attempts, Duration first, double fact
 
   private static final double JITTER = 0.5;
 
-  /**
-   * The default: five attempts with a timeout of 2 s, and delays that double from 200 ms up to 10
-   * s.
-   */
+  /** Five attempts with a timeout of 2 s, and delays that double from 200 ms up to 10 s. */
   public static final Retry USUAL = of(5, Duration.ofSeconds(2));
 
   /**
@@ -58,15 +57,8 @@ public record Retry(Duration patience, int attempts, Duration first, double fact
     return new Retry(patience, attempts, first, factor, most);
   }
 
-  /**
-   * Returns the delay after a failed attempt.
-   *
-   * @param attempt its number, from 1
-   * @param jitter a random number in [0, 1)
-   */
-  Duration delay(int attempt, double jitter) {
-    return new Backoff(SagaTimers.bounded(first), factor, SagaTimers.bounded(most), JITTER)
-        .delay(attempt, jitter);
+  RetryPolicy policy() {
+    return new RetryPolicy(attempts, first, factor, most, JITTER);
   }
 
   private static void refuse(boolean bad, String name, Object value, String remedy) {

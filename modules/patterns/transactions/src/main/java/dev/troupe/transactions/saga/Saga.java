@@ -77,7 +77,8 @@ public final class Saga {
   /**
    * Lists sagas in the order of their ids.
    *
-   * @param status only sagas with this status; empty for all
+   * @param status only sagas with this status; empty for all. {@code PARKED} includes those that
+   *     wait for a deploy
    * @param after the last id of the previous page; empty for the first page
    * @param limit the page size, at most {@link #MOST_PER_PAGE}
    */
@@ -156,7 +157,8 @@ public final class Saga {
   /**
    * The state of a saga.
    *
-   * @param note why it is compensating, parked or abandoned; otherwise empty
+   * @param note why it is being retried, waiting, compensating, parked or abandoned; otherwise
+   *     empty
    * @param since when it reached this status
    * @param pastDeadline whether its deadline passed before it finished
    */

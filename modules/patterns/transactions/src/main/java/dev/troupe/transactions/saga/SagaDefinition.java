@@ -81,7 +81,7 @@ public record SagaDefinition(
         name,
         step.name());
     refuse(
-        step.action().retry().attempts() == Retry.UNTIL_DEADLINE && !(before && timed),
+        step.action().policy().maxAttempts() == Integer.MAX_VALUE && !(before && timed),
         "%s: '%s' would be retried indefinitely: give it a saga deadline and a place before the pivot,"
             + " or a number of attempts",
         name,
@@ -90,7 +90,7 @@ public record SagaDefinition(
         .ifPresent(
             undo ->
                 refuse(
-                    undo.retry().attempts() == Retry.UNTIL_DEADLINE,
+                    undo.policy().maxAttempts() == Integer.MAX_VALUE,
                     "%s: the deadline does not limit the compensation of '%s': use a number of attempts",
                     name,
                     step.name()));

@@ -27,8 +27,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.TreeMap;
+import java.util.concurrent.TimeoutException;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -37,6 +39,13 @@ import org.apache.pekko.actor.typed.ActorRef;
  */
 final class SagaEffects {
 
+  private static final Duration RESEND_DELAY = Duration.ofSeconds(2);
+
+  /** Limits a shard to 100 resends a second, however many sagas wait for a deploy. */
+  private static final Duration RESEND_SPACING = Duration.ofMillis(10);
+
+  private final Optional<SagaHost> host;
+  private final int shard;
   private final SagaTrace trace;
   private final Discovery discovery;
   private final SagaSettings settings;
@@ -45,6 +54,7 @@ final class SagaEffects {
   private final SagaTimers timers;
   private final TreeMap<String, Peers<Participant.Perform>> participants = new TreeMap<>();
   private final Waiters waiting;
+  private int deadLetters = -1;
 
   /**
    * @param names the participants to discover
@@ -52,11 +62,15 @@ final class SagaEffects {
    */
   SagaEffects(
       NodeContext node,
+      Optional<SagaHost> host,
+      int shard,
       SagaSettings settings,
       List<String> names,
       RandomGenerator jitter,
       ActorRef<Participant.Reply> replies,
       SagaTimers timers) {
+    this.host = host;
+    this.shard = shard;
     this.trace = new SagaTrace(node.trace());
     this.discovery = node.discovery();
     this.settings = settings;
@@ -98,6 +112,14 @@ final class SagaEffects {
       }
     }
     requests.forEach(key -> send(state, key));
+    measure(state);
+  }
+
+  void measure(SagaState state) {
+    if (deadLetters != state.table().setbacks().deadLetters()) {
+      deadLetters = state.table().setbacks().deadLetters();
+      host.ifPresent(it -> it.deadLetters(shard, deadLetters));
+    }
   }
 
   /**
@@ -106,6 +128,16 @@ final class SagaEffects {
    * @return whether a request was sent, so that a reply or a timeout will follow
    */
   boolean resend(SagaState state, RequestKey saga, Instant now) {
+    var stranded = state.table().find(saga).filter(state::awaitsDefinition);
+    if (stranded.isPresent()) {
+      String reason =
+          "version %d of its definition is missing in this build, or has other steps"
+              .formatted(stranded.get().version());
+      state.table().setbacks().add(stranded.get(), new Setback(Setback.Kind.NO_DEFINITION, reason));
+      trace.waiting(stranded.get(), reason);
+      measure(state);
+      return false;
+    }
     List<RequestKey> awaited = state.table().awaited(saga);
     awaited.forEach(key -> send(state, key));
     awaitDeadline(state, saga, now);
@@ -114,11 +146,11 @@ final class SagaEffects {
   }
 
   /** Sends or resends a request, unless its saga is parked. */
-  private void send(SagaState state, RequestKey key) {
+  void send(SagaState state, RequestKey key) {
     state
         .table()
         .asked(key)
-        .ifPresent(asked -> state.policy(asked).ifPresent(retry -> send(asked, retry.patience())));
+        .ifPresent(asked -> state.action(asked).ifPresent(it -> send(asked, it.timeout())));
   }
 
   private void send(PendingRequest asked, Duration timeout) {
@@ -142,17 +174,78 @@ final class SagaEffects {
     timers.cancel(key);
   }
 
-  /** Treats {@code Overloaded} as a timeout that comes early. */
+  /**
+   * Treats {@code Overloaded} as a timeout that comes early, unless the host's participant sent it.
+   */
   List<Event> overloaded(SagaState state, RequestKey key, Instant now) {
+    if (state.table().asked(key).filter(this::isHosted).isPresent()) {
+      String reason =
+          "a participant on another node is shutting down or cannot read the request: see its log";
+      return setBack(state, key, new Setback(Setback.Kind.NOT_DEPLOYED, reason), now);
+    }
     return state
         .table()
         .asked(key)
-        .map(asked -> attemptTimedOut(state, key, asked.step().attempts(), now))
+        .map(asked -> attemptFailed(state, key, asked.step().attempts(), now))
         .orElse(List.of());
   }
 
-  /** Schedules a retry, unless the attempt was the last. */
+  private boolean isHosted(PendingRequest asked) {
+    return host.filter(it -> it.id().equals(settings.homes().get(asked.request().participant())))
+        .isPresent();
+  }
+
   List<Event> attemptTimedOut(SagaState state, RequestKey key, int attempt, Instant now) {
+    return state
+        .table()
+        .asked(key)
+        .filter(it -> it.saga().isActive() && it.step().attempts() == attempt)
+        .flatMap(
+            asked -> host.map(it -> setBack(state, key, explainTimeout(state, it, asked), now)))
+        .orElseGet(() -> attemptFailed(state, key, attempt, now));
+  }
+
+  private Setback explainTimeout(SagaState state, SagaHost node, PendingRequest asked) {
+    String participant = asked.request().participant();
+    if (node.isDraining()) {
+      return new Setback(Setback.Kind.DRAINING, "its node is shutting down");
+    }
+    if (isHosted(asked) && !node.isLocated(participant)) {
+      String reason = "no node runs the participant '%s'".formatted(participant);
+      trace.waiting(asked.saga(), reason);
+      return new Setback(Setback.Kind.NOT_DEPLOYED, reason);
+    }
+    String reason =
+        "'%s' did not reply to '%s' in time".formatted(participant, asked.request().what());
+    node.failures().attemptFailed(asked.id(), new TimeoutException(reason));
+    // The failure of a call that outlasted its attempt says more than this timeout.
+    return state
+        .table()
+        .setbacks()
+        .of(asked.id())
+        .filter(it -> it.kind() == Setback.Kind.FAILED)
+        .orElse(new Setback(Setback.Kind.FAILED, reason));
+  }
+
+  /** Records why a request has no reply, and schedules its retry. */
+  List<Event> setBack(SagaState state, RequestKey key, Setback setback, Instant now) {
+    var asked = state.table().asked(key).filter(it -> state.action(it).isPresent());
+    if (asked.isEmpty()) {
+      return List.of();
+    }
+    state.table().setbacks().add(asked.get().saga(), setback);
+    if (setback.kind() == Setback.Kind.FAILED && host.filter(SagaHost::isDraining).isEmpty()) {
+      return attemptFailed(state, key, asked.get().step().attempts(), now);
+    }
+    timers.start(
+        key,
+        new SagaShard.ResendDue(key),
+        RESEND_DELAY.plus(RESEND_SPACING.multipliedBy(deadLetters)));
+    return List.of();
+  }
+
+  /** Schedules a retry, unless the attempt was the last. */
+  private List<Event> attemptFailed(SagaState state, RequestKey key, int attempt, Instant now) {
     return switch (state.attemptTimedOut(key, attempt, jitter.nextDouble(), now)) {
       case RetryAfterDelay(var delay) -> {
         timers.start(key, new RetryDue(key), delay);

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.PersistenceId;
@@ -50,6 +51,11 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Event, SagaStat
 
   record RetryDue(RequestKey key) implements Message {}
 
+  record SetBack(Setback.Of failure) implements Message {}
+
+  /** A request that used up no attempt is to be sent again. */
+  record ResendDue(RequestKey key) implements Message {}
+
   record DeadlineDue(RequestKey saga) implements Message {}
 
   /** A recovered saga has received a recovery permit. */
@@ -62,6 +68,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Event, SagaStat
   record TimerContinues(Object key, Message message, Duration left) implements Message {}
 
   private final NodeContext node;
+  private final Optional<SagaHost> host;
   private final SagaSettings settings;
   private final SagaSnapshots snapshots;
   private final Recovery recovery;
@@ -112,6 +119,9 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Event, SagaStat
       SagaTimers timers) {
     super(id(node, shard), context, settings.snapshotEvery());
     this.node = node;
+    this.host = Optional.ofNullable(node instanceof SagaHost it ? it : null);
+    context.messageAdapter(Setback.Of.class, SetBack::new); // shares the address of the replies
+
     this.settings = settings;
     this.timers = timers;
     this.permitTimeout = permitTimeout;
@@ -119,12 +129,14 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Event, SagaStat
     // or restored from a backup. So new requests use a client name that is new at every start.
     String client =
         "%s@%016x".formatted(persistenceId().id(), node.random("saga-client-" + shard).nextLong());
-    this.snapshots = new SagaSnapshots(settings, definitions, client);
+    this.snapshots = new SagaSnapshots(settings, definitions, client, host);
     this.recovery = new Recovery(settings.mostRecovering());
     this.self = context.getSelf();
     this.effects =
         new SagaEffects(
             node,
+            host,
+            shard,
             settings,
             definitions.participants(),
             node.random("saga-" + shard),
@@ -160,9 +172,11 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Event, SagaStat
 
   @Override
   protected SignalHandlerBuilder<SagaState> onSignals(SignalHandlerBuilder<SagaState> signals) {
+    host.ifPresent(it -> signals.onSignal(PostStop.instance(), state -> it.failures().stopped()));
     return signals.onSignal(
         RecoveryCompleted.instance(),
         state -> {
+          effects.measure(state);
           effects.awaitFutureDeadlines(state, now());
           recovery.enqueue(state.table().live());
           grantPermits();
@@ -201,6 +215,12 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Event, SagaStat
         yield persistAndRun(effects.attemptTimedOut(state, key, attempt, now))
             .thenRun(s -> releasePermit(saga));
       }
+      case SetBack(Setback.Of(var key, var setback)) -> {
+        Optional<RequestKey> saga = saga(state, key);
+        yield persistAndRun(effects.setBack(state, key, setback, now))
+            .thenRun(s -> releasePermit(saga));
+      }
+      case ResendDue(var key) -> Effect().none().thenRun(s -> effects.send(s, key));
       case RetryDue(var key) -> persistAndRun(state.retry(key, now));
       case DeadlineDue(var saga) ->
           persistAndRun(state.deadline(saga, now))

@@ -1,5 +1,6 @@
 package dev.troupe.transactions.saga;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.idempotent.Sessions;
@@ -12,6 +13,7 @@ import org.apiguardian.api.API;
  * @param sequence the last sequence number used in a request key
  * @param ended the ids of the finished sagas, in the order in which they finished
  * @param starts the cached replies to starts: the version of each saga
+ * @param outcomes one for each of the first {@code startFloors}; earlier builds ignore them
  */
 @API(status = API.Status.INTERNAL)
 public record SagaSnapshot(
@@ -19,5 +21,31 @@ public record SagaSnapshot(
     List<Progress> sagas,
     List<RequestKey> ended,
     List<Sessions.Entry<Integer>> starts,
-    List<RequestKey> startFloors)
-    implements Wire {}
+    List<RequestKey> startFloors,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Outcome> outcomes)
+    implements Wire {
+
+  /**
+   * What remains of a finished saga, with its times in epoch milliseconds.
+   *
+   * @param status null if an earlier build kept only the key
+   */
+  record Outcome(int version, SagaStatus status, String note, long started, long finished) {
+    Outcome {
+      note = note.isEmpty() ? "" : note; // one instance for all
+    }
+  }
+
+  public SagaSnapshot {
+    outcomes = outcomes == null ? List.of() : outcomes;
+  }
+
+  public SagaSnapshot(
+      long sequence,
+      List<Progress> sagas,
+      List<RequestKey> ended,
+      List<Sessions.Entry<Integer>> starts,
+      List<RequestKey> startFloors) {
+    this(sequence, sagas, ended, starts, startFloors, List.of());
+  }
+}

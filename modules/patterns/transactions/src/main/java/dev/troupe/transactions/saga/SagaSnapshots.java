@@ -1,22 +1,15 @@
 package dev.troupe.transactions.saga;
 
+import java.util.Optional;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 
 /** Converts between a shard's state and its snapshot. */
-final class SagaSnapshots implements SnapshotAdapter<SagaState> {
-
-  private final SagaSettings settings;
-  private final Definitions definitions;
-  private final String client;
-
-  SagaSnapshots(SagaSettings settings, Definitions definitions, String client) {
-    this.settings = settings;
-    this.definitions = definitions;
-    this.client = client;
-  }
+record SagaSnapshots(
+    SagaSettings settings, Definitions definitions, String client, Optional<SagaHost> host)
+    implements SnapshotAdapter<SagaState> {
 
   SagaState empty() {
-    return new SagaState(settings, definitions, client);
+    return new SagaState(settings, definitions, client, host);
   }
 
   @Override
@@ -26,6 +19,6 @@ final class SagaSnapshots implements SnapshotAdapter<SagaState> {
 
   @Override
   public SagaState fromJournal(Object snapshot) {
-    return SagaState.restore(settings, definitions, client, (SagaSnapshot) snapshot);
+    return empty().restore((SagaSnapshot) snapshot);
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.transactions.saga;
 
+import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.idempotent.Sessions;
 import dev.troupe.transactions.saga.Saga.Abandon;
@@ -24,6 +25,7 @@ import dev.troupe.transactions.saga.Saga.StartExpired;
 import dev.troupe.transactions.saga.Saga.StartReply;
 import dev.troupe.transactions.saga.Saga.Started;
 import dev.troupe.transactions.saga.Saga.StepRetried;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +48,8 @@ final class SagaState {
   private final SagaSettings settings;
   private final Definitions definitions;
   private final String client;
+  private final Optional<SagaHost> host;
+  private final FinishedSagas finished;
   private final SagaTable table;
   private Sessions<Integer> starts;
 
@@ -54,11 +58,14 @@ final class SagaState {
    *
    * @param client the client name in the keys of new requests
    */
-  SagaState(SagaSettings settings, Definitions definitions, String client) {
+  SagaState(
+      SagaSettings settings, Definitions definitions, String client, Optional<SagaHost> host) {
     this.settings = settings;
     this.definitions = definitions;
     this.client = client;
-    this.table = new SagaTable(settings.mostEnded());
+    this.host = host;
+    this.finished = new FinishedSagas(settings.sessions(), host);
+    this.table = new SagaTable(settings.mostEnded(), finished);
     this.starts = new Sessions<>(settings.sessions());
   }
 
@@ -68,6 +75,9 @@ final class SagaState {
 
   /** Returns whether this shard has the saga or, for a start, may have had it. */
   boolean knows(Saga.OfOne command) {
+    if (finished.contains(command.id())) {
+      return true;
+    }
     var start = starts.find(command.id());
     boolean wasHere = start instanceof Sessions.Answered || start instanceof Sessions.Expired;
     return table.find(command.id()).isPresent() || command instanceof Start && wasHere;
@@ -79,13 +89,26 @@ final class SagaState {
     if (known.isPresent()) {
       return Decision.of(again(command, known.get()));
     }
-    return switch (starts.find(id, now)) {
+    return switch (lookUp(id, now)) {
       case Sessions.Answered<Integer>(var version) -> Decision.of(new AlreadyStarted(id, version));
       case Sessions.Expired<Integer>() -> Decision.of(new StartExpired(id));
       case Sessions.Full<Integer>() ->
           Decision.of(overloaded(id, "sessions.max-clients", settings.sessions().maxClients()));
       case Sessions.Unseen<Integer>() -> begin(command, now);
     };
+  }
+
+  private Sessions.Lookup<Integer> lookUp(RequestKey id, Instant now) {
+    if (!finished.covers(id)) {
+      return starts.find(id, now);
+    }
+    if (!finished.contains(id)) {
+      return finished.isFull(now) ? new Sessions.Full<>() : new Sessions.Unseen<>();
+    }
+    return finished
+        .find(id)
+        .<Sessions.Lookup<Integer>>map(it -> new Sessions.Answered<>(it.version()))
+        .orElseGet(Sessions.Expired::new);
   }
 
   private static StartReply again(Start command, Progress first) {
@@ -102,7 +125,8 @@ final class SagaState {
     if (newest.isEmpty()) {
       return Decision.of(new NoSuchDefinition(id, command.definition()));
     }
-    if (table.running() >= settings.mostRunning()) {
+    int failing = Math.min(table.setbacks().size(), host.map(SagaHost::maxFailing).orElse(0));
+    if (table.running() - failing >= settings.mostRunning()) {
       return Decision.of(overloaded(id, "max-running", settings.mostRunning()));
     }
     SagaDefinition definition = newest.get();
@@ -147,36 +171,49 @@ final class SagaState {
   RetryDecision attemptTimedOut(RequestKey key, int attempt, double jitter, Instant now) {
     Optional<PendingRequest> awaited =
         table.asked(key).filter(asked -> asked.step().attempts() == attempt);
-    Optional<Retry> policy = awaited.flatMap(this::policy);
+    Optional<RetryPolicy> policy = awaited.flatMap(this::action).map(Step.Action::policy);
     if (policy.isEmpty()) {
       return new RetryDecision.Obsolete();
     }
-    return attempt < policy.get().attempts() && !isCompensatedAnyway(awaited.get())
-        ? new RetryDecision.RetryAfterDelay(policy.get().delay(attempt, jitter))
-        : new RetryDecision.Exhausted(follow(awaited.get(), awaited.get().unanswered(now)));
+    return attempt < policy.get().maxAttempts() && !isCompensatedAnyway(awaited.get())
+        ? new RetryDecision.RetryAfterDelay(delay(policy.get(), attempt, jitter))
+        : new RetryDecision.Exhausted(giveUp(awaited.get(), now));
+  }
+
+  static Duration delay(RetryPolicy policy, int attempt, double jitter) {
+    return RetryPolicy.backoff(
+        policy.initialDelay(),
+        policy.multiplier(),
+        policy.maxDelay(),
+        policy.jitter(),
+        attempt,
+        jitter);
+  }
+
+  private List<Event> giveUp(PendingRequest asked, Instant now) {
+    return follow(asked, asked.unanswered(table.setbacks().of(asked.id()), now));
   }
 
   /** Handles the end of a backoff. */
   List<Event> retry(RequestKey key, Instant now) {
-    Optional<PendingRequest> awaited = table.asked(key).filter(asked -> policy(asked).isPresent());
+    Optional<PendingRequest> awaited = table.asked(key).filter(asked -> action(asked).isPresent());
     if (awaited.isEmpty()) {
       return List.of();
     }
     PendingRequest asked = awaited.get();
     return isCompensatedAnyway(asked)
-        ? follow(asked, asked.unanswered(now))
+        ? giveUp(asked, now)
         : List.of(new StepRetried(asked.id(), asked.name(), asked.step().attempts() + 1, now));
   }
 
   /**
-   * Returns the retry policy of a request; empty if its saga is parked, so that it must not be
-   * sent.
+   * Returns the definition of a request; empty if its saga is parked, so that it must not be sent.
    */
-  Optional<Retry> policy(PendingRequest asked) {
+  Optional<Step.Action> action(PendingRequest asked) {
     return definition(asked.saga())
         .filter(definition -> asked.saga().status() != SagaStatus.PARKED)
         .map(definition -> definition.step(asked.name()))
-        .map(step -> (asked.isAction() ? step.action() : step.undo().orElseThrow()).retry());
+        .map(step -> asked.isAction() ? step.action() : step.undo().orElseThrow());
   }
 
   /**
@@ -205,17 +242,25 @@ final class SagaState {
         .orElse(List.of());
   }
 
-  /** Continues a saga after a restart, or parks it if its definition is missing. */
+  /**
+   * Continues a saga after a restart, or parks it if its definition is missing and it has no {@link
+   * SagaHost}.
+   */
   List<Event> recovered(RequestKey id, Instant now) {
     return table
         .find(id)
-        .filter(saga -> !saga.status().ended() && saga.status() != SagaStatus.PARKED)
+        .filter(Progress::isActive)
+        .filter(saga -> !awaitsDefinition(saga))
         .map(
             saga ->
                 definition(saga)
                     .map(definition -> planner(definition, now).from(saga))
                     .orElseGet(() -> List.of(new SagaParked(id, unregistered(saga), now))))
         .orElse(List.of());
+  }
+
+  boolean awaitsDefinition(Progress saga) {
+    return host.isPresent() && saga.isActive() && definition(saga).isEmpty();
   }
 
   private String unregistered(Progress saga) {
@@ -269,7 +314,7 @@ final class SagaState {
       return Decision.of(new NoSuchSaga(id));
     }
     SagaStatus status = saga.get().status();
-    return status == SagaStatus.PARKED
+    return table.setbacks().isDeadLetter(id)
         ? decide.apply(saga.get())
         : Decision.of(new NotParked(id, status));
   }
@@ -314,7 +359,7 @@ final class SagaState {
 
   SagaState apply(Event event) {
     table.apply(event);
-    if (event instanceof SagaStarted started) {
+    if (event instanceof SagaStarted started && !finished.covers(started.saga())) {
       starts.answered(started.saga(), started.version(), started.at());
     }
     return this;
@@ -322,19 +367,25 @@ final class SagaState {
 
   /** Returns the size of a snapshot in events. A saga of three steps has eight. */
   long size() {
-    return 8L * table.size() + starts.size();
+    return 8L * table.size() + starts.size() + finished.size();
   }
 
   SagaSnapshot snapshot() {
-    return new SagaSnapshot(
-        table.sequence(), table.all(), table.ended(), starts.entries(), starts.floors());
+    var rest =
+        new SagaSnapshot(
+            table.sequence(), table.all(), table.ended(), starts.entries(), starts.floors());
+    return finished.addTo(rest);
   }
 
-  static SagaState restore(
-      SagaSettings settings, Definitions definitions, String client, SagaSnapshot snapshot) {
-    var state = new SagaState(settings, definitions, client);
-    state.table.restore(snapshot.sequence(), snapshot.sagas(), snapshot.ended());
-    state.starts = Sessions.restore(settings.sessions(), snapshot.starts(), snapshot.startFloors());
-    return state;
+  /** Loads a snapshot into this empty state. */
+  SagaState restore(SagaSnapshot snapshot) {
+    table.restore(snapshot.sequence(), snapshot.sagas(), snapshot.ended());
+    finished.restore(snapshot, table);
+    starts =
+        Sessions.restore(
+            settings.sessions(),
+            snapshot.starts().stream().filter(it -> !finished.covers(it.key())).toList(),
+            snapshot.startFloors().stream().filter(it -> !finished.covers(it)).toList());
+    return this;
   }
 }

@@ -31,13 +31,20 @@ final class SagaTable {
   private final NavigableMap<SagaStatus, Long> counts = new TreeMap<>();
   private final SequencedSet<RequestKey> ended = new LinkedHashSet<>();
   private final NavigableMap<Long, StepId> awaited = new TreeMap<>();
+  private final Setbacks setbacks = new Setbacks();
+  private final FinishedSagas finished;
   private long sequence;
 
   /**
    * @param maxFinished the number of finished sagas to retain; the oldest is evicted
    */
-  SagaTable(int maxFinished) {
+  SagaTable(int maxFinished, FinishedSagas finished) {
     this.maxFinished = maxFinished;
+    this.finished = finished;
+  }
+
+  Setbacks setbacks() {
+    return setbacks;
   }
 
   void apply(Event event) {
@@ -49,10 +56,13 @@ final class SagaTable {
       ended.remove(before.id()); // its id was reused after a lower limit had evicted it
     }
     enter(after);
+    setbacks.apply(event, after);
     if (after.status().ended()) {
       ended.add(after.id());
       while (ended.size() > maxFinished) {
-        leave(sagas.remove(ended.removeFirst()));
+        Progress evicted = sagas.remove(ended.removeFirst());
+        leave(evicted);
+        finished.add(evicted, event.at());
       }
     }
   }
@@ -109,11 +119,12 @@ final class SagaTable {
     return new PendingRequest(saga, saga.step(step));
   }
 
-  /** Returns the unfinished sagas. */
+  /** Returns the unfinished sagas, the failing ones last. */
   List<RequestKey> live() {
     return sagas.values().stream()
         .filter(saga -> !saga.status().ended())
         .map(Progress::id)
+        .sorted(Comparator.comparing(setbacks::contains))
         .toList();
   }
 
@@ -127,7 +138,11 @@ final class SagaTable {
   }
 
   GetReply get(RequestKey id) {
-    return find(id).<GetReply>map(Progress::standing).orElseGet(() -> new NoSuchSaga(id));
+    return find(id)
+        .map(setbacks::explained)
+        .<GetReply>map(Progress::standing)
+        .or(() -> finished.find(id))
+        .orElseGet(() -> new NoSuchSaga(id));
   }
 
   Page list(ListSagas query) {
@@ -136,14 +151,20 @@ final class SagaTable {
         query.after().map(id -> sagas.tailMap(id, false)).orElse(sagas).values();
     var found =
         rest.stream()
-            .filter(saga -> query.status().map(saga.status()::equals).orElse(true))
+            .filter(saga -> query.status().map(it -> isListedAs(saga, it)).orElse(true))
             .limit(limit + 1L)
+            .map(setbacks::explained)
             .map(Progress::summary)
             .toList();
     return new Page(
         List.copyOf(found.subList(0, Math.min(limit, found.size()))),
         found.size() > limit,
         new TreeMap<>(counts));
+  }
+
+  private boolean isListedAs(Progress saga, SagaStatus status) {
+    return saga.status() == status
+        || status == SagaStatus.PARKED && setbacks.isDeadLetter(saga.id());
   }
 
   List<Progress> all() {
@@ -158,6 +179,7 @@ final class SagaTable {
   /** Loads a snapshot into this empty table. */
   void restore(long lastSequence, List<Progress> all, List<RequestKey> allEnded) {
     all.forEach(this::enter);
+    all.forEach(setbacks::update);
     ended.addAll(allEnded);
     sequence = lastSequence;
   }

@@ -42,6 +42,17 @@ record SagaTrace(Trace trace) {
     }
   }
 
+  void waiting(Progress saga, String reason) {
+    trace.emit(
+        "saga-waiting",
+        "saga",
+        saga.id().toString(),
+        "definition",
+        saga.definition(),
+        "reason",
+        reason);
+  }
+
   private void saga(String what, Event event, String name, Object detail) {
     trace.emit(what, "saga", event.saga().toString(), name, detail);
   }

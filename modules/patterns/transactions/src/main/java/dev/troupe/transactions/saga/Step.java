@@ -1,6 +1,8 @@
 package dev.troupe.transactions.saga;
 
+import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.text.Texts;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -24,17 +26,52 @@ public record Step(
    * @param what the participant's name for the action
    * @param request a pure function that builds the request's data. If it throws or returns null,
    *     the action counts as refused
+   * @param policy {@link Integer#MAX_VALUE} attempts are allowed only for an action before the
+   *     pivot of a saga with a deadline
+   * @param timeout of one attempt. A later reply still counts
    */
-  public record Action(String what, Function<Known, Facts> request, Retry retry) {
-
+  public record Action(
+      String what, Function<Known, Facts> request, RetryPolicy policy, Duration timeout) {
     /**
-     * @throws IllegalArgumentException if {@code what} contains an unpaired surrogate
+     * @throws IllegalArgumentException if {@code what} contains an unpaired surrogate, or the
+     *     timeout is not positive
      */
     public Action {
       Texts.whole("the name of an action", what);
-      Objects.requireNonNull(retry, "retry is null: pass Retry.USUAL");
+      Objects.requireNonNull(policy, "policy is null: pass RetryPolicy.DEFAULT");
+      if (!timeout.isPositive()) {
+        throw new IllegalArgumentException(
+            "'%s' has the timeout %s: use more than 0".formatted(what, timeout));
+      }
+    }
+
+    /**
+     * @deprecated pass a {@link RetryPolicy} and a timeout
+     */
+    @Deprecated
+    public Action(String what, Function<Known, Facts> request, Retry retry) {
+      this(
+          what,
+          request,
+          Objects.requireNonNull(retry, "retry is null: pass Retry.USUAL").policy(),
+          retry.timeout());
+    }
+
+    /**
+     * @deprecated use {@link #policy} and {@link #timeout}
+     */
+    @Deprecated
+    public Retry retry() {
+      return new Retry(
+          timeout,
+          policy.maxAttempts(),
+          policy.initialDelay(),
+          policy.multiplier(),
+          policy.maxDelay());
     }
   }
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   /**
    * @throws IllegalArgumentException if a name is invalid, or the step has a compensation although
@@ -58,44 +95,60 @@ public record Step(
     }
   }
 
-  /** Creates a step with the {@linkplain Retry#USUAL default retry policy} and no compensation. */
+  /**
+   * Creates a step with {@link RetryPolicy#DEFAULT}, a timeout of 2 s per attempt, and no
+   * compensation.
+   */
   public static Step of(
       String name, String participant, String what, Function<Known, Facts> request) {
-    var action = new Action(what, request, Retry.USUAL);
+    var action = new Action(what, request, RetryPolicy.DEFAULT, TIMEOUT);
     return new Step(name, participant, action, Optional.empty(), false);
   }
 
-  /**
-   * Creates a step that is named after its action and sends the saga's data. It makes 30 attempts
-   * in about five minutes, which outlasts the failover of a participant.
-   */
+  /** Creates a step that is named after its action and sends the saga's data. */
   @API(status = API.Status.EXPERIMENTAL)
   public static Step of(String participant, String action) {
-    return of(action, participant, action, Known::data)
-        .retried(Retry.of(30, Retry.USUAL.timeout()));
+    return of(action, participant, action, Known::data);
   }
 
-  /** Returns this step with a compensation that sends the saga's data, with 30 attempts. */
+  /** Returns this step with a compensation that sends the saga's data. */
   @API(status = API.Status.EXPERIMENTAL)
   public Step undoneBy(String compensation) {
-    return undoneBy(compensation, Known::data, Retry.of(30, Retry.USUAL.timeout()));
+    return undoneBy(compensation, Known::data);
   }
 
-  /** Returns this step with another retry policy for its action. */
-  public Step retried(Retry retry) {
-    var other = new Action(action.what(), action.request(), retry);
+  /** Returns this step with another retry policy for its action, and the timeout of one attempt. */
+  public Step retried(RetryPolicy policy, Duration timeout) {
+    var other = new Action(action.what(), action.request(), policy, timeout);
     return new Step(name, participant, other, undo, leavesNothing);
   }
 
-  /** Returns this step with a compensation that has its own retry policy. */
-  public Step undoneBy(String what, Function<Known, Facts> request, Retry retry) {
-    var other = new Action(what, request, retry);
+  /**
+   * @deprecated use {@link #retried(RetryPolicy, Duration)}
+   */
+  @Deprecated
+  public Step retried(Retry retry) {
+    return retried(retry.policy(), retry.timeout());
+  }
+
+  /** Returns this step with a compensation that has its own retry policy and timeout. */
+  public Step undoneBy(
+      String what, Function<Known, Facts> request, RetryPolicy policy, Duration timeout) {
+    var other = new Action(what, request, policy, timeout);
     return new Step(name, participant, action, Optional.of(other), leavesNothing);
   }
 
-  /** Returns this step with a compensation that has the default retry policy. */
+  /**
+   * @deprecated use {@link #undoneBy(String, Function, RetryPolicy, Duration)}
+   */
+  @Deprecated
+  public Step undoneBy(String what, Function<Known, Facts> request, Retry retry) {
+    return undoneBy(what, request, retry.policy(), retry.timeout());
+  }
+
+  /** Returns this step with a compensation that has the default retry policy and timeout. */
   public Step undoneBy(String what, Function<Known, Facts> request) {
-    return undoneBy(what, request, Retry.USUAL);
+    return undoneBy(what, request, RetryPolicy.DEFAULT, TIMEOUT);
   }
 
   /** Returns this step, declared to need no compensation. */

@@ -3,18 +3,18 @@ package dev.troupe.transactions.saga;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.saga.Saga.AwaitEnd;
 import dev.troupe.transactions.saga.Saga.GetReply;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
-import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** The clients that await the outcome of a saga. Not persisted: they ask again after a crash. */
 final class Waiters {
 
   private final int maxWaiters;
-  private final TreeMap<RequestKey, Set<ActorRef<GetReply>>> clients =
-      new TreeMap<>(SagaTable.BY_ID);
+  private final SequencedMap<RequestKey, Set<ActorRef<GetReply>>> clients = new LinkedHashMap<>();
   private int size;
 
   /**
@@ -25,7 +25,14 @@ final class Waiters {
   }
 
   void add(SagaTable table, AwaitEnd request) {
-    boolean isActive = table.find(request.id()).filter(Waiters::isActive).isPresent();
+    boolean isActive = table.find(request.id()).filter(Progress::isActive).isPresent();
+    if (isActive && size >= maxWaiters && !table.setbacks().contains(request.id())) {
+      // The waiters of failing sagas, most of which have timed out, must not displace the others.
+      clients.keySet().stream()
+          .filter(table.setbacks()::contains)
+          .findFirst()
+          .ifPresent(it -> notifyOf(table, it));
+    }
     if (isActive && size < maxWaiters) {
       var waiters = clients.computeIfAbsent(request.id(), id -> new LinkedHashSet<>());
       size += waiters.add(request.replyTo()) ? 1 : 0; // a resent request takes no second place
@@ -40,9 +47,5 @@ final class Waiters {
         Optional.ofNullable(clients.remove(saga)).orElseGet(LinkedHashSet::new);
     size -= waiters.size();
     waiters.forEach(client -> client.tell(table.get(saga)));
-  }
-
-  private static boolean isActive(Progress saga) {
-    return !saga.status().ended() && saga.status() != SagaStatus.PARKED;
   }
 }

@@ -44,7 +44,8 @@
  * dev.troupe.transactions.saga.SagaOrchestrator} runs the sagas of a node, in shards chosen by saga
  * id. A {@link dev.troupe.transactions.saga.SagaDefinition} describes one kind of saga, and its
  * versions can coexist. A saga whose version is missing, or no longer has the same steps, is
- * parked, and can be resumed when that version is restored.
+ * parked, and can be resumed when that version is restored. In the {@code Transactions} extension
+ * it waits instead, and continues by itself.
  *
  * <p><b>Duplicate starts.</b> A start with a known id returns {@code AlreadyStarted}. Once the
  * client's session has expired, it returns {@code StartExpired} and has no effect.

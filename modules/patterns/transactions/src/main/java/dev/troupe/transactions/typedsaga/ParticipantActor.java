@@ -2,8 +2,12 @@ package dev.troupe.transactions.typedsaga;
 
 import dev.troupe.core.Wire;
 import dev.troupe.core.effects.GroupCommit;
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.JsonValues.UnreadableException;
+import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.extension.Troupe;
+import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.transactions.placement.Placement;
@@ -18,6 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -34,33 +39,28 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
  * The actor of a {@link SagaParticipant}. A parked saga can be resumed at any time, so its outcomes
  * are evicted only a whole window after its orchestrator has reported it finished.
  */
-final class ParticipantActor extends PersistentActor<Wire, Decided, ParticipantState> {
+final class ParticipantActor extends PersistentActor<Object, Decided, ParticipantState> {
 
   record Get(String key, ActorRef<Value> replyTo) implements Wire {}
 
   record Value(Optional<String> json) implements Wire {}
 
-  private record Check(String saga) implements Wire {}
+  private record Check(String saga) {}
 
-  private record Checked(String saga, boolean isFinished) implements Wire {}
+  private record Checked(String saga, boolean isFinished) {}
 
-  private record Evict(String saga) implements Wire {}
+  private record Evict(String saga) {}
 
-  private static final Action UNKNOWN =
-      new Action(
-          false,
-          (facts, stored) -> {
-            throw new UnreadableException("it has no such action");
-          });
-
-  private final ActorContext<Wire> context;
-  private final TimerScheduler<Wire> timers;
+  private final ActorContext<Object> context;
+  private final TimerScheduler<Object> timers;
   private final Placement placement;
   private final Map<String, Action> actions;
   private final Duration window;
+  private final Evaluator evaluator;
+  private final Failures failures;
   private final GroupCommit<Decided, ParticipantState> group;
 
-  static Behavior<Wire> create(Placement placement, String name, Map<String, Action> actions) {
+  static Behavior<Object> create(Placement placement, String name, Map<String, Action> actions) {
     var settings = SagaSettings.from(placement.system().settings().config());
     var id = PersistenceId.of("saga-participant", name);
     return Behaviors.setup(
@@ -71,8 +71,8 @@ final class ParticipantActor extends PersistentActor<Wire, Decided, ParticipantS
 
   private ParticipantActor(
       PersistenceId id,
-      ActorContext<Wire> context,
-      TimerScheduler<Wire> timers,
+      ActorContext<Object> context,
+      TimerScheduler<Object> timers,
       Placement placement,
       Map<String, Action> actions,
       SagaSettings settings) {
@@ -81,13 +81,15 @@ final class ParticipantActor extends PersistentActor<Wire, Decided, ParticipantS
     this.timers = timers;
     this.placement = placement;
     this.actions = actions;
+    this.evaluator = new Evaluator(context, timers, actions);
+    this.failures = new Failures(context.getSystem(), id.entityId());
     this.window = settings.sessions().window();
     this.group = new GroupCommit<>(context, Effect(), ParticipantState::apply);
   }
 
   @Override
   public ParticipantState emptyState() {
-    return new ParticipantState(new TreeMap<>(), new TreeMap<>());
+    return new ParticipantState(new ConcurrentSkipListMap<>(), new TreeMap<>());
   }
 
   @Override
@@ -115,15 +117,20 @@ final class ParticipantActor extends PersistentActor<Wire, Decided, ParticipantS
   }
 
   @Override
-  public CommandHandler<Wire, Decided, ParticipantState> commandHandler() {
+  public CommandHandler<Object, Decided, ParticipantState> commandHandler() {
     return group.commandHandler(this::handle);
   }
 
-  private Effect<Decided, ParticipantState> handle(ParticipantState state, Wire message) {
+  private Effect<Decided, ParticipantState> handle(ParticipantState state, Object message) {
     switch (message) {
       case Perform request -> {
-        timers.startSingleTimer(request.saga(), new Check(request.saga()), window);
         return perform(state, request);
+      }
+      case Evaluator.Message it -> evaluator.receive(it, state.values());
+      case Evaluator.Result it -> {
+        return evaluator.accept(it, state.values())
+            ? evaluated(state, it)
+            : perform(state, it.request());
       }
       case Get(var key, var replyTo) -> {
         return Effect()
@@ -134,6 +141,9 @@ final class ParticipantActor extends PersistentActor<Wire, Decided, ParticipantS
               isFinished(saga), (is, failure) -> new Checked(saga, failure == null && is));
       case Checked(var saga, var isFinished) ->
           timers.startSingleTimer(saga, isFinished ? new Evict(saga) : new Check(saga), window);
+      // An action that hangs needs the tombstone of its compensation when it returns.
+      case Evict(var saga) when evaluator.hasPending(saga) ->
+          timers.startSingleTimer(saga, new Evict(saga), window);
       // Not persisted: outcomes that a replay restores are evicted again.
       case Evict(var saga) -> state.outcomes().remove(saga);
       default -> {
@@ -143,35 +153,61 @@ final class ParticipantActor extends PersistentActor<Wire, Decided, ParticipantS
     return Effect().none();
   }
 
-  /** Without a reply the orchestrator retries, and may then reach a build that can decide. */
   private Effect<Decided, ParticipantState> perform(ParticipantState state, Perform request) {
-    try {
-      var event = state.decide(request, actions.getOrDefault(request.what(), UNKNOWN));
-      var reply = state.reply(request, event); // now, because the batch may evict the saga
-      return Effect().persist(event.stream().toList()).thenReply(request.replyTo(), now -> reply);
-    } catch (UnreadableException e) {
-      var trace = Troupe.get(context.getSystem()).node().trace();
-      String name = persistenceId().entityId();
-      trace.emit(
-          "step-unreadable",
-          "participant",
-          name,
-          "action",
-          request.what(),
-          "reason",
-          e.getMessage());
-      return Effect().none();
+    Action action = actions.get(request.what());
+    if (action == null) {
+      failures.unreadable(request, "it has no such action");
+    } else if (state.needsFunction(request, action)) {
+      evaluator.submit(request);
+    } else {
+      return decide(state, request, action);
     }
+    return Effect().none();
   }
 
-  /** An id reads {@code DEFINITION:KEY/1}, with no definition for an action outside a saga. */
+  private Effect<Decided, ParticipantState> evaluated(
+      ParticipantState state, Evaluator.Result result) {
+    Perform request = result.request();
+    var failure = result.change().handle((change, e) -> Callbacks.cause(e)).getNow(null);
+    var action =
+        new Action(
+            actions.get(request.what()).compensates(),
+            (facts, stored) -> result.change().getNow(null));
+    try {
+      var effect = decide(state, request, action);
+      if (failure != null && !RetryPolicy.isFinal(failure)) {
+        failures.log(request, failure);
+      }
+      return effect;
+    } catch (UnreadableException e) {
+      failures.unreadable(request, e.getMessage());
+    } catch (RejectedException e) {
+      failures.failed(request, e);
+    }
+    return Effect().none();
+  }
+
+  private Effect<Decided, ParticipantState> decide(
+      ParticipantState state, Perform request, Action action) {
+    var event = state.decide(request, action);
+    var reply = state.reply(request, event); // now, because the batch may evict the saga
+    timers.startSingleTimer(request.saga(), new Check(request.saga()), window);
+    return Effect().persist(event.stream().toList()).thenReply(request.replyTo(), now -> reply);
+  }
+
   private CompletionStage<Boolean> isFinished(String saga) {
-    String definition = saga.split(":", 2)[0];
+    String definition = Failures.definitionOf(saga);
+    if (definition.isEmpty()) {
+      return CompletableFuture.completedStage(true);
+    }
     var id = RequestKey.of(saga.replaceFirst("/1$", ""));
-    return placement
-        .<Saga.Command>find("saga-" + definition)
-        .map(actor -> Sagas.find(new Resender<>(context.getSystem(), actor), id))
-        .map(found -> found.thenApply(it -> it.isEmpty() || it.get().status().ended()))
-        .orElseGet(() -> CompletableFuture.completedStage(definition.isEmpty()));
+    return Resender.call(
+            placement,
+            "saga-" + definition,
+            actor ->
+                actor.<Saga.GetReply>askOnce(
+                    it -> new Saga.Get(id, it),
+                    () -> new UnavailableException("No reply about " + saga)))
+        .thenApply(reply -> !(reply instanceof Saga.Standing it) || it.status().ended());
   }
 }

@@ -2,8 +2,10 @@ package dev.troupe.transactions.typedsaga;
 
 import dev.troupe.core.Wire;
 import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.extension.JsonValues.UnreadableException;
 import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.text.Texts;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Participant;
@@ -12,18 +14,20 @@ import dev.troupe.transactions.saga.Saga;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
  * The state of a {@link SagaParticipant}, and the rules of {@link Participant}. Mutable.
  *
- * @param values the application's state per key, as JSON
+ * @param values the application's state per key, as JSON. The {@link Evaluator} reads it
+ *     concurrently
  * @param outcomes per saga, its entries: {@code done:STEP} and {@code undone:STEP} with the
  *     action's name, and {@code refused:REQUEST} with the reason
  */
 record ParticipantState(
-    TreeMap<String, String> values, TreeMap<String, TreeMap<String, String>> outcomes)
+    ConcurrentSkipListMap<String, String> values, TreeMap<String, TreeMap<String, String>> outcomes)
     implements Wire {
 
   private static final int MAX_STATE_BYTES = 64 * 1024;
@@ -45,6 +49,7 @@ record ParticipantState(
    * Returns the event to persist before the reply; empty for a duplicate.
    *
    * @throws UnreadableException if this build cannot decide
+   * @throws RejectedException if the new state of a step cannot be stored
    */
   Optional<Decided> decide(Perform request, Action action) {
     var known = outcomes.getOrDefault(request.saga(), new TreeMap<>());
@@ -66,16 +71,30 @@ record ParticipantState(
           Change change = action.change().apply(request.facts(), values::get);
           String stored = Texts.whole("key", change.key()) + change.json();
           if (stored.getBytes(StandardCharsets.UTF_8).length > MAX_STATE_BYTES) {
-            return refuse(request, "the new state exceeds %d bytes".formatted(MAX_STATE_BYTES));
+            throw RejectedException.byTroupe(
+                "the new state exceeds %d bytes".formatted(MAX_STATE_BYTES));
           }
           return decided(request, entry, request.what(), Optional.of(change));
         },
         failure ->
-            switch (failure) {
+            switch (Callbacks.cause(failure)) {
               case UnreadableException e -> throw e;
+              case OutOfMemoryError e -> throw RejectedException.byTroupe(e.toString());
+              case RejectedException e
+                  when !RetryPolicy.isFinal(e)
+                      && !Failures.definitionOf(request.saga()).isEmpty() ->
+                  throw e;
               case RejectedException e -> refuse(request, "" + e.getMessage());
-              default -> refuse(request, failure.toString());
+              default -> refuse(request, FailureReporter.reason(failure));
             });
+  }
+
+  /** Returns whether {@link #decide} would call the application's function. */
+  boolean needsFunction(Perform request, Action action) {
+    var known = outcomes.getOrDefault(request.saga(), new TreeMap<>());
+    return !known.containsKey(refusal(request))
+        && !known.containsKey("undone:" + request.step())
+        && known.containsKey("done:" + request.step()) == action.compensates();
   }
 
   private Optional<Decided> refuse(Perform request, String reason) {

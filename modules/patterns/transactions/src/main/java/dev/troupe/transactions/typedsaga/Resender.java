@@ -1,42 +1,101 @@
 package dev.troupe.transactions.typedsaga;
 
 import dev.troupe.core.ask.Asks;
+import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.extension.JsonValues;
+import dev.troupe.core.extension.OutcomeUnknownException;
+import dev.troupe.core.extension.TroupeException;
+import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.transactions.placement.Placement;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
 
-/** Sends idempotent requests to an actor that may be starting, or moving to another node. */
-record Resender<Q>(ActorSystem<?> system, ActorRef<Q> target) {
+/**
+ * Sends the requests of one call to an actor that may be starting, or moving to another node.
+ *
+ * @param call once it is complete or cancelled, nothing more is sent
+ */
+record Resender(Placement placement, String target, CompletableFuture<?> call) {
 
   static final Duration INTERVAL = Duration.ofSeconds(1);
 
   /** The timeout of a request for which the caller gives none. It outlasts a failover. */
   static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  /** Resends a request, with the same reply address, until the first reply or the timeout. */
+  /** Below the limit of Pekko's scheduler. */
+  private static final Duration MAX_TIMEOUT = Duration.ofDays(200);
+
+  /** Returns the stage of a call, which fails only with a {@link TroupeException}. */
+  static <R> CompletionStage<R> call(
+      Placement placement, String target, Function<Resender, CompletionStage<R>> requests) {
+    var call = new CompletableFuture<R>();
+    Callbacks.stage(() -> requests.apply(new Resender(placement, target, call)))
+        .handle(
+            (result, failure) ->
+                failure == null
+                    ? call.complete(result)
+                    : call.completeExceptionally(new CompletionException(classify(failure))));
+    return call;
+  }
+
+  private static Throwable classify(Throwable failure) {
+    return switch (Callbacks.cause(failure)) {
+      case TroupeException e -> e;
+      case JsonValues.UnreadableException e -> new UnavailableException(e.getMessage());
+      case Throwable e -> new OutcomeUnknownException("The call failed: " + e).initCause(e);
+    };
+  }
+
+  static Duration bounded(Duration timeout) {
+    var positive = Collections.max(List.of(timeout, Duration.ofMillis(1)));
+    return Collections.min(List.of(positive, MAX_TIMEOUT));
+  }
+
+  /**
+   * Resends an idempotent request, with the same reply address, until the first reply or the
+   * timeout.
+   */
   <R> CompletionStage<R> ask(
-      Function<ActorRef<R>, Q> request, Duration timeout, Supplier<RuntimeException> onTimeout) {
+      Function<ActorRef<R>, ?> request, Duration timeout, Supplier<RuntimeException> onTimeout) {
+    return ask(request, true, timeout, onTimeout);
+  }
+
+  <R> CompletionStage<R> askOnce(
+      Function<ActorRef<R>, ?> request, Supplier<RuntimeException> onTimeout) {
+    return ask(request, false, TIMEOUT, onTimeout);
+  }
+
+  private <R> CompletionStage<R> ask(
+      Function<ActorRef<R>, ?> request,
+      boolean resends,
+      Duration timeout,
+      Supplier<RuntimeException> onTimeout) {
+    var system = placement.system();
     var resending = new CompletableFuture<Cancellable>();
-    Function<ActorRef<R>, Q> first =
+    Function<ActorRef<R>, Done> first =
         replyTo -> {
-          Q message = request.apply(replyTo);
-          Runnable resend = () -> target.tell(message);
-          var scheduler = system.scheduler();
-          resending.complete(
-              scheduler.scheduleWithFixedDelay(
-                  INTERVAL, INTERVAL, resend, system.executionContext()));
-          return message;
+          Object message = request.apply(replyTo);
+          Runnable send = () -> placement.request(target, message, call);
+          send.run();
+          if (resends) {
+            resending.complete(
+                system
+                    .scheduler()
+                    .scheduleWithFixedDelay(INTERVAL, INTERVAL, send, system.executionContext()));
+          }
+          return Done.done();
         };
     return Asks.get(system)
-        .ask(
-            target,
-            first,
-            timeout.compareTo(Duration.ofMillis(1)) < 0 ? Duration.ofMillis(1) : timeout)
+        .ask(system.ignoreRef(), first, bounded(timeout))
         .whenComplete((reply, failure) -> resending.thenAccept(Cancellable::cancel))
         .exceptionallyCompose(failure -> CompletableFuture.failedStage(onTimeout.get()));
   }

@@ -1,19 +1,49 @@
 package dev.troupe.transactions.typedsaga;
 
+import dev.troupe.core.extension.FailureReporter;
+import dev.troupe.core.extension.Troupe;
+import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.Delegated;
 import dev.troupe.core.node.Discovery;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import dev.troupe.core.node.ProtocolKey;
+import dev.troupe.core.settings.Keys;
 import dev.troupe.transactions.placement.Placement;
+import dev.troupe.transactions.saga.Participant;
+import dev.troupe.transactions.saga.SagaHost;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * The context of an orchestrator that can move between nodes. It has a logical name, under which it
  * finds the extension's participants. Others are found as {@code troupe.saga.owners} says.
  */
-record SagaOwner(NodeContext node, NodeId id, Placement placement) implements Delegated, Discovery {
+record SagaOwner(
+    NodeContext node,
+    NodeId id,
+    Placement placement,
+    FailureReporter failures,
+    Duration finishedTtl,
+    int maxFailing,
+    Map<Integer, Long> deadLettersByShard)
+    implements Delegated, Discovery, SagaHost {
+
+  static SagaOwner of(Placement placement, String definition) {
+    var system = placement.system();
+    var keys = new Keys(system.settings().config());
+    return new SagaOwner(
+        Troupe.get(system).node(),
+        new NodeId("saga-" + definition),
+        placement,
+        FailureReporter.of(system, FailureReporter.Kind.SAGA, definition),
+        keys.duration("troupe.saga.finished-ttl", Duration.ZERO),
+        keys.integer("troupe.saga.max-failing", 0, 1_000_000),
+        new TreeMap<>());
+  }
 
   @Override
   public Discovery discovery() {
@@ -29,5 +59,26 @@ record SagaOwner(NodeContext node, NodeId id, Placement placement) implements De
   public <M> Peers<M> peers(ProtocolKey<M> protocol) {
     Peers<M> others = node.discovery().peers(protocol);
     return owner -> owner.equals(id) ? placement.find(protocol.name()) : others.find(owner);
+  }
+
+  @Override
+  public boolean isKey(RequestKey saga) {
+    return saga.sequence() == 1 && saga.client().startsWith(failures.name() + ":");
+  }
+
+  @Override
+  public boolean isLocated(String participant) {
+    return placement.isLocated(Participant.key(participant).name());
+  }
+
+  @Override
+  public boolean isDraining() {
+    return placement.isDraining();
+  }
+
+  @Override
+  public synchronized void deadLetters(int shard, long count) {
+    deadLettersByShard.put(shard, count);
+    failures.deadLetters(deadLettersByShard.values().stream().mapToLong(it -> it).sum());
   }
 }

@@ -1,6 +1,5 @@
 package dev.troupe.transactions.typedsaga;
 
-import dev.troupe.core.Wire;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
@@ -27,7 +26,10 @@ import org.apiguardian.api.API;
 @API(status = API.Status.EXPERIMENTAL)
 public final class SagaParticipant<T, S> {
 
-  /** Builds a participant from pure functions. One that throws refuses its request. */
+  /**
+   * Builds a participant from pure functions. One that throws refuses its request. They can be
+   * called more than once for a request, and concurrently while one of them hangs.
+   */
   public static final class Builder<T, S> {
     private final Placement placement;
     private final String name;
@@ -54,12 +56,12 @@ public final class SagaParticipant<T, S> {
 
     /** Adds an action, which returns the new state. */
     public Builder<T, S> action(String action, BiFunction<S, T, S> function) {
-      return add(action, false, function);
+      return add(action, false, function.andThen(Objects::requireNonNull));
     }
 
     /** Adds a compensation. It is called only if the action of its step was performed. */
     public Builder<T, S> compensation(String action, BiFunction<S, T, S> function) {
-      return add(action, true, function);
+      return add(action, true, function.andThen(Objects::requireNonNull));
     }
 
     private Builder<T, S> add(String action, boolean compensates, BiFunction<S, T, S> function) {
@@ -79,21 +81,27 @@ public final class SagaParticipant<T, S> {
     public SagaParticipant<T, S> start() {
       Objects.requireNonNull(keyOf, "Call statePer before you start the participant " + name);
       var behavior = ParticipantActor.create(placement, name, new TreeMap<>(actions));
-      var actor = placement.once(Participant.key(name).name(), behavior);
-      return new SagaParticipant<>(this, new Resender<>(placement.system(), actor));
+      placement.once(Participant.key(name).name(), behavior);
+      return new SagaParticipant<>(this);
     }
   }
 
   private final Builder<T, S> built;
-  private final Resender<Wire> actor;
 
-  private SagaParticipant(Builder<T, S> built, Resender<Wire> actor) {
+  private SagaParticipant(Builder<T, S> built) {
     this.built = built;
-    this.actor = actor;
+  }
+
+  private <R> CompletionStage<R> call(Function<Resender, CompletionStage<R>> requests) {
+    return Resender.call(built.placement, Participant.key(built.name).name(), requests);
   }
 
   /** Returns the state of a key. Fails with {@link UnavailableException} after a minute. */
   public CompletionStage<S> state(String key) {
+    return call(actor -> state(actor, key));
+  }
+
+  private CompletionStage<S> state(Resender actor, String key) {
     return actor
         .<ParticipantActor.Value>ask(
             replyTo -> new ParticipantActor.Get(key, replyTo),
@@ -113,12 +121,16 @@ public final class SagaParticipant<T, S> {
    *     OutcomeUnknownException} after a minute
    */
   public CompletionStage<Done> perform(String key, String action, T data) {
+    return call(actor -> perform(actor, key, action, data));
+  }
+
+  private CompletionStage<Done> perform(Resender actor, String key, String action, T data) {
     String what = "'%s' with the key '%s' at '%s'".formatted(action, key, built.name);
     return CompletableFuture.completedStage(key)
         .thenCompose(
             unchecked -> {
               if (!built.actions.containsKey(action) || built.actions.get(action).compensates()) {
-                throw new RejectedException(what + " is not one of the participant's actions");
+                throw RejectedException.byTroupe(what + " is not one of the participant's actions");
               }
               var id = Sagas.checkedId(":", unchecked);
               var facts = Sagas.facts(built.data, data);

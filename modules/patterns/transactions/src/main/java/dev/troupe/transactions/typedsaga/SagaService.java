@@ -2,12 +2,9 @@ package dev.troupe.transactions.typedsaga;
 
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RejectedException;
-import dev.troupe.resilience.Guard;
 import dev.troupe.transactions.placement.Placement;
-import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Participant;
 import dev.troupe.transactions.saga.Participant.Perform;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apiguardian.api.API;
@@ -31,40 +28,25 @@ public interface SagaService<T> {
   /**
    * Performs an action or a compensation, without blocking.
    *
-   * @return completes when that is durable. {@link RejectedException} refuses the step, and asserts
-   *     that it had no effect. After any other failure the outcome is unknown, and it is retried
+   * @return completes when that is durable. Your own {@link RejectedException} refuses the step,
+   *     and asserts that it had no effect. After any other failure the outcome is unknown, and it
+   *     is retried
    */
   CompletionStage<?> perform(Call call, T data);
 
   @API(status = API.Status.INTERNAL)
   static <T> void start(Placement placement, String name, Class<T> type, SagaService<T> service) {
-    var json = JsonValues.of(placement.system(), type);
+    var system = placement.system();
+    var calls =
+        new ServiceCalls<>(JsonValues.of(system, type), service, new Failures(system, name));
+    String actor = Participant.key(name).name();
     placement.<Perform>onThisNode(
-        Participant.key(name).name(),
+        actor,
         Behaviors.receiveMessage(
             request -> {
-              var call = new Call(request.what(), request.saga() + "/" + request.step());
-              CompletableFuture.completedStage(request.facts())
-                  .thenCompose(
-                      facts -> service.perform(call, json.readOfAnyBuild(facts.text(Sagas.DATA))))
-                  .whenComplete((result, failure) -> reply(placement, request, failure));
+              calls.perform(request);
               return Behaviors.same();
             }));
-  }
-
-  private static void reply(Placement placement, Perform request, Throwable failure) {
-    switch (Guard.cause(failure)) {
-      case null -> request.replyTo().tell(new Participant.Done(request.key(), Facts.NONE));
-      case RejectedException e ->
-          request.replyTo().tell(new Participant.Refused(request.key(), e.getMessage()));
-      case Throwable e -> {
-        var log = placement.system().log();
-        log.warn(
-            "'{}' of saga {} has an unknown outcome: {}",
-            request.what(),
-            request.saga(),
-            e.toString());
-      }
-    }
+    placement.drainOnShutdown(actor, any -> calls.drain());
   }
 }

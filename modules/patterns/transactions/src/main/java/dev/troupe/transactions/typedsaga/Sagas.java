@@ -1,27 +1,30 @@
 package dev.troupe.transactions.typedsaga;
 
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.core.ask.Asks;
+import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
-import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.idempotent.RequestKey;
-import dev.troupe.core.node.NodeId;
 import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.text.Texts;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.Definitions;
 import dev.troupe.transactions.saga.Facts;
+import dev.troupe.transactions.saga.Participant;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.SagaOrchestrator;
 import dev.troupe.transactions.saga.SagaSettings;
 import dev.troupe.transactions.saga.SagaStatus;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -30,7 +33,8 @@ import org.apiguardian.api.API;
 
 /**
  * The sagas of one definition, with data of type {@code T}. A key identifies one saga on all nodes,
- * so every method is safe to retry with the same key and data. Thread-safe.
+ * so every method is safe to retry with the same key and data. Cancelling a stage withdraws a
+ * request that has not been sent, but stops no saga. Thread-safe.
  */
 @API(status = API.Status.EXPERIMENTAL)
 public final class Sagas<T> {
@@ -40,11 +44,14 @@ public final class Sagas<T> {
 
   private final String name;
   private final JsonValues<T> json;
-  private final Resender<Saga.Command> orchestrator;
+  private final Placement placement;
+  private final ActorRef<Saga.Command> orchestrator;
 
-  private Sagas(String name, JsonValues<T> json, Resender<Saga.Command> orchestrator) {
+  private Sagas(
+      String name, JsonValues<T> json, Placement placement, ActorRef<Saga.Command> orchestrator) {
     this.name = name;
     this.json = json;
+    this.placement = placement;
     this.orchestrator = orchestrator;
   }
 
@@ -52,17 +59,41 @@ public final class Sagas<T> {
   public static <T> Sagas<T> start(
       Placement placement, Class<T> data, SagaDefinition newest, SagaDefinition... older) {
     var system = placement.system();
-    var owner =
-        new SagaOwner(Troupe.get(system).node(), new NodeId("saga-" + newest.name()), placement);
+    var owner = SagaOwner.of(placement, newest.name());
     var all = Stream.concat(Stream.of(newest), Stream.of(older)).toArray(SagaDefinition[]::new);
     var config = system.settings().config();
-    for (String it : Stream.of(all).flatMap(it -> it.participants().stream()).toList()) {
+    var participants = Stream.of(all).flatMap(it -> it.participants().stream()).toList();
+    for (String it : participants) {
       var here = ConfigValueFactory.fromAnyRef(owner.id().name());
       config = config.withFallback(here.atPath("troupe.saga.owners." + it));
     }
     var behavior = SagaOrchestrator.create(owner, SagaSettings.from(config), Definitions.of(all));
     var actor = placement.once(owner.id().name(), behavior);
-    return new Sagas<>(newest.name(), JsonValues.of(system, data), new Resender<>(system, actor));
+    placement.<Saga.Command>drainOnShutdown(
+        owner.id().name(), it -> drain(placement, it, participants));
+    return new Sagas<>(newest.name(), JsonValues.of(system, data), placement, actor);
+  }
+
+  /**
+   * A list visits every shard, so its reply shows that the services' last replies are persisted.
+   */
+  private static CompletionStage<Saga.Page> drain(
+      Placement placement, ActorRef<Saga.Command> orchestrator, List<String> participants) {
+    var services =
+        participants.stream()
+            .map(it -> placement.whenDrained(Participant.key(it).name()).toCompletableFuture());
+    return CompletableFuture.allOf(services.toArray(CompletableFuture<?>[]::new))
+        .thenCompose(
+            drained ->
+                Asks.get(placement.system())
+                    .<Saga.Command, Saga.Page>ask(
+                        orchestrator,
+                        it -> new Saga.ListSagas(Optional.empty(), Optional.empty(), 0, it),
+                        Resender.INTERVAL));
+  }
+
+  private <R> CompletionStage<R> call(Function<Resender, CompletionStage<R>> requests) {
+    return Resender.call(placement, "saga-" + name, requests);
   }
 
   /**
@@ -72,8 +103,9 @@ public final class Sagas<T> {
    *     OutcomeUnknownException} after the timeout, which does not stop the saga
    */
   public CompletionStage<Saga.Standing> run(String key, T data, Duration timeout) {
-    var deadline = Deadline.in(orchestrator.system(), timeout);
-    return start(key, data, deadline).thenCompose(started -> await(key, deadline));
+    var deadline = Deadline.in(placement.system(), Resender.bounded(timeout));
+    return call(
+        it -> start(it, key, data, deadline).thenCompose(started -> await(it, key, deadline)));
   }
 
   /**
@@ -84,17 +116,17 @@ public final class Sagas<T> {
    *     many sagas run, and with {@link OutcomeUnknownException} after a minute
    */
   public CompletionStage<Done> start(String key, T data) {
-    return start(key, data, Deadline.in(orchestrator.system(), Resender.TIMEOUT));
+    return call(it -> start(it, key, data, Deadline.in(placement.system(), Resender.TIMEOUT)));
   }
 
-  private CompletionStage<Done> start(String key, T data, Deadline deadline) {
-    var firstAttempt = Deadline.in(orchestrator.system(), Resender.INTERVAL);
+  private CompletionStage<Done> start(Resender actor, String key, T data, Deadline deadline) {
+    var firstAttempt = Deadline.in(placement.system(), Resender.INTERVAL);
     return CompletableFuture.completedStage(key)
         .thenApply(it -> facts(json, data))
         .thenCompose(
             facts -> {
               var id = id(key);
-              return orchestrator.<Saga.StartReply>ask(
+              return actor.<Saga.StartReply>ask(
                   replyTo -> new Saga.Start(id, name, facts, replyTo),
                   deadline.left(),
                   () -> unknown(key, "may have started: its orchestrator did not reply in time"));
@@ -108,12 +140,12 @@ public final class Sagas<T> {
                   case Saga.Conflict it when json.read(it.facts().text(DATA)).equals(data) ->
                       Done.done();
                   case Saga.Conflict it ->
-                      throw new RejectedException(
+                      throw RejectedException.byTroupe(
                           about(key, "exists with other data: use another key"));
                   case Saga.StartExpired it ->
                       throw unknown(key, "finished too long ago to be known");
                   case Saga.NoSuchDefinition it ->
-                      throw new RejectedException(about(key, "has no definition"));
+                      throw RejectedException.byTroupe(about(key, "has no definition"));
                   case Saga.Overloaded it when firstAttempt.hasPassed() ->
                       throw unknown(key, "may yet start, but the orchestrator is at " + it.limit());
                   case Saga.Overloaded it ->
@@ -122,8 +154,8 @@ public final class Sagas<T> {
                 });
   }
 
-  private CompletionStage<Saga.Standing> await(String key, Deadline deadline) {
-    return orchestrator
+  private CompletionStage<Saga.Standing> await(Resender actor, String key, Deadline deadline) {
+    return actor
         .<Saga.GetReply>ask(
             replyTo -> new Saga.AwaitEnd(id(key), replyTo),
             deadline.left(),
@@ -131,7 +163,7 @@ public final class Sagas<T> {
         .thenCompose(
             reply -> {
               if (!(reply instanceof Saga.Standing saga)) {
-                throw unknown(key, "has finished, and was evicted: see troupe.saga.max-finished");
+                throw unknown(key, "has finished, and was evicted: see troupe.saga.finished-ttl");
               }
               if (saga.status().ended() || saga.status() == SagaStatus.PARKED) {
                 return CompletableFuture.completedStage(saga);
@@ -141,19 +173,20 @@ public final class Sagas<T> {
               }
               // The orchestrator has no room for another waiter.
               return Patterns.after(
-                  Resender.INTERVAL, orchestrator.system(), () -> await(key, deadline));
+                  Resender.INTERVAL, placement.system(), () -> await(actor, key, deadline));
             });
   }
 
-  /** Returns a saga's state; empty if it was never started, or has finished and was evicted. */
+  /**
+   * Returns a saga's state; empty if it was never started, or has outlived {@code
+   * troupe.saga.finished-ttl}. Only the last {@code max-finished} sagas of a shard keep their data
+   * and steps.
+   */
   public CompletionStage<Optional<Saga.Standing>> find(String key) {
-    return CompletableFuture.completedStage(key)
-        .thenApply(this::id)
-        .thenCompose(id -> find(orchestrator, id));
+    return call(it -> find(it, id(key)));
   }
 
-  static CompletionStage<Optional<Saga.Standing>> find(
-      Resender<Saga.Command> actor, RequestKey id) {
+  static CompletionStage<Optional<Saga.Standing>> find(Resender actor, RequestKey id) {
     return actor
         .<Saga.GetReply>ask(
             replyTo -> new Saga.Get(id, replyTo),
@@ -162,9 +195,17 @@ public final class Sagas<T> {
         .thenApply(reply -> Optional.ofNullable(reply instanceof Saga.Standing it ? it : null));
   }
 
+  /**
+   * Returns the sagas that are parked or wait for a deploy, with their keys as ids. Dropping one
+   * abandons it, without compensation.
+   */
+  public DeadLetters deadLetterQueue() {
+    return new ParkedSagas(placement, name);
+  }
+
   /** Returns the orchestrator's actor, with which an operator lists, resumes and abandons sagas. */
   public ActorRef<Saga.Command> orchestrator() {
-    return orchestrator.target();
+    return orchestrator;
   }
 
   /** Includes the definition, so that participants can tell sagas of different kinds apart. */
@@ -174,8 +215,8 @@ public final class Sagas<T> {
 
   static RequestKey checkedId(String prefix, String key) {
     int limit = Saga.LONGEST_CLIENT - prefix.length();
-    if (key.isBlank() || !Texts.cut(key, limit).equals(key)) {
-      throw new RejectedException(
+    if (key == null || key.isBlank() || !Texts.cut(key, limit).equals(key)) {
+      throw RejectedException.byTroupe(
           "Invalid key: use 1 to %d characters of valid Unicode".formatted(limit));
     }
     return RequestKey.of(prefix + key);
@@ -185,7 +226,7 @@ public final class Sagas<T> {
     try {
       return Facts.of(DATA, json.write(data));
     } catch (IllegalArgumentException e) {
-      throw new RejectedException("The saga's data is too large: " + e.getMessage());
+      throw RejectedException.byTroupe("The saga's data is too large: " + e.getMessage());
     }
   }
 

@@ -39,6 +39,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * A simulated application whose code can change between restarts: an orchestrator, the owner of a
  * choreography, and the participants {@code stock} and {@code payments}, each on its own node.
  */
+@SuppressWarnings("deprecation") // Retry must keep working
 final class Application implements AutoCloseable {
 
   static final String ORCHESTRATOR = "orchestrator";

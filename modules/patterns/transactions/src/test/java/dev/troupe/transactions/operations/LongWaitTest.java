@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Long deadlines, slow sagas and long outages affect no other saga. */
+@SuppressWarnings("deprecation") // Retry must keep working
 class LongWaitTest {
 
   private static SagaDefinition loan(Duration deadline, Duration timeout) {

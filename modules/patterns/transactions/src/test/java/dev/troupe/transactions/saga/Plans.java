@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** Definitions for tests. */
+@SuppressWarnings("deprecation") // Retry must keep working
 final class Plans {
   static final Duration DEADLINE = Duration.ofMinutes(5);
 

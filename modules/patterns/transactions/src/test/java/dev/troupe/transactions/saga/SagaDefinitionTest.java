@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** An invalid definition is rejected when it is built, with a message that names the mistake. */
+@SuppressWarnings("deprecation") // Retry must keep working
 class SagaDefinitionTest {
 
   private static final Retry ENDLESS = Retry.untilDeadline(Duration.ofSeconds(1));
@@ -96,9 +97,9 @@ class SagaDefinitionTest {
   void delaysGrowToTheLongestAndAreJittered() {
     var retry = Retry.of(9, Duration.ofSeconds(1)).delays(ms(100), 3, ms(500));
     assertThat(List.of(1, 2, 3, 50))
-        .extracting(n -> retry.delay(n, 0))
+        .extracting(n -> SagaState.delay(retry.policy(), n, 0))
         .containsExactly(ms(50), ms(150), ms(250), ms(250));
-    assertThat(retry.delay(2, 0.5)).isEqualTo(ms(225));
+    assertThat(SagaState.delay(retry.policy(), 2, 0.5)).isEqualTo(ms(225));
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Retry.of(0, ms(1)))
         .withMessageContaining("attempts = 0");

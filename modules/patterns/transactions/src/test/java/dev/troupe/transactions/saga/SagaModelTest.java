@@ -11,6 +11,7 @@ import dev.troupe.transactions.saga.Saga.StepRetried;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -242,8 +243,8 @@ class SagaModelTest {
       var replayed = shard.replayed(shard.events, shard.definitions);
       assertThat(replayed.snapshot()).as(what).isEqualTo(shard.state.snapshot());
       var restored =
-          SagaState.restore(
-              shard.settings, shard.definitions, ShardDriver.CLIENT, replayed.snapshot());
+          new SagaState(shard.settings, shard.definitions, ShardDriver.CLIENT, Optional.empty())
+              .restore(replayed.snapshot());
       assertThat(restored.snapshot()).as(what).isEqualTo(replayed.snapshot());
       assertThat(replayed.recovered(ShardDriver.id(1), shard.now)).as(what).isEmpty();
 

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
  * The shard actor sends nothing before it is persisted, and resends persisted requests after a
  * restart.
  */
+@SuppressWarnings("deprecation") // Retry must keep working
 class SagaShardTest {
 
   private static final Duration LONG = Duration.ofSeconds(30);

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 
 class SagaTableTest {
 
-  private final SagaTable table = new SagaTable(1);
+  private final SagaTable table =
+      new ShardDriver("max-finished = 1", Definitions.of()).state.table();
 
   private void start(RequestKey id) {
     table.apply(

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Drives a shard's state without an actor: events are applied as soon as they are decided. */
 final class ShardDriver {
@@ -32,7 +33,7 @@ final class ShardDriver {
   ShardDriver(String overrides, Definitions definitions) {
     this.settings = settings(overrides);
     this.definitions = definitions;
-    this.state = new SagaState(settings, definitions, CLIENT);
+    this.state = new SagaState(settings, definitions, CLIENT, Optional.empty());
   }
 
   ShardDriver(SagaDefinition... definitions) {
@@ -150,12 +151,12 @@ final class ShardDriver {
 
   /** Restarts the shard from a snapshot. */
   void restartFromSnapshot() {
-    state = SagaState.restore(settings, definitions, CLIENT, state.snapshot());
+    state = replayed(List.of(), definitions).restore(state.snapshot());
     goOn();
   }
 
   SagaState replayed(List<Event> history, Definitions known) {
-    var fresh = new SagaState(settings, known, CLIENT);
+    var fresh = new SagaState(settings, known, CLIENT, Optional.empty());
     history.forEach(fresh::apply);
     return fresh;
   }

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** A shop on five simulated nodes: the orchestrator, three services, a customer. */
+@SuppressWarnings("deprecation") // Retry must keep working
 final class Shop implements AutoCloseable {
 
   static final List<String> SERVICES = List.of("stock", "payments", "shipping");

@@ -29,6 +29,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * The application code of the servers. An order reserves, then charges; release 2 of the
  * application also mails a receipt. Owners run on n1 and n2, the participants on n2 and n3.
  */
+@SuppressWarnings("deprecation") // Retry must keep working
 final class SagaDeployment {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);

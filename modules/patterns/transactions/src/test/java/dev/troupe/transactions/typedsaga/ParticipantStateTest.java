@@ -1,6 +1,7 @@
 package dev.troupe.transactions.typedsaga;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.transactions.saga.Facts;
@@ -11,11 +12,13 @@ import dev.troupe.transactions.saga.Participant.Refused;
 import dev.troupe.transactions.typedsaga.ParticipantState.Action;
 import dev.troupe.transactions.typedsaga.ParticipantState.Change;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.junit.jupiter.api.Test;
 
 class ParticipantStateTest {
 
-  private final ParticipantState state = new ParticipantState(new TreeMap<>(), new TreeMap<>());
+  private final ParticipantState state =
+      new ParticipantState(new ConcurrentSkipListMap<>(), new TreeMap<>());
   private int calls;
 
   private Participant.Reply send(long key, String what, String newState) {
@@ -64,8 +67,9 @@ class ParticipantStateTest {
   }
 
   @Test
-  void oversizedStateIsRefused() {
-    assertThat(send(1, "do", "x".repeat(70_000))).asString().contains("exceeds 65536 bytes");
+  void oversizedStateFailsWithoutARefusal() {
+    assertThatThrownBy(() -> send(1, "do", "x".repeat(70_000)))
+        .hasMessageContaining("exceeds 65536 bytes");
     assertThat(state.values()).isEmpty();
   }
 }

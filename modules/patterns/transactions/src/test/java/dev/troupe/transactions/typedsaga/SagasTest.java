@@ -52,6 +52,7 @@ class SagasTest {
         .participant("bank", Payment.class, Integer.class)
         .statePer(Payment::account, 1_000)
         .action("debit", (balance, it) -> balance - positive(it.cents()))
+        .action("credit", (balance, it) -> balance + it.cents())
         .compensation("refund", (balance, it) -> refundsFail ? null : balance + it.cents())
         .start();
   }
@@ -97,7 +98,7 @@ class SagasTest {
   }
 
   /** Returns the result of a request, or its failure. */
-  private static Object call(Simulation sim, Function<ActorSystem<?>, CompletionStage<?>> request) {
+  static Object call(Simulation sim, Function<ActorSystem<?>, CompletionStage<?>> request) {
     var outcome = new ArrayList<Object>();
     sim.node("n1")
         .call(
@@ -163,7 +164,7 @@ class SagasTest {
 
   @Test
   void failuresSayWhetherTheSagaStarted() {
-    try (var sim = start(1, "max-running = 1, max-waiting = 0")) {
+    try (var sim = start(1, "max-running = 1, max-failing = 0, max-waiting = 0")) {
       assertThat(pay(sim, "zero", 0)).as("the action throws").isEqualTo(SagaStatus.COMPENSATED);
       assertThat(pay(sim, "zero", 2))
           .isInstanceOf(RejectedException.class)
@@ -236,13 +237,13 @@ class SagasTest {
 
   @Test
   void sagaIsParkedIfItsParticipantLacksTheCompensation() {
-    var misspelled =
-        SagaDefinition.named("misspelled", 1)
-            .step(Step.of("bank", "debit").undoneBy("refnud"))
+    var misdeclared =
+        SagaDefinition.named("misdeclared", 1)
+            .step(Step.of("bank", "debit").undoneBy("credit"))
             .pivot(Step.of("shop", "deliver"))
             .build();
     try (var sim = start(1, "")) {
-      assertThat(statusOf(sim, misspelled)).isEqualTo(SagaStatus.PARKED);
+      assertThat(statusOf(sim, misdeclared)).isEqualTo(SagaStatus.PARKED);
       assertThat(balance(sim)).isEqualTo(999);
     }
   }

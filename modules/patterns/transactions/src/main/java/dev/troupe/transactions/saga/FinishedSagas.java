@@ -1,0 +1,129 @@
+package dev.troupe.transactions.saga;
+
+import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.core.idempotent.SessionSettings;
+import dev.troupe.transactions.saga.SagaSnapshot.Outcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/**
+ * One small entry for each finished saga with a key that the {@link SagaTable} has evicted. Entries
+ * expire when later sagas finish, so a replay gives the same state.
+ */
+final class FinishedSagas {
+
+  private final Optional<SagaHost> host;
+  private final int capacity;
+  private final Duration window;
+  private final long ttlMillis;
+
+  /** By client name, in the order in which the sagas finished. */
+  private final SequencedMap<String, Outcome> outcomes = new LinkedHashMap<>();
+
+  FinishedSagas(SessionSettings sessions, Optional<SagaHost> host) {
+    this.host = host;
+    this.capacity = sessions.maxClients();
+    this.window = sessions.window();
+    this.ttlMillis =
+        Math.max(window.toMillis(), host.map(SagaHost::finishedTtl).orElse(window).toMillis());
+  }
+
+  /** Returns whether this class deduplicates the id. The sessions deduplicate all others. */
+  boolean covers(RequestKey id) {
+    return host.filter(it -> it.isKey(id)).isPresent();
+  }
+
+  void add(Progress saga, Instant now) {
+    if (covers(saga.id())) {
+
+      outcomes.putLast(
+          saga.id().client(),
+          new Outcome(
+              saga.version(),
+              saga.status(),
+              saga.note(),
+              saga.started().toEpochMilli(),
+              saga.since().toEpochMilli()));
+    }
+    while (!outcomes.isEmpty() && oldestAge(now) > ttlMillis
+        || outcomes.size() > capacity && !isFull(now)) {
+      outcomes.pollFirstEntry();
+    }
+  }
+
+  /** An entry from a clock that was far ahead does not block new sagas. */
+  boolean isFull(Instant now) {
+    return outcomes.size() >= capacity && Math.abs(oldestAge(now)) <= window.toMillis();
+  }
+
+  private long oldestAge(Instant now) {
+    return now.toEpochMilli() - outcomes.firstEntry().getValue().finished();
+  }
+
+  boolean contains(RequestKey id) {
+    return covers(id) && outcomes.containsKey(id.client());
+  }
+
+  /** Returns the saga without its data and steps; empty also if only its key is known. */
+  Optional<Saga.Standing> find(RequestKey id) {
+    return Optional.ofNullable(outcomes.get(id.client()))
+        .filter(it -> covers(id) && it.status() != null)
+        .map(
+            it ->
+                new Saga.Standing(
+                    id,
+                    id.client().split(":", 2)[0],
+                    it.version(),
+                    it.status(),
+                    it.note(),
+                    Instant.ofEpochMilli(it.started()),
+                    Instant.ofEpochMilli(it.finished()),
+                    Optional.empty(),
+                    false,
+                    Facts.NONE,
+                    List.of()));
+  }
+
+  int size() {
+    return outcomes.size();
+  }
+
+  /** Stores all keys as expired sessions, so that earlier builds do not start them again. */
+  SagaSnapshot addTo(SagaSnapshot rest) {
+    var floors = new ArrayList<RequestKey>();
+    outcomes.keySet().forEach(client -> floors.add(RequestKey.of(client)));
+    rest.sagas().stream().map(Progress::id).filter(this::covers).forEach(floors::add);
+    floors.addAll(rest.startFloors());
+    return new SagaSnapshot(
+        rest.sequence(),
+        rest.sagas(),
+        rest.ended(),
+        rest.starts(),
+        floors,
+        List.copyOf(outcomes.values()));
+  }
+
+  /** A key that an earlier build stored has no outcome, and gets the latest possible time. */
+  void restore(SagaSnapshot snapshot, SagaTable table) {
+    long newest =
+        snapshot.sagas().stream().mapToLong(it -> it.since().toEpochMilli()).max().orElse(0);
+    var unknown = new Outcome(0, null, "", newest, newest);
+    var expired = new Outcome(0, null, "", 0, newest - window.toMillis() - 1);
+    var known = snapshot.outcomes().iterator();
+    var keys = new ArrayList<>(snapshot.startFloors());
+    snapshot.starts().forEach(it -> keys.add(it.key()));
+    for (int i = 0; i < keys.size(); i++) {
+      RequestKey id = keys.get(i);
+      Outcome outcome =
+          known.hasNext() ? known.next() : i < snapshot.startFloors().size() ? expired : unknown;
+      if (covers(id) && table.find(id).isEmpty()) {
+        outcomes.put(id.client(), outcome);
+      }
+    }
+  }
+}

@@ -1,0 +1,34 @@
+package dev.troupe.transactions.saga;
+
+import dev.troupe.core.extension.FailureReporter;
+import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.core.node.NodeContext;
+import java.time.Duration;
+import org.apiguardian.api.API;
+
+/**
+ * The context of an orchestrator that the {@code Transactions} extension runs. Such an orchestrator
+ * moves between nodes and builds, so a saga that cannot continue on this one waits for another.
+ */
+@API(status = API.Status.INTERNAL)
+public interface SagaHost extends NodeContext {
+
+  /** Returns whether the id stands for a key, and so is the only request of its client. */
+  boolean isKey(RequestKey id);
+
+  /** Returns {@code troupe.saga.finished-ttl}. */
+  Duration finishedTtl();
+
+  /** Returns {@code troupe.saga.max-failing}. */
+  int maxFailing();
+
+  /** Returns whether a participant is known to run on some node. */
+  boolean isLocated(String participant);
+
+  boolean isDraining();
+
+  FailureReporter failures();
+
+  /** Sets one shard's part of the gauge of dead letters. */
+  void deadLetters(int shard, long count);
+}

@@ -1,0 +1,31 @@
+package dev.troupe.transactions.saga;
+
+import dev.troupe.core.idempotent.RequestKey;
+import org.apiguardian.api.API;
+
+/** Why a saga has not advanced. Neither persisted nor sent to other nodes. */
+@API(status = API.Status.INTERNAL)
+public record Setback(Kind kind, String reason) {
+
+  /** Only {@link #FAILED} uses up an attempt. */
+  public enum Kind {
+    FAILED,
+    /** The participant's node is shutting down. */
+    DRAINING,
+    /** The participant is not running, lacks the action or cannot read the request. */
+    NOT_DEPLOYED,
+    /** This build lacks the saga's version of the definition. */
+    NO_DEFINITION
+  }
+
+  /** What a participant on the orchestrator's node sends instead of a reply. */
+  public record Of(RequestKey request, Setback setback) {}
+
+  public Setback {
+    reason = Saga.cut(reason);
+  }
+
+  boolean needsDeploy() {
+    return kind == Kind.NOT_DEPLOYED || kind == Kind.NO_DEFINITION;
+  }
+}

@@ -1,0 +1,71 @@
+package dev.troupe.transactions.saga;
+
+import dev.troupe.core.idempotent.RequestKey;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The unfinished sagas of a shard that are parked, are being retried, or wait for a deploy. */
+final class Setbacks {
+
+  private final Map<RequestKey, Setback> latest = new TreeMap<>(SagaTable.BY_ID);
+  private final Set<RequestKey> failing = new TreeSet<>(SagaTable.BY_ID);
+  private final Set<RequestKey> deadLetters = new TreeSet<>(SagaTable.BY_ID);
+
+  void add(Progress saga, Setback setback) {
+    latest.put(saga.id(), setback);
+    update(saga);
+  }
+
+  /** Drops the setback of a saga that has advanced with this event. */
+  void apply(Saga.Event event, Progress saga) {
+    boolean remains =
+        event instanceof Saga.StepRetried
+            || of(saga.id()).filter(it -> it.kind() == Setback.Kind.NO_DEFINITION).isPresent();
+    if (!remains || saga.status().ended()) {
+      latest.remove(saga.id());
+    }
+    update(saga);
+  }
+
+  void update(Progress saga) {
+    RequestKey id = saga.id();
+    failing.remove(id);
+    deadLetters.remove(id);
+    if (saga.status() == SagaStatus.PARKED || of(id).filter(Setback::needsDeploy).isPresent()) {
+      deadLetters.add(id);
+    } else if (latest.containsKey(id)
+        || saga.awaitingReply().stream().anyMatch(it -> it.attempts() > 1)) {
+      failing.add(id);
+    }
+  }
+
+  Optional<Setback> of(RequestKey saga) {
+    return Optional.ofNullable(latest.get(saga));
+  }
+
+  boolean contains(RequestKey saga) {
+    return failing.contains(saga) || isDeadLetter(saga);
+  }
+
+  boolean isDeadLetter(RequestKey saga) {
+    return deadLetters.contains(saga);
+  }
+
+  int size() {
+    return failing.size() + deadLetters.size();
+  }
+
+  int deadLetters() {
+    return deadLetters.size();
+  }
+
+  /** Returns the saga with its setback as its note, for a query. */
+  Progress explained(Progress saga) {
+    return of(saga.id())
+        .map(it -> saga.to(saga.status(), saga.turned(), it.reason(), saga.since()))
+        .orElse(saga);
+  }
+}

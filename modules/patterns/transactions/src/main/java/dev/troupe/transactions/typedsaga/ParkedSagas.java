@@ -1,0 +1,161 @@
+package dev.troupe.transactions.typedsaga;
+
+import dev.troupe.core.extension.DeadLetters;
+import dev.troupe.core.extension.OutcomeUnknownException;
+import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.transactions.placement.Placement;
+import dev.troupe.transactions.saga.Saga;
+import dev.troupe.transactions.saga.SagaStatus;
+import dev.troupe.transactions.saga.StepStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** The dead letters of a definition, through the operator commands of {@link Saga}. */
+record ParkedSagas(Placement placement, String name) implements DeadLetters {
+
+  private static final String OPERATOR = "the dead-letter queue";
+  private static final Set<StepStatus> FAILED =
+      EnumSet.of(StepStatus.REFUSED, StepStatus.UNKNOWN, StepStatus.COMPENSATION_FAILED);
+
+  @Override
+  public CompletionStage<List<Entry>> list(int max) {
+    return call(
+        actor ->
+            forEach(
+                actor,
+                Optional.empty(),
+                max,
+                new ArrayList<>(),
+                id -> Sagas.find(actor, id).thenApply(saga -> saga.map(this::entry))));
+  }
+
+  private Entry entry(Saga.Standing saga) {
+    return new Entry(
+        saga.id().client().replaceFirst("^" + name + ":", ""),
+        saga.facts().find(Sagas.DATA).orElse(""),
+        saga.note(),
+        saga.status() != SagaStatus.PARKED
+            ? 0
+            : saga.steps().stream()
+                .filter(it -> FAILED.contains(it.status()))
+                .mapToInt(Saga.StepStanding::attempts)
+                .max()
+                .orElse(0));
+  }
+
+  @Override
+  public CompletionStage<Boolean> retry(String key) {
+    return change(key, ParkedSagas::resume);
+  }
+
+  private static Saga.Command resume(RequestKey id, ActorRef<Saga.OperatorReply> replyTo) {
+    return new Saga.Resume(id, OPERATOR, replyTo);
+  }
+
+  @Override
+  public CompletionStage<Integer> retryAll() {
+    return call(
+        actor ->
+            forEach(
+                    actor,
+                    Optional.empty(),
+                    Integer.MAX_VALUE,
+                    new ArrayList<>(),
+                    id ->
+                        actor
+                            .<Saga.OperatorReply>askOnce(it -> resume(id, it), this::unknown)
+                            .thenApply(
+                                reply ->
+                                    Optional.of(reply).filter(Saga.Accepted.class::isInstance)))
+                .thenApply(List::size)
+                .exceptionallyCompose(failure -> CompletableFuture.failedStage(unknown())));
+  }
+
+  @Override
+  public CompletionStage<Boolean> drop(String key) {
+    return change(key, (id, replyTo) -> new Saga.Abandon(id, OPERATOR, "dropped", replyTo));
+  }
+
+  /** A parked saga has effects that only an operator can repair. */
+  @Override
+  public Optional<Duration> retention() {
+    return Optional.empty();
+  }
+
+  /** The commands are not idempotent, so each is sent once, after the orchestrator has replied. */
+  private CompletionStage<Boolean> change(
+      String key, BiFunction<RequestKey, ActorRef<Saga.OperatorReply>, Saga.Command> command) {
+    return call(
+        actor -> {
+          var id = Sagas.checkedId(name + ":", key);
+          return Sagas.find(actor, id)
+              .thenCompose(
+                  any ->
+                      actor.<Saga.OperatorReply>askOnce(it -> command.apply(id, it), this::unknown))
+              .thenApply(
+                  reply -> {
+                    if (reply instanceof Saga.NotRegistered it) {
+                      throw new UnavailableException(
+                          "The saga %s needs version %d of its definition: deploy that first"
+                              .formatted(id, it.version()));
+                    }
+                    return reply instanceof Saga.Accepted;
+                  });
+        });
+  }
+
+  /** Applies the action to one page at a time, and collects its results. */
+  private <R> CompletionStage<List<R>> forEach(
+      Resender actor,
+      Optional<RequestKey> after,
+      int max,
+      List<R> results,
+      Function<RequestKey, CompletionStage<Optional<R>>> action) {
+    return actor
+        .<Saga.Page>ask(
+            it -> new Saga.ListSagas(Optional.of(SagaStatus.PARKED), after, max, it),
+            Resender.TIMEOUT,
+            () ->
+                new UnavailableException("The orchestrator of '%s' did not reply".formatted(name)))
+        .thenCompose(
+            page -> {
+              CompletionStage<List<R>> all = CompletableFuture.completedStage(results);
+              for (var saga : page.sagas()) {
+                all =
+                    all.thenCombine(
+                        action.apply(saga.id()),
+                        (list, result) -> {
+                          result.ifPresent(list::add);
+                          return list;
+                        });
+              }
+              int left = max - page.sagas().size();
+              return page.more() && left > 0
+                  ? all.thenCompose(
+                      list ->
+                          forEach(
+                              actor, Optional.of(page.sagas().getLast().id()), left, list, action))
+                  : all;
+            });
+  }
+
+  private <R> CompletionStage<R> call(Function<Resender, CompletionStage<R>> requests) {
+    return Resender.call(placement, "saga-" + name, requests);
+  }
+
+  private OutcomeUnknownException unknown() {
+    return new OutcomeUnknownException(
+        "The orchestrator of '%s' did not reply. List its dead letters to see what has changed"
+            .formatted(name));
+  }
+}

@@ -1,0 +1,116 @@
+package dev.troupe.transactions.saga;
+
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.core.extension.FailureReporter;
+import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.core.node.Delegated;
+import dev.troupe.core.node.NodeContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Drives the states of shards without actors, with the default settings. */
+@Isolated
+class FinishedSagasTest {
+
+  private record Host(
+      NodeContext node,
+      FailureReporter failures,
+      Duration finishedTtl,
+      int maxFailing,
+      boolean isDraining)
+      implements Delegated, SagaHost {
+    @Override
+    public boolean isKey(RequestKey id) {
+      return true;
+    }
+
+    @Override
+    public boolean isLocated(String participant) {
+      return true;
+    }
+
+    @Override
+    public void deadLetters(int shard, long count) {}
+  }
+
+  private static final Optional<SagaHost> HOST =
+      Optional.of(new Host(null, null, ofDays(1), 0, false));
+  private static final Definitions ORDER =
+      Definitions.of(SagaDefinition.named("order", 1).pivot(Step.of("shop", "ship")).build());
+
+  private static SagaState empty(String settings, Optional<SagaHost> host) {
+    return new SagaState(ShardDriver.settings(settings), ORDER, ShardDriver.CLIENT, host);
+  }
+
+  private static Saga.StartReply run(SagaState state, int number, Duration time) {
+    var id = RequestKey.of("order:" + new UUID(0, number));
+    Instant now = ShardDriver.START.plus(time);
+    var start = state.start(new Saga.Start(id, "order", Facts.NONE, null), now);
+    start.events().forEach(state::apply);
+    for (RequestKey request : state.table().awaited(id)) {
+      state.answered(new Participant.Done(request, Facts.NONE), now).forEach(state::apply);
+    }
+    return start.reply();
+  }
+
+  /** Without a host, a state uses only the sessions, as the build 8d105fb8 does. */
+  @Test
+  void noKeyStartsAgainAfterAnUpgradeOrARollback() {
+    var state = empty("max-finished = 1", Optional.empty());
+    int started = 0;
+    for (var next : List.of(HOST, Optional.<SagaHost>empty(), HOST, HOST)) {
+      for (int i = 0; i < 5; i++, started++) {
+        assertThat(run(state, started, ofMinutes(6L * started))).isInstanceOf(Saga.Started.class);
+      }
+      state = empty("max-finished = 1", next).restore(state.snapshot());
+      for (int i = 0; i < started; i++) {
+        assertThat(run(state, i, ofMinutes(6L * started))).isNotInstanceOf(Saga.Started.class);
+      }
+    }
+  }
+
+  @Test
+  void fullShardEvictsOnlyKeysThatAreOlderThanTheWindow() {
+    var state = empty("max-finished = 1, sessions.max-clients = 2", HOST);
+    IntStream.range(0, 3).forEach(i -> run(state, i, Duration.ZERO));
+    assertThat(run(state, 3, ofMinutes(14))).isInstanceOf(Saga.Overloaded.class);
+    assertThat(run(state, 3, ofMinutes(16))).isInstanceOf(Saga.Started.class);
+    assertThat(state.snapshot().outcomes()).hasSize(2);
+  }
+
+  /** {@code -Dtroupe.sagas=1000000 -Dtroupe.millis-per-saga=10} measures other loads. */
+  @Tag("slow")
+  @Test
+  void heapGrowsOnlyUntilTheTtlAndByOneSmallEntryPerSaga() {
+    int count = Integer.getInteger("troupe.sagas", 100_000);
+    var interval = ofMillis(Long.getLong("troupe.millis-per-saga", 4_000));
+    var shards = IntStream.range(0, 16).mapToObj(i -> empty("", HOST)).toList();
+    long before = usedHeap();
+    for (int i = 1; i <= count; i++) {
+      run(shards.get(i % 16), i, interval.multipliedBy(i));
+    }
+    long used = usedHeap() - before;
+    System.out.printf("%d sagas, one every %s: %d MiB%n", count, interval, used >> 20);
+    long withinTtl = Math.min(count, ofDays(1).dividedBy(interval));
+    assertThat(used).isLessThan(16_000 * 800 + withinTtl * 200);
+    int evicted = count - 20_000;
+    assertThat(run(shards.get(evicted % 16), evicted, interval.multipliedBy(count)))
+        .isInstanceOf(Saga.AlreadyStarted.class);
+  }
+
+  private static long usedHeap() {
+    System.gc();
+    return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+  }
+}
