@@ -47,6 +47,9 @@ tests:
       - {series: 'troupe_journal_commits_total{instance="bad"}', values: 0+60x20}
       - {series: 'troupe_journal_commit_seconds_total{instance="bad"}', values: 0+30x20}
       - {series: 'troupe_outbox_blocked{instance="bad"}', values: 1x20}
+      - {series: 'troupe_outbox_lag_seconds{instance="bad",outbox="mail"}', values: 0+60x20}
+      - {series: 'troupe_view_lag_seconds{instance="bad",view="sales"}', values: 0+60x20}
+      - {series: 'troupe_view_lag_seconds{instance="fine",view="sales"}', values: 2x20}
       - {series: 'troupe_circuit_open{instance="bad"}', values: 1x20}
       - {series: 'troupe_journal_disk_full{instance="fine"}', values: 0x20}
       - {series: 'troupe_journal_failed{instance="fine"}', values: 0x20}
@@ -62,6 +65,7 @@ tests:
           - {labels: '{alertname="TroupeJournalFailed",instance="bad"}', value: 1}
           - {labels: '{alertname="TroupeJournalSlow",instance="bad"}', value: 1}
           - {labels: '{alertname="TroupeOutboxBlocked",instance="bad"}', value: 1}
+          - {labels: '{alertname="TroupeConsumerLags",instance="bad"}', value: 2}
           - {labels: '{alertname="TroupeCircuitOpen",instance="bad"}', value: 1}
 
   - name: dead letters of each kind and lasting failures fire, a short outage does not

@@ -55,6 +55,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Outbox {{ $labels.outbox }} has dead letters. Redrive or drop them."
+      - alert: TroupeConsumerLags
+        expr: troupe_outbox_lag_seconds > 300 or troupe_view_lag_seconds > 300
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The outbox or view {{ $labels.outbox }}{{ $labels.view }} lags by more than 5 minutes. See its status and the log."
       - alert: TroupeDeadLetters
         expr: max by (job, kind, name) (troupe_dead_letters > 0)
         for: 5m

@@ -29,7 +29,7 @@ class PublicApiTest {
     var listed = new TreeSet<>(Files.readAllLines(LIST));
     SortedSet<String> offered = PublicApi.lines();
 
-    assertThat(without(listed, offered))
+    assertThat(without(listed, offered).stream().filter(line -> !isInherited(line, offered)))
         .as("of %s this is gone, or another now: others' programs break. Bring it back", LIST)
         .isEmpty();
     List<String> added = without(offered, listed);
@@ -41,6 +41,19 @@ class PublicApiTest {
     assertThat(added)
         .as("this is new. To offer it: cp modules/cli/%s modules/cli/%s", NEW_LIST, LIST)
         .isEmpty();
+  }
+
+  /** Returns whether a line "A is a B" holds directly or through other supertypes. */
+  private static boolean isInherited(String line, SortedSet<String> offered) {
+    String[] types = line.split(" is a ");
+    String prefix = types[0] + " is a ";
+    return offered.contains(line)
+        || types.length == 2
+            && offered.stream()
+                .filter(it -> it.startsWith(prefix))
+                .anyMatch(
+                    it ->
+                        isInherited(it.substring(prefix.length()) + " is a " + types[1], offered));
   }
 
   private static List<String> without(SortedSet<String> lines, SortedSet<String> others) {

@@ -6,7 +6,6 @@ import static org.apache.pekko.http.javadsl.unmarshalling.StringUnmarshallers.IN
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
-import dev.troupe.transactions.cqrs.NotBuiltException;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.StatusCode;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
@@ -29,7 +28,6 @@ final class Routes extends AllDirectives {
             .match(IllegalArgumentException.class, e -> error(StatusCodes.BAD_REQUEST, e))
             .match(RejectedException.class, e -> error(StatusCodes.CONFLICT, e))
             .match(UnavailableException.class, e -> error(StatusCodes.SERVICE_UNAVAILABLE, e))
-            .match(NotBuiltException.class, e -> error(StatusCodes.SERVICE_UNAVAILABLE, e))
             .match(OutcomeUnknownException.class, e -> error(StatusCodes.GATEWAY_TIMEOUT, e))
             .build();
     return handleExceptions(

@@ -151,15 +151,18 @@ public final class ClusterReadJournal extends AbstractReadJournal
     long number = event.number();
     return chunks
         .resolve(Owner.event(id, number), event.bytes())
-        .thenApply(value -> value.map(it -> read(number, id, number, it)).orElse(List.of()));
+        .thenApply(
+            value ->
+                value.map(it -> adapted(number, codec.decode(id, number, it))).orElse(List.of()));
   }
 
-  private List<JournalReader.Event> read(long position, String id, long number, byte[] bytes) {
-    return JournalReader.Event.adapted(adapters, position, codec.decode(id, number, bytes));
+  private List<JournalReader.Event> adapted(long position, PersistentRepr stored) {
+    return JournalReader.Event.adapted(adapters, position, stored);
   }
 
   private Source<JournalReader.Event, NotUsed> read(Source<Ordered, NotUsed> found) {
-    return found.mapConcat(it -> read(it.position(), it.id(), it.number(), it.bytes()));
+    return found.mapConcat(
+        it -> adapted(it.position(), codec.decodeOfAnyBuild(it.id(), it.number(), it.bytes())));
   }
 
   /**

@@ -32,6 +32,14 @@ public final class EventCodec {
 
   private static final int VERSION = 1;
 
+  /**
+   * Takes the place of a payload that this build cannot deserialize.
+   *
+   * @param encoded the whole event, for {@link #decode}
+   */
+  @API(status = API.Status.INTERNAL)
+  public record Unreadable(byte[] encoded, Exception cause) {}
+
   private final Serialization serialization;
 
   /** Creates a codec that uses the serializers of this system. */
@@ -99,6 +107,21 @@ public final class EventCodec {
       tags.add(ByteSink.text(source));
     }
     return tags;
+  }
+
+  /** Like {@link #decode}, but the payload is {@link Unreadable} if deserializing it fails. */
+  public PersistentRepr decodeOfAnyBuild(String persistenceId, long sequenceNr, byte[] bytes) {
+    try {
+      return decode(persistenceId, sequenceNr, bytes);
+    } catch (Exception e) { // serializers throw checked exceptions without declaring them
+      ByteBuffer source = known(persistenceId, sequenceNr, bytes);
+      String manifest = ByteSink.text(source);
+      String writer = ByteSink.text(source);
+      var payload = new Unreadable(bytes, e);
+      return PersistentRepr.apply(
+              payload, sequenceNr, persistenceId, manifest, false, ActorRef.noSender(), writer)
+          .withTimestamp(source.getLong());
+    }
   }
 
   private static void skipObject(ByteBuffer source) {

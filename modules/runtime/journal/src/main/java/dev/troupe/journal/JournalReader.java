@@ -42,6 +42,9 @@ public final class JournalReader {
 
     /** Returns the events into which the adapters turn a stored event, all with its offset. */
     public static List<Event> adapted(EventAdapters adapters, long offset, PersistentRepr stored) {
+      if (stored.payload() instanceof EventCodec.Unreadable) {
+        return List.of(new Event(offset, stored));
+      }
       var adapted =
           adapters
               .get(stored.payload().getClass())
@@ -49,6 +52,14 @@ public final class JournalReader {
       return CollectionConverters.asJava(adapted.events()).stream()
           .map(payload -> new Event(offset, stored.withPayload(payload)))
           .toList();
+    }
+
+    /** Returns this event, or throws the failure of its deserialization. */
+    public Event readable() throws Exception {
+      if (event.payload() instanceof EventCodec.Unreadable it) {
+        throw it.cause();
+      }
+      return this;
     }
   }
 
@@ -263,7 +274,8 @@ public final class JournalReader {
           && sequenceNr > place.deletedTo()
           && selection.has(id, EventCodec.tags(id, sequenceNr, bytes))) {
         long offset = found.offsets().offsetOf(position);
-        events.addAll(Event.adapted(adapters, offset, codec.decode(id, sequenceNr, bytes)));
+        events.addAll(
+            Event.adapted(adapters, offset, codec.decodeOfAnyBuild(id, sequenceNr, bytes)));
       }
     }
   }

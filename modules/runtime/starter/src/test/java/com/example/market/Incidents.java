@@ -70,7 +70,7 @@ record Incidents(Run run) {
             .filter(it -> run.choices.enables(it, 0.5))
             .toArray(Poison[]::new);
     Poison kind = kinds.length == 0 ? Poison.EXCEPTION : run.swarm.pick("poison", kinds);
-    var metricsBefore = run.reports.activeMetrics();
+
     run.downstream.poison(
         kind, Stream.of(Site.values()).filter(it -> run.choices.enables(it, 0.5)).toList());
     sendRounds();
@@ -84,10 +84,7 @@ record Incidents(Run run) {
     sendRounds();
     run.receipts.auditWithPoison();
     if (run.downstream.poisonedAt(Site.VIEW).isPresent()) {
-      run.reports.require(
-          Promise.PROBLEMS_ARE_VISIBLE,
-          !metricsBefore.containsAll(run.reports.activeMetrics()),
-          "no metric shows that it is stuck");
+      run.reports.auditWithPoison();
     }
     if (run.downstream.poisonedAt(Site.JOB).isPresent() && kind.compareTo(Poison.NULL) < 0) {
       run.jobs.require(

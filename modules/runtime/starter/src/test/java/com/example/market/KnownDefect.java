@@ -3,7 +3,6 @@ package com.example.market;
 import static com.example.market.Feature.ACTORS_AT_STARTUP;
 import static com.example.market.Feature.ADDED_STATE_FIELD;
 import static com.example.market.Feature.BACKUP_UNDER_LOAD;
-import static com.example.market.Feature.BUSY_POISONED_KEY;
 import static com.example.market.Feature.CALM;
 import static com.example.market.Feature.DAMAGED_LOG;
 import static com.example.market.Feature.DEPLOYS;
@@ -25,7 +24,6 @@ import static com.example.market.Feature.RENAMED_FIELD;
 import static com.example.market.Feature.RESTORE;
 
 import com.example.market.Downstream.Site;
-import dev.troupe.simulation.ClusterStage;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -45,8 +43,6 @@ enum KnownDefect {
       Handling.COUNTED, "TOKENS_RISE of \\w+ in RESTORE", 3, RESTORE),
   STARTING_ACTORS_STARVE_THE_RAFT_LOG(
       Handling.AVOIDED, "CALLS_SUCCEED of registers", 3, ACTORS_AT_STARTUP),
-  STUCK_VIEW_IS_NOT_MEASURED(
-      Handling.COUNTED, "PROBLEMS_ARE_VISIBLE of view", 3, POISON_ITEMS, Site.VIEW),
   JOB_FAILURE_HAS_NO_TRACE(
       Handling.COUNTED, "PROBLEMS_ARE_VISIBLE of jobs", 3, POISON_ITEMS, Site.JOB),
 
@@ -58,14 +54,6 @@ enum KnownDefect {
       1,
       MISTAKE_RESTORES_ONLY_ON_VOTERS,
       RESTORE),
-  VIEW_QUERY_FAILS_WITH_A_FOURTH_EXCEPTION(
-      Handling.COUNTED,
-      "THREE_EXCEPTIONS of view query .*NotBuiltException",
-      1011,
-      CALM,
-      ClusterStage.UPDATE,
-      ClusterStage.FAILOVER,
-      ClusterStage.SCALING),
   ONE_REPLICA_IS_REPORTED_HEALTHY(
       Handling.COUNTED, "it has one replica, and no problem", 3, LOST_QUORUM, MISTAKE_OMITS_RESIZE),
   BACKUP_HAS_EFFECTS_WITHOUT_THEIR_CAUSES(
@@ -76,14 +64,6 @@ enum KnownDefect {
       RESTORE,
       DOWNSTREAM_OUTAGE),
 
-  ONE_KEY_STOPS_THE_WHOLE_OUTBOX(
-      Handling.AVOIDED,
-      "GOOD_WORK_IS_PROMPT of outbox .*max-waiting",
-      1,
-      BUSY_POISONED_KEY,
-      POISON_ITEMS,
-      Site.OUTBOX_HANDLER,
-      LOW_LIMITS),
   REJECTED_COMMANDS_APPLY_AFTER_A_BUG_FIX(
       Handling.AVOIDED, "NO_EFFECT of submit", 1, FIXED_BUG, DEPLOYS),
   NEW_STATE_FIELD_SPLITS_THE_VOTERS(

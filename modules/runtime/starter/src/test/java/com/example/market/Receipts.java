@@ -1,11 +1,13 @@
 package com.example.market;
 
+import static java.time.Duration.ofDays;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
 import com.example.market.Account.Entry;
 import com.example.market.Downstream.Site;
 import dev.troupe.core.extension.JsonValues;
+import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.outbox.Outbox;
 import dev.troupe.transactions.outbox.Receipt;
@@ -44,11 +46,15 @@ final class Receipts extends Part<Outbox> {
         Transactions.get(node.system())
             .outbox("receipts", Entry.class)
             .tag(Account.TAG)
+            .deadLetterRetention(ofDays(30))
             .map(
                 Mail.class,
                 entry ->
                     run.downstream.compute(
                         node, Site.OUTBOX_MAP, entry.id(), () -> Mail.of(entry)));
+    if (usesSink) {
+      outbox = outbox.retryPolicy(RetryPolicy.DEFAULT.withDelays(ofMillis(50), ofSeconds(30)));
+    }
     var json = JsonValues.of(node.system(), Mail.class);
     return usesSink
         ? outbox.to(
@@ -128,14 +134,14 @@ final class Receipts extends Part<Outbox> {
   }
 
   private void redrive() {
-    var dead = ask(Outbox::deadLetters);
+    var dead = ask(it -> it.deadLetterQueue().list(10));
     require(
         Promise.GOOD_WORK_SUCCEEDS,
         dead.isEmpty() || !run.protectsGoodWork() || run.isIn(Feature.POISON_ITEMS),
         "dead letters: %s",
         dead);
     if (!dead.isEmpty()) {
-      ask(it -> it.retry(dead.getFirst().message().key()));
+      ask(it -> it.retry(dead.getFirst().id()));
       ask(Outbox::retryAll);
     }
   }

@@ -1,23 +1,26 @@
 package com.example.market;
 
+import static java.time.Duration.ofDays;
+
 import com.example.market.Account.Entry;
 import com.example.market.Downstream.Site;
+import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.cqrs.Events;
 import dev.troupe.transactions.cqrs.Generation;
 import dev.troupe.transactions.cqrs.Projection;
 import dev.troupe.transactions.cqrs.ReadModel;
+import dev.troupe.transactions.cqrs.ViewBuilder;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.h2.jdbcx.JdbcDataSource;
@@ -54,13 +57,17 @@ final class Reports extends Part<ReadModel> {
     Function<Entry, List<?>> row =
         entry ->
             run.downstream.compute(node, Site.VIEW, entry.id(), () -> List.of(entry.toString()));
-    var view =
-        transactions
-            .view("report")
-            .tag(Account.TAG)
-            .version(version)
-            .create(CREATE)
-            .on(Entry.class, INSERT, row);
+    Supplier<ViewBuilder> first =
+        () ->
+            transactions
+                .view("report")
+                .tag(Account.TAG)
+                .retryPolicy(RetryPolicy.DEFAULT)
+                .deadLetterRetention(ofDays(30))
+                .totalOrder(style == Style.PER_NODE)
+                .create(CREATE)
+                .on(Entry.class, INSERT, row);
+    var view = version == 1 ? first.get() : first.get().version(version).older(first.get());
     return switch (style) {
       case SHARED -> view.start(database("shared"));
       case PER_NODE -> view.startOnThisNode(database(node.name()));
@@ -138,6 +145,8 @@ final class Reports extends Part<ReadModel> {
           Promise.WORK_ENDS,
           name,
           () -> missing(expected, ask(node, it -> it.query(Reports::rows))));
+      var dead = ask(node, it -> it.deadLetterQueue().list(10));
+      require(Promise.GOOD_WORK_SUCCEEDS, dead.isEmpty(), "dead letters: %s", dead);
       int rows = ask(node, it -> it.query(Reports::rows)).size();
       require(
           Promise.APPLIED_ONCE,
@@ -148,14 +157,38 @@ final class Reports extends Part<ReadModel> {
     }
   }
 
-  /** Returns the metrics of views that are not zero on some node. */
-  Set<String> activeMetrics() {
-    return run.instances.values().stream()
-        .flatMap(it -> Monitoring.get(it.system()).meters().all().stream())
-        .filter(it -> it.value() != 0)
-        .map(it -> it.metric.name() + it.tagValues)
-        .filter(it -> it.contains("view"))
-        .collect(Collectors.toSet());
+  /** A poison event shows in the lag, and holds up only its account. */
+  void auditWithPoison() {
+    var status = ask(copies().getFirst(), ReadModel::status);
+    boolean isMeasured =
+        run.instances.values().stream()
+            .flatMap(it -> Monitoring.get(it.system()).meters().all().stream())
+            .anyMatch(
+                it ->
+                    it.metric.name().equals("troupe.failed.attempts")
+                        && it.tagValues.contains("view"));
+    require(
+        Promise.PROBLEMS_ARE_VISIBLE,
+        isMeasured && status.lag().isPositive(),
+        "nothing shows that it is stuck: %s",
+        status);
+    if (style != Style.PER_NODE) {
+      var entries = run.accounts.entries();
+      var blocked =
+          entries.stream()
+              .filter(it -> run.downstream.wasPoisoned(it.id()))
+              .map(Entry::account)
+              .toList();
+      var good =
+          entries.stream()
+              .filter(it -> !blocked.contains(it.account()))
+              .map(Entry::toString)
+              .toList();
+      run.await(
+          Promise.GOOD_WORK_IS_PROMPT,
+          name,
+          () -> missing(good, ask(it -> it.query(Reports::rows))));
+    }
   }
 
   void rebuild() {

@@ -12,8 +12,9 @@ import org.apache.pekko.persistence.query.Offset;
  *     name is taken
  * @param version of the projection
  * @param source a description of its {@link Events}, or {@code reset} after {@code ReadModel.reset}
- * @param events the number of events applied
- * @param seenTo the offset of the last event applied
+ * @param events the number of events read, including those that wait after a failure or were
+ *     skipped
+ * @param seenTo the offset of the last of them
  */
 public record Generation(
     String view, int number, int version, State state, String source, long events, Offset seenTo) {

@@ -23,11 +23,16 @@ import org.apache.pekko.persistence.query.Offset;
 final class Generations {
 
   /** The body of a transaction. */
-  private interface Work<T> {
+  interface Work<T> {
     /**
      * @param views the qualified name of {@code troupe_views}
      */
     T in(Connection connection, String views) throws SQLException;
+  }
+
+  /** Writes the rows of one event. */
+  interface Handler {
+    void apply(Connection connection, EventEnvelope event) throws SQLException;
   }
 
   private static final String COLUMNS = "number, version, state, source, events, seen_to";
@@ -64,6 +69,12 @@ final class Generations {
     boolean isBuilding = last.stream().anyMatch(it -> isOurs(it) && it.state() == State.BUILDING);
     if (isBuilding || !isRebuild && !last.isEmpty() && isOurs(last.getLast())) {
       return before;
+    }
+    String source = projection.events().toString();
+    if (!isRebuild
+        && last.stream().anyMatch(it -> serves(it) && isOurs(it) && it.source().equals(source))) {
+      transact(this::replaceUnfinished); // a rollback, before the other version took over
+      return all();
     }
     int number = before.isEmpty() ? 1 : before.getLast().number() + 1;
     transact(
@@ -132,8 +143,8 @@ final class Generations {
         });
   }
 
-  private void replaceUnfinished(Connection connection, String views) throws SQLException {
-    run(
+  private int replaceUnfinished(Connection connection, String views) throws SQLException {
+    return run(
         connection,
         "UPDATE %s SET state = 'REPLACED' WHERE name = ? AND state IN ('BUILDING', 'INCOMPLETE')"
             .formatted(views),
@@ -150,7 +161,7 @@ final class Generations {
    * @param before the expected progress. The call fails if another process has changed it
    * @return the new progress, or a {@code REPLACED} generation if another one has taken over
    */
-  Generation apply(Projection builder, Generation before, List<EventEnvelope> events)
+  Generation apply(Handler handler, Generation before, List<EventEnvelope> events)
       throws SQLException {
     var after = before.with(events.size(), events.getLast().offset());
     return transact(
@@ -160,19 +171,7 @@ final class Generations {
           var pinned =
               Dialect.of(connection).pinned(before.schema(), Connection.TRANSACTION_READ_COMMITTED);
           for (EventEnvelope event : events) {
-            try {
-              builder.apply(pinned, event);
-            } catch (SQLException | RuntimeException failure) {
-              throw new SQLException(
-                  "the projection %s (version %d) failed at event %d of %s: %s"
-                      .formatted(
-                          builder.name(),
-                          builder.version(),
-                          event.sequenceNr(),
-                          event.persistenceId(),
-                          failure),
-                  failure);
-            }
+            handler.apply(pinned, event);
           }
           int changed =
               run(
@@ -329,11 +328,11 @@ final class Generations {
         .orElseThrow(() -> new NotBuiltException(projection.name(), all));
   }
 
-  private static boolean serves(Generation it) {
+  static boolean serves(Generation it) {
     return it.state() == State.SERVING;
   }
 
-  private List<Generation> all(Connection connection, String views) throws SQLException {
+  List<Generation> all(Connection connection, String views) throws SQLException {
     var found = new ArrayList<Generation>();
     try (PreparedStatement select =
         connection.prepareStatement(
@@ -356,7 +355,17 @@ final class Generations {
     return found;
   }
 
-  private <T> T transact(Work<T> work) throws SQLException {
+  /** Runs a transaction in the schema of a generation. */
+  <T> T write(Generation it, Work<T> work) throws SQLException {
+    int isolation = Connection.TRANSACTION_READ_COMMITTED;
+    return transact(
+        Optional.of(it),
+        isolation,
+        (connection, views) ->
+            work.in(Dialect.of(connection).pinned(it.schema(), isolation), views));
+  }
+
+  <T> T transact(Work<T> work) throws SQLException {
     return transact(Optional.empty(), Connection.TRANSACTION_READ_COMMITTED, work);
   }
 

@@ -1,9 +1,10 @@
 package dev.troupe.transactions.cqrs;
 
+import dev.troupe.core.extension.UnavailableException;
 import java.util.List;
 
 /** Thrown for a query on a view whose first generation is still being built. */
-public final class NotBuiltException extends RuntimeException {
+public final class NotBuiltException extends UnavailableException {
 
   NotBuiltException(String view, List<Generation> generations) {
     super(

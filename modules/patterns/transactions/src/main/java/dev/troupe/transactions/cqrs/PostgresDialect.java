@@ -1,8 +1,5 @@
 package dev.troupe.transactions.cqrs;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Modifier;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -155,33 +152,22 @@ record PostgresDialect(Connection connection) implements Dialect {
     }
   }
 
-  /** Returns a connection that never auto-commits, and can be cast to the driver's interfaces. */
+  /** Returns a connection that never auto-commits. */
   private Connection intercepted(Sql.Action commit, Sql.Action rollback) {
-    var type = connection.getClass();
-    return (Connection)
-        Proxy.newProxyInstance(
-            type.getClassLoader(),
-            Stream.concat(Stream.of(Connection.class), Stream.of(type.getInterfaces()))
-                .filter(it -> Modifier.isPublic(it.getModifiers()))
-                .distinct()
-                .toArray(Class<?>[]::new),
-            (self, method, arguments) -> {
-              String name = method.getName();
-              if (name.equals("commit")) {
-                commit.run();
-              } else if (name.equals("rollback") && arguments == null) {
-                rollback.run();
-              } else if (name.equals("equals")) {
-                return self == arguments[0];
-              } else if (!name.equals("setAutoCommit")) {
-                try {
-                  return method.invoke(connection, arguments);
-                } catch (InvocationTargetException e) {
-                  throw e.getCause();
-                }
-              }
-              return null;
-            });
+    return Sql.proxy(
+        connection,
+        (self, method, arguments) -> {
+          String name = method.getName();
+          if (name.equals("commit")) {
+            commit.run();
+          } else if (name.equals("rollback") && arguments == null) {
+            rollback.run();
+
+          } else if (!name.equals("setAutoCommit")) {
+            return method.invoke(connection, arguments);
+          }
+          return null;
+        });
   }
 
   /** Every type of dependency but "normal" makes an object a part of the one it refers to. */

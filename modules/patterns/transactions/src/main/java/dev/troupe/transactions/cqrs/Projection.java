@@ -1,8 +1,12 @@
 package dev.troupe.transactions.cqrs;
 
+import dev.troupe.core.extension.RetryPolicy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
 import org.apache.pekko.persistence.query.EventEnvelope;
+import org.apiguardian.api.API;
 
 /**
  * Turns events into rows. Implemented by the application.
@@ -33,9 +37,32 @@ public interface Projection {
 
   /**
    * Applies one event; events arrive in order. If it throws or the node crashes, the transaction is
-   * rolled back and the event is applied again. It must not commit, roll back or alter tables.
+   * rolled back and the event is applied again. Events of other persistence ids overtake one that
+   * fails, unless the view {@linkplain #needsTotalOrder needs a total order}. A {@code
+   * RejectedException} dead-letters the event. It must not commit, roll back or alter tables.
    *
    * @param connection inside a transaction
    */
   void apply(Connection connection, EventEnvelope event) throws SQLException;
+
+  /** Returns how an event is retried before it becomes a dead letter. */
+  @API(status = API.Status.EXPERIMENTAL)
+  default RetryPolicy retryPolicy() {
+    return RetryPolicy.DEFAULT;
+  }
+
+  /** Returns the time after which a dead letter is skipped; by default never. */
+  @API(status = API.Status.EXPERIMENTAL)
+  default Optional<Duration> deadLetterRetention() {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns whether the rows depend on the order of events with different persistence ids. A
+   * failing event then pauses the whole view, and is retried indefinitely, without a timeout.
+   */
+  @API(status = API.Status.EXPERIMENTAL)
+  default boolean needsTotalOrder() {
+    return false;
+  }
 }

@@ -4,10 +4,11 @@ import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.journal.query.ConsumerOffsets;
 import dev.troupe.resilience.Guard;
-import dev.troupe.text.Texts;
 import dev.troupe.transactions.cqrs.Generation.State;
 import dev.troupe.transactions.offsets.Cursor;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -28,13 +30,13 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
-import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.query.javadsl.ReadJournal;
 import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.SharedKillSwitch;
 import org.apache.pekko.stream.SystemMaterializer;
 import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
 
 /**
  * Feeds events to the generations of a view. All its state is in the database: after a rebuild
@@ -68,6 +70,9 @@ final class Projector extends AbstractBehavior<Projector.Message> {
       Optional<Throwable> failure)
       implements Message {}
 
+  private record Measured(Optional<ReadModel.Status> status) implements Message {}
+
+  private final View view;
   private final NodeContext node;
   private final String copy;
   private final CqrsSettings settings;
@@ -81,52 +86,42 @@ final class Projector extends AbstractBehavior<Projector.Message> {
   /** The running streams, by generation number. */
   private final SortedMap<Integer, SharedKillSwitch> streams = new TreeMap<>();
 
+  private final SortedMap<Integer, EventWriter> writers = new TreeMap<>();
+
   private List<Rebuild> rebuilds = new ArrayList<>();
   private Optional<Generation> serving = Optional.empty();
   private boolean isRefreshing;
   private boolean needsRefresh;
+  private boolean isMeasuring;
+
+  /** The lag grows from here while the database or the journal does not reply. */
+  private Instant upToDateAt;
 
   /**
    * @param copy distinguishes several copies of a view as consumers of one journal; else empty
    */
-  static Behavior<Message> create(
-      NodeContext node,
-      String copy,
-      CqrsSettings settings,
-      Generations database,
-      SortedMap<Integer, Projection> versions,
-      Blocking blocking) {
+  static Behavior<Message> create(View view, String copy) {
     return Behaviors.setup(
         context ->
-            Behaviors.withTimers(
-                timers ->
-                    new Projector(
-                            context, timers, node, copy, settings, database, versions, blocking)
-                        .refresh()));
+            Behaviors.withTimers(timers -> new Projector(context, timers, view, copy).refresh()));
   }
 
   private Projector(
-      ActorContext<Message> context,
-      TimerScheduler<Message> timers,
-      NodeContext node,
-      String copy,
-      CqrsSettings settings,
-      Generations database,
-      SortedMap<Integer, Projection> versions,
-      Blocking blocking) {
+      ActorContext<Message> context, TimerScheduler<Message> timers, View view, String copy) {
     super(context);
-    this.node = node;
+    this.view = view;
+    this.node = view.node();
     this.copy = copy;
-    this.settings = settings;
-    this.database = database;
-    this.versions = versions;
-    this.blocking = blocking;
+    this.settings = view.settings();
+    this.database = view.database();
+    this.versions = view.versions();
+    this.blocking = view.blocking();
+    this.upToDateAt = node.wall().now();
     this.timers = timers;
     ActorSystem<?> system = context.getSystem();
     // Resolved here, because its first use waits for an actor, which a callback must not do.
     this.materializer = SystemMaterializer.get(system).materializer();
-    this.journal =
-        PersistenceQuery.get(system).getReadJournalFor(ReadJournal.class, settings.readJournal());
+    this.journal = view.journal();
     timers.startTimerWithFixedDelay(Tick.RELEASE, Cursor.RELEASE_INTERVAL);
   }
 
@@ -134,7 +129,8 @@ final class Projector extends AbstractBehavior<Projector.Message> {
   public Receive<Message> createReceive() {
     return newReceiveBuilder()
         .onMessageEquals(Tick.REFRESH, this::refresh)
-        .onMessageEquals(Tick.RELEASE, this::releaseIfCaughtUp)
+        .onMessageEquals(Tick.RELEASE, () -> releaseIfCaughtUp().measure())
+        .onMessage(Measured.class, this::measured)
         .onMessage(Rebuild.class, this::rebuild)
         .onMessage(
             RequestRebuild.class,
@@ -149,6 +145,8 @@ final class Projector extends AbstractBehavior<Projector.Message> {
             PostStop.class,
             stopped -> {
               stop();
+              view.failures().stopped();
+              node.trace().measure("view-lag", "view", view.name());
               return this;
             })
         .build();
@@ -210,17 +208,23 @@ final class Projector extends AbstractBehavior<Projector.Message> {
     }
     var all = refreshed.generations();
     serving = all.stream().filter(it -> it.state() == State.SERVING).findFirst();
+    serving
+        .filter(it -> !versions.containsKey(it.version()))
+        .ifPresent(
+            it -> node.trace().emit("view-frozen", "view", it.view(), "version", it.version()));
+    writers.keySet().retainAll(all.stream().map(Generation::number).toList());
     for (Generation it : all) {
       if (versions.containsKey(it.version())
           && it.state() != State.INCOMPLETE
           && !streams.containsKey(it.number())) {
         var killSwitch = KillSwitches.shared(it.schema());
         streams.put(it.number(), killSwitch);
+        var writer = writers.computeIfAbsent(it.number(), number -> new EventWriter(view, it));
         getContext()
             .pipeToSelf(
                 it.state() == State.SERVING
-                    ? follow(it, killSwitch)
-                    : build(it, serving, killSwitch),
+                    ? follow(it, writer, killSwitch)
+                    : build(it, writer, killSwitch),
                 (now, failure) ->
                     new StreamEnded(
                         it.number(),
@@ -260,15 +264,15 @@ final class Projector extends AbstractBehavior<Projector.Message> {
   }
 
   private Projector pause(Throwable failure) {
-    getContext()
-        .getLog()
-        .warn(
-            "a view is paused after a failure, and retries in {}: {}{}",
-            settings.pause(),
-            Texts.oneLine(Guard.cause(failure).toString()),
-            Guard.cause(failure) instanceof IllegalArgumentException
-                ? ". If the journal rejects the view's offset, call ReadModel.reset"
-                : "");
+    String remedy =
+        Guard.cause(failure) instanceof IllegalArgumentException
+            ? ". If the journal rejects the view's offset, call ReadModel.reset"
+            : "";
+    view.failures()
+        .attemptFailed(
+            "all events (the view is paused, and retries in %s%s)"
+                .formatted(settings.pause(), remedy),
+            failure);
     timers.startSingleTimer(Tick.REFRESH, settings.pause());
     return this;
   }
@@ -277,9 +281,16 @@ final class Projector extends AbstractBehavior<Projector.Message> {
    * Applies the events that are stored now. The generation then takes over, or has more to read.
    */
   private CompletionStage<Generation> build(
-      Generation it, Optional<Generation> serving, SharedKillSwitch until) {
-    return follow(report("view-building", it), until)
-        .thenCompose(built -> blocking.call(() -> database.takeOver(built, serving)))
+      Generation it, EventWriter writer, SharedKillSwitch until) {
+    var target = serving;
+    return follow(report("view-building", it), writer, until)
+        .thenCompose(
+            built ->
+                blocking.call(
+                    () -> {
+                      writer.requireServedEvents();
+                      return database.takeOver(built, target);
+                    }))
         .thenApply(
             now ->
                 switch (now.state()) {
@@ -290,38 +301,49 @@ final class Projector extends AbstractBehavior<Projector.Message> {
   }
 
   /** Applies the events after the cursor, in batches of those that arrived meanwhile. */
-  private CompletionStage<Generation> follow(Generation it, SharedKillSwitch until) {
-    var projection = versions.get(it.version());
-    var events = projection.events();
+  private CompletionStage<Generation> follow(
+      Generation it, EventWriter writer, SharedKillSwitch until) {
     return blocking
-        .call(() -> database.resume(it))
+        .call(writer::resume)
         .thenCompose(cursor -> release(it, cursor.resumeAfter()).thenApply(done -> cursor))
         .thenCompose(
             cursor ->
-                (it.state() == State.SERVING
-                        ? events.live(journal, cursor.resumeAfter())
-                        : events.current(journal, cursor.resumeAfter()))
-                    .via(cursor.skipConsumed())
-                    .via(until.flow())
-                    .batch(
-                        settings.batch(),
-                        first -> new ArrayList<>(List.of(first)),
-                        (batch, next) -> {
-                          batch.add(next);
-                          return batch;
-                        })
-                    .scanAsync(it, (before, batch) -> apply(projection, before, batch))
+                batches(it, cursor, until)
+                    .scanAsync(it, (before, batch) -> apply(writer, before, batch))
                     .runWith(Sink.last(), materializer));
   }
 
+  /** An empty batch makes the writer retry the events that have failed. */
+  private Source<List<EventEnvelope>, NotUsed> batches(
+      Generation it, Cursor cursor, SharedKillSwitch until) {
+    boolean isLive = it.state() == State.SERVING;
+    var batches =
+        view.events(it, cursor, isLive)
+            .via(until.flow())
+            .<List<EventEnvelope>>batch(
+                settings.batch(),
+                first -> new ArrayList<>(List.of(first)),
+                (batch, next) -> {
+                  batch.add(next);
+                  return batch;
+                });
+    List<EventEnvelope> retry = List.of();
+    return isLive
+        ? batches.merge(Source.tick(settings.pause(), settings.pause(), retry), true)
+        : batches.concat(Source.single(retry));
+  }
+
   private CompletionStage<Generation> apply(
-      Projection projection, Generation before, List<EventEnvelope> batch) {
+      EventWriter writer, Generation before, List<EventEnvelope> batch) {
+    if (batch.isEmpty()) {
+      return writer.retry(before);
+    }
     // The last event applied is known to be complete only when another one follows it.
     boolean isComplete = !batch.getFirst().offset().equals(before.seenTo());
     return (isComplete
             ? release(before, before.seenTo())
             : CompletableFuture.completedStage(before))
-        .thenCompose(released -> blocking.call(() -> database.apply(projection, before, batch)))
+        .thenCompose(released -> writer.write(before, batch))
         .thenApply(
             now ->
                 switch (now.state()) {
@@ -359,6 +381,36 @@ final class Projector extends AbstractBehavior<Projector.Message> {
                             cursor.releaseIfCaughtUp(log, it.schema() + copy, tag, materializer));
               }
             });
+    return this;
+  }
+
+  private Projector measure() {
+    if (isMeasuring) {
+      return reportLag();
+    }
+    isMeasuring = true;
+    getContext()
+        .pipeToSelf(
+            view.status(materializer),
+            (status, failure) -> new Measured(Optional.ofNullable(status)));
+    return this;
+  }
+
+  private Projector measured(Measured measured) {
+    isMeasuring = false;
+    measured
+        .status()
+        .ifPresent(
+            it -> {
+              upToDateAt = node.wall().now().minus(it.lag());
+              view.failures().deadLetters(it.deadLetters());
+            });
+    return reportLag();
+  }
+
+  private Projector reportLag() {
+    long lag = Duration.between(upToDateAt, node.wall().now()).toSeconds();
+    node.trace().measure("view-lag", "view", view.name(), "seconds", lag);
     return this;
   }
 

@@ -1,8 +1,12 @@
 package dev.troupe.transactions.cqrs;
 
 import dev.troupe.core.ask.Asks;
+import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.OutcomeUnknownException;
+import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.Troupe;
+import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.transactions.cqrs.Projector.Rebuild;
 import dev.troupe.transactions.cqrs.Projector.RequestRebuild;
@@ -11,13 +15,15 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.stream.SystemMaterializer;
 import org.apiguardian.api.API;
 
 /** A view in an SQL database that is kept up to date with a stream of events. Thread-safe. */
@@ -36,24 +42,34 @@ public final class ReadModel {
     T read(Connection connection, Generation generation) throws SQLException;
   }
 
-  private final Generations generations;
-  private final Blocking blocking;
+  /**
+   * The current state of a view.
+   *
+   * @param lag the age of the oldest event that the serving generation has not read, or still
+   *     retries; zero if there is none
+   * @param waiting events that have failed or wait behind a failed one, including dead letters
+   * @param problem the id of the first failed event, a colon and its last failure
+   */
+  @API(status = API.Status.EXPERIMENTAL)
+  public record Status(Duration lag, long waiting, long deadLetters, Optional<String> problem) {}
+
+  private static final String QUERY_CANCELED = "57014";
+
+  private final View view;
 
   /** Requests a rebuild; the argument says whether it is a reset. */
   private final Function<Boolean, CompletionStage<Done>> rebuilder;
 
-  private ReadModel(
-      Generations generations,
-      Blocking blocking,
-      Function<Boolean, CompletionStage<Done>> rebuilder) {
-    this.generations = generations;
-    this.blocking = blocking;
+  private ReadModel(View view, Function<Boolean, CompletionStage<Done>> rebuilder) {
+    this.view = view;
     this.rebuilder = rebuilder;
   }
 
   /**
    * Starts updating a view from the offset in the database, in a watched child of the calling
-   * actor. Only one process at a time may do so for one view and database.
+   * actor. Only one process at a time may do so for one view and database. Such a view always
+   * {@linkplain Projection#needsTotalOrder keeps a total order}. Its queries have no timeout, and
+   * fail with the database's exceptions.
    *
    * @param database must support schemas and transactions. On MariaDB and MySQL, the view changes
    *     nothing, and queries fail with {@link java.sql.SQLFeatureNotSupportedException}
@@ -67,18 +83,13 @@ public final class ReadModel {
       DataSource database,
       Projection projection,
       Projection... older) {
-    var versions = versions(projection, older);
-    var settings = CqrsSettings.from(context.getSystem().settings().config());
-    var generations = new Generations(database, projection);
-    var blocking = Blocking.of(context.getSystem());
-    var projector =
-        context.spawn(
-            Projector.create(node, "", settings, generations, versions, blocking),
-            "view-" + projection.name());
+    var system = context.getSystem();
+    var view =
+        View.of(system, node, system.settings().config(), false, database, projection, older);
+    var projector = context.spawn(Projector.create(view, ""), "view-" + projection.name());
     context.watch(projector);
     return new ReadModel(
-        generations,
-        blocking,
+        view,
         isReset -> {
           var begun = new CompletableFuture<Done>();
           projector.tell(new Rebuild(isReset, begun));
@@ -104,19 +115,16 @@ public final class ReadModel {
       Projection... older) {
     var system = placement.system();
     var node = Troupe.get(system).node();
-    var settings = CqrsSettings.from(placement.configWithReadJournal("troupe.cqrs.read-journal"));
-    var generations = new Generations(database, projection);
-    var blocking = Blocking.of(system);
+    var config = placement.configWithReadJournal("troupe.cqrs.read-journal");
+    var view = View.of(system, node, config, true, database, projection, older);
     String copy = isPerNode ? "@" + node.id() : "";
-    var behavior =
-        Projector.create(node, copy, settings, generations, versions(projection, older), blocking);
+    var behavior = Projector.create(view, copy);
     String name = "view-" + projection.name();
     var projector =
         isPerNode ? placement.onThisNode(name, behavior) : placement.oncePerJournal(name, behavior);
     var asks = Asks.get(system);
     return new ReadModel(
-        generations,
-        blocking,
+        view,
         isReset ->
             Placement.orFail(
                 asks.<Projector.Message, Done>ask(
@@ -125,27 +133,62 @@ public final class ReadModel {
                 OutcomeUnknownException::new));
   }
 
-  private static TreeMap<Integer, Projection> versions(Projection projection, Projection... older) {
-    if (!projection.name().matches("[a-z][a-z0-9_]{0,39}")) {
-      throw new IllegalArgumentException(
-          "a view's name has 1 to 40 lowercase letters, digits and underscores, and begins with a letter, not "
-              + projection.name());
-    }
-    var versions = new TreeMap<Integer, Projection>();
-    for (Projection one : older) {
-      versions.put(one.version(), one);
-    }
-    versions.put(projection.version(), projection);
-    return versions;
+  /**
+   * Runs a query on the serving generation. Cancelling the stage withdraws a query that has not
+   * begun.
+   *
+   * @return fails with {@link NotBuiltException} until the first generation is built, with another
+   *     {@link UnavailableException} if the database is down or {@code troupe.cqrs.query-timeout}
+   *     passes, and with {@link RejectedException} if the database rejects a statement. The cause
+   *     is the {@link SQLException}. Other exceptions of the query are passed on unchanged
+   */
+  public <T> CompletionStage<T> query(Query<T> query) {
+    return request(() -> view.database().read(view.isOfExtension() ? guarded(query) : query));
+  }
+
+  private <T> Query<T> guarded(Query<T> query) {
+    return (connection, generation) -> {
+      try (var watchdog =
+          new Watchdog(view.system(), connection, view.blocking().queryTimeout(), () -> {})) {
+        return query.read(watchdog.connection(), generation);
+      } catch (SQLException e) {
+        boolean isOutage = Sql.isOutage(e) || QUERY_CANCELED.equals(e.getSQLState());
+        throw Blocking.failure(
+            view.name(), e, isOutage ? UnavailableException::new : RejectedException::byTroupe);
+      }
+    };
+  }
+
+  private <T> CompletionStage<T> request(Callable<T> work) {
+    var call = view.blocking().call(work);
+    return view.isOfExtension()
+        ? view.blocking().request(view.name(), call, UnavailableException::new)
+        : call;
   }
 
   /**
-   * Runs a query on the serving generation.
-   *
-   * @return fails with {@link NotBuiltException} until the first generation is built
+   * Returns the current state. Fails with {@link UnavailableException} if the database or the
+   * journal does.
    */
-  public <T> CompletionStage<T> query(Query<T> query) {
-    return blocking.call(() -> generations.read(query));
+  @API(status = API.Status.EXPERIMENTAL)
+  public CompletionStage<Status> status() {
+    var status =
+        view.status(SystemMaterializer.get(view.system()).materializer())
+            .exceptionally(
+                e -> {
+                  throw Blocking.failure(
+                      view.name(), Callbacks.cause(e), UnavailableException::new);
+                });
+    return view.blocking().request(view.name(), status, UnavailableException::new);
+  }
+
+  /**
+   * Returns the dead letters of all generations. Its {@code drop} also skips an event that is still
+   * retried, given the id from the log or from {@link Status#problem}.
+   */
+  @API(status = API.Status.EXPERIMENTAL)
+  public DeadLetters deadLetterQueue() {
+    return new ViewDeadLetters(view);
   }
 
   /**
@@ -172,6 +215,6 @@ public final class ReadModel {
 
   /** Returns the generations of the view, oldest first. */
   public CompletionStage<List<Generation>> generations() {
-    return blocking.call(generations::all);
+    return request(view.database()::all);
   }
 }

@@ -82,7 +82,7 @@ record Schemas(Connection connection, String views) {
 
   private List<String> mark(Generation it) throws SQLException {
     String table = name(it) + ".troupe_owner";
-    return tables("troupe_owner").contains(table)
+    return hasTable(it, "troupe_owner")
         ? selectIfPermitted("SELECT listed_in FROM " + table)
             .orElse(List.of("another database user"))
         : List.of();
@@ -114,6 +114,10 @@ record Schemas(Connection connection, String views) {
       }
     }
     return found;
+  }
+
+  boolean hasTable(Generation it, String table) throws SQLException {
+    return tables(table).contains(name(it) + "." + table);
   }
 
   private boolean exists(Generation it) throws SQLException {

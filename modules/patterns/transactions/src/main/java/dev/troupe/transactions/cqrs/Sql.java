@@ -1,10 +1,21 @@
 package dev.troupe.transactions.cqrs;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLNonTransientConnectionException;
+import java.sql.SQLRecoverableException;
+import java.sql.SQLTransientException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Runs single statements. */
 final class Sql {
@@ -14,7 +25,54 @@ final class Sql {
     void run() throws SQLException;
   }
 
+  /** Reads the current row. */
+  interface Row<T> {
+    T read(ResultSet row) throws SQLException;
+  }
+
+  /**
+   * SQLSTATEs of connections, read-only mode, permissions, deadlocks, resources, locks, shutdown
+   * and I/O.
+   */
+  private static final Pattern OUTAGE = Pattern.compile("08|25006|28|42501|40|53|55P03|57P|58");
+
   private Sql() {}
+
+  /**
+   * Returns whether a failure is the database's, rather than that of the statement or its values.
+   */
+  static boolean isOutage(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .limit(10)
+        .anyMatch(
+            it ->
+                it instanceof SQLTransientException
+                    || it instanceof SQLRecoverableException
+                    || it instanceof SQLNonTransientConnectionException
+                    || it instanceof SQLException sql
+                        && OUTAGE.matcher("" + sql.getSQLState()).lookingAt());
+  }
+
+  /** Returns an intercepted connection that can be cast to the driver's interfaces. */
+  static Connection proxy(Connection connection, InvocationHandler handler) {
+    var type = connection.getClass();
+    return (Connection)
+        Proxy.newProxyInstance(
+            type.getClassLoader(),
+            Stream.concat(Stream.of(Connection.class), Stream.of(type.getInterfaces()))
+                .filter(it -> Modifier.isPublic(it.getModifiers()))
+                .distinct()
+                .toArray(Class<?>[]::new),
+            (self, method, arguments) -> {
+              try {
+                return method.getName().equals("equals")
+                    ? self == arguments[0]
+                    : handler.invoke(self, method, arguments);
+              } catch (InvocationTargetException e) {
+                throw e.getCause();
+              }
+            });
+  }
 
   /** Returns the number of changed rows. */
   static int run(Connection connection, String sql, Object... values) throws SQLException {
@@ -26,11 +84,16 @@ final class Sql {
   /** Returns the first column. */
   static List<String> select(Connection connection, String sql, Object... values)
       throws SQLException {
+    return select(connection, row -> row.getString(1), sql, values);
+  }
+
+  static <T> List<T> select(Connection connection, Row<T> row, String sql, Object... values)
+      throws SQLException {
     try (var statement = connection.prepareStatement(sql);
         var rows = bound(statement, values).executeQuery()) {
-      var found = new ArrayList<String>();
+      var found = new ArrayList<T>();
       while (rows.next()) {
-        found.add(rows.getString(1));
+        found.add(row.read(rows));
       }
       return found;
     }

@@ -1,10 +1,14 @@
 package dev.troupe.transactions.cqrs;
 
+import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.transactions.placement.Placement;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.apache.pekko.persistence.query.EventEnvelope;
@@ -17,7 +21,14 @@ public final class ViewBuilder {
   private record Rule(Class<?> type, String sql, Function<Object, List<?>> parameters) {}
 
   private record Statements(
-      String name, int version, Events events, List<String> schema, List<Rule> rules)
+      String name,
+      int version,
+      Events events,
+      List<String> schema,
+      List<Rule> rules,
+      RetryPolicy retryPolicy,
+      Optional<Duration> deadLetterRetention,
+      boolean needsTotalOrder)
       implements Projection {
 
     @Override
@@ -51,6 +62,10 @@ public final class ViewBuilder {
   private final String name;
   private final List<String> schema = new ArrayList<>();
   private final List<Rule> rules = new ArrayList<>();
+  private final List<Projection> older = new ArrayList<>();
+  private RetryPolicy retryPolicy = RetryPolicy.DEFAULT;
+  private Optional<Duration> retention = Optional.empty();
+  private boolean needsTotalOrder;
   private String tag;
   private int version = 1;
 
@@ -67,9 +82,53 @@ public final class ViewBuilder {
     return this;
   }
 
-  /** Sets the version, 1 by default. Raise it when a statement changes, to rebuild the view. */
+  /**
+   * Sets the version, 1 by default. Raise it when a statement changes, to rebuild the view, and
+   * pass the previous version to {@link #older}.
+   */
   public ViewBuilder version(int other) {
     version = other;
+    return this;
+  }
+
+  /**
+   * Adds an earlier version, which keeps the serving tables up to date until this one is built.
+   *
+   * @throws IllegalArgumentException if it has another name
+   */
+  public ViewBuilder older(ViewBuilder earlier) {
+    if (!earlier.name.equals(name)) {
+      throw new IllegalArgumentException(
+          "'%s' is not a version of the view '%s': give both the same name"
+              .formatted(earlier.name, name));
+    }
+    older.addAll(earlier.older);
+    older.add(earlier.projection());
+    return this;
+  }
+
+  /** Replaces {@link RetryPolicy#DEFAULT}. */
+  public ViewBuilder retryPolicy(RetryPolicy policy) {
+    retryPolicy = Objects.requireNonNull(policy);
+    return this;
+  }
+
+  /**
+   * Skips dead letters after this time. By default they are kept indefinitely.
+   *
+   * @throws IllegalArgumentException if the time is not positive
+   */
+  public ViewBuilder deadLetterRetention(Duration time) {
+    if (!time.isPositive()) {
+      throw new IllegalArgumentException("Use a positive retention, not " + time);
+    }
+    retention = Optional.of(time);
+    return this;
+  }
+
+  /** See {@link Projection#needsTotalOrder}. */
+  public ViewBuilder totalOrder(boolean isNeeded) {
+    needsTotalOrder = isNeeded;
     return this;
   }
 
@@ -87,7 +146,7 @@ public final class ViewBuilder {
 
   /** Starts the view. If the nodes share a journal, they must also share the database. */
   public ReadModel start(DataSource database) {
-    return ReadModel.start(placement, database, projection());
+    return ReadModel.start(placement, database, projection(), older.toArray(Projection[]::new));
   }
 
   /**
@@ -96,11 +155,19 @@ public final class ViewBuilder {
    * gone.
    */
   public ReadModel startOnThisNode(DataSource database) {
-    return ReadModel.start(placement, true, database, projection());
+    return ReadModel.start(
+        placement, true, database, projection(), older.toArray(Projection[]::new));
   }
 
   private Projection projection() {
     return new Statements(
-        name, version, Events.tagged(tag), List.copyOf(schema), List.copyOf(rules));
+        name,
+        version,
+        Events.tagged(tag),
+        List.copyOf(schema),
+        List.copyOf(rules),
+        retryPolicy,
+        retention,
+        needsTotalOrder);
   }
 }

@@ -18,6 +18,10 @@
  * it looked up a customer's current address, a rebuild would produce different rows. So events must
  * contain everything that a view needs.
  *
+ * <p><b>Failing events.</b> In a view of the {@code Transactions} extension, an event that fails
+ * waits in the generation's schema, with the later events of its persistence id, and other events
+ * continue. {@code EventWriter} retries it until it becomes a dead letter.
+ *
  * <p><b>Not guaranteed.</b> Read-your-writes: a view is eventually consistent. Rebuilding from
  * deleted events: Troupe's journals retain them until a view by tag has read them, but no longer. A
  * rebuilt generation with fewer events than the old one is {@code INCOMPLETE} and does not take

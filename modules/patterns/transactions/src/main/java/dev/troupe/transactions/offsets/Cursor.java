@@ -59,6 +59,19 @@ public record Cursor(Offset last, Offset resumeAfter, int parts) {
     return cursor;
   }
 
+  /** Returns the cursor just before the last envelope. */
+  public Cursor beforeLast() {
+    return new Cursor(last, resumeAfter, parts - 1);
+  }
+
+  /** Orders the cursors of one stream. */
+  public static int compare(Cursor first, Cursor second) {
+    if (first.last.equals(second.last)) {
+      return Integer.compare(first.parts, second.parts);
+    }
+    return Offsets.isBefore(first.last, second.last) ? -1 : 1;
+  }
+
   /** Removes the consumed envelopes from a stream that starts after {@code resumeAfter}. */
   public Flow<EventEnvelope, EventEnvelope, NotUsed> skipConsumed() {
     return Flow.of(EventEnvelope.class)

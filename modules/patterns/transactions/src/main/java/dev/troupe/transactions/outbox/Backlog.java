@@ -1,119 +1,211 @@
 package dev.troupe.transactions.outbox;
 
+import dev.troupe.transactions.offsets.Cursor;
+import dev.troupe.transactions.offsets.Offsets;
 import dev.troupe.transactions.outbox.OffsetTracker.Checkpoint;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedSet;
+import java.util.PriorityQueue;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.apache.pekko.persistence.query.EventEnvelope;
 
-/** The messages that wait to be sent: a FIFO queue per key, of which only the head is in flight. */
+/**
+ * The messages in memory: a FIFO queue per key, of which only the head is in flight. A queue is
+ * <em>stuck</em> if its head has failed, or if it waits behind a dead letter.
+ */
 final class Backlog {
+
+  /**
+   * Where a message is in the journal.
+   *
+   * @param cursor after its envelope
+   * @param checkpoint from which it is found again after a crash
+   */
+  record Position(Cursor cursor, Checkpoint checkpoint) {
+    static final Comparator<Position> ORDER =
+        Comparator.comparing(Position::cursor, Cursor::compare);
+
+    /** Returns a position that is read out of order, so its checkpoint evicts no settlement. */
+    static Position of(Cursor cursor) {
+      return new Position(cursor, new Checkpoint(Offsets.text(cursor.resumeAfter()), 0));
+    }
+  }
 
   /** A queued message. */
   static final class Item {
     QueuedMessage message;
 
-    /** Where to find the message after a crash; empty if it is part of the outbox's own state. */
-    final Optional<Checkpoint> checkpoint;
+    /** Empty if the message is part of the outbox's own state. */
+    final Optional<Position> position;
 
     /** The event, as long as the payload function fails for it. The message has no payload then. */
     Optional<EventEnvelope> unmapped = Optional.empty();
 
-    /** Why the payload function failed in the last attempt, if it did. */
+    /** Why the last attempt did not reach the receiver, or could not become a dead letter. */
     Optional<String> problem = Optional.empty();
+
+    /** Why it is a dead letter, until that is persisted. */
+    Optional<String> undeliverable = Optional.empty();
+
+    boolean hasFailed;
+
+    /** Whether it is retried indefinitely, so that an operator may drop it like a dead letter. */
+    boolean isDroppable;
 
     int attempts;
 
-    Item(QueuedMessage message, Optional<Checkpoint> checkpoint) {
+    /** The later sends that were acknowledged during its current attempt. */
+    int overtaken;
+
+    Item(QueuedMessage message, Optional<Position> position) {
       this.message = message;
-      this.checkpoint = checkpoint;
+      this.position = position;
     }
   }
 
   private final SortedMap<String, Deque<Item>> byKey = new TreeMap<>();
+  private final SortedSet<String> stuck = new TreeSet<>();
+  private final Deque<Item> firstAttempts = new ArrayDeque<>();
 
-  /** Keys whose head is neither in flight nor waiting for a retry. */
-  private final Deque<String> ready = new ArrayDeque<>();
+  /** Fewest attempts first, so that a message that failed once does not wait for hopeless ones. */
+  private final PriorityQueue<Item> retries =
+      new PriorityQueue<>(Comparator.comparingInt(it -> it.attempts));
 
-  /** The items with a checkpoint, in reading order. */
-  private final SequencedSet<Item> unsettled = new LinkedHashSet<>();
+  private final TreeMap<Position, Item> unsettled = new TreeMap<>(Position.ORDER);
 
   private int size;
+  private int stuckSize;
 
-  /** Adds a message that was redriven from the outbox's own state. */
-  void addRedriven(QueuedMessage message) {
-    add(new Item(message, Optional.empty()));
+  /** Puts the redriven messages of a key before those that are not in the outbox's own state. */
+  void redrive(String key, List<QueuedMessage> messages) {
+    var later = new ArrayList<Item>();
+    while (byKey.containsKey(key)) {
+      later.add(removeHead(key));
+    }
+    messages.forEach(message -> add(new Item(message, Optional.empty()), false));
+    later.forEach(item -> add(item, false));
   }
 
-  void add(Item item) {
-    size++;
-    item.checkpoint.ifPresent(checkpoint -> unsettled.add(item));
+  /**
+   * @param isBlocked whether its key has a dead letter
+   */
+  void add(Item item, boolean isBlocked) {
     String key = item.message.key();
     if (!byKey.containsKey(key)) {
       byKey.put(key, new ArrayDeque<>());
-      ready.add(key);
+      if (isBlocked) {
+        stuck.add(key);
+      } else {
+        firstAttempts.add(item);
+      }
     }
     byKey.get(key).add(item);
+    item.position.ifPresent(it -> unsettled.put(it, item));
+    size++;
+    stuckSize += isStuck(key) ? 1 : 0;
   }
 
-  /** Returns the next item to send, which counts as in flight from now on. */
-  Optional<Item> next() {
-    return ready.isEmpty() ? Optional.empty() : Optional.of(byKey.get(ready.remove()).element());
+  Optional<Item> nextFirstAttempt() {
+    return Optional.ofNullable(firstAttempts.poll());
+  }
+
+  boolean hasRetries() {
+    return !retries.isEmpty();
+  }
+
+  Item nextRetry() {
+    return retries.remove();
+  }
+
+  Optional<Item> head(String key) {
+    return Optional.ofNullable(byKey.get(key)).map(Deque::element);
   }
 
   boolean isHead(Item item) {
-    Deque<Item> queue = byKey.get(item.message.key());
-    return queue != null && queue.element() == item;
+    return head(item.message.key()).filter(item::equals).isPresent();
+  }
+
+  boolean isStuck(String key) {
+    return stuck.contains(key);
+  }
+
+  void failed(Item head) {
+    head.hasFailed = true;
+    if (stuck.add(head.message.key())) {
+      stuckSize += size(head.message.key());
+    }
   }
 
   /** Makes the head of a queue ready to be sent again. */
   void retry(Item item) {
-    ready.add(item.message.key());
+    retries.add(item);
   }
 
-  /** Removes an acknowledged head, and makes the next item of its key ready. */
+  /** Removes an acknowledged or dropped head, and makes the next item of its key ready. */
   void acknowledge(Item item) {
-    Deque<Item> queue = byKey.get(item.message.key());
-    untrack(queue.remove());
-    if (queue.isEmpty()) {
-      byKey.remove(item.message.key());
-    } else {
-      ready.add(item.message.key());
+    String key = item.message.key();
+    if (item.isDroppable) {
+      retries.remove(item);
     }
+    removeHead(key);
+    if (stuck.remove(key)) {
+      stuckSize -= size(key);
+    }
+    head(key).ifPresent(firstAttempts::add);
   }
 
-  /**
-   * Removes the whole queue of a head that has become a dead letter.
-   *
-   * @return the items behind the head that are not yet part of the outbox's own state
-   */
-  List<Item> removeQueue(Item head) {
-    Deque<Item> queue = byKey.remove(head.message.key());
-    queue.forEach(this::untrack);
-    return queue.stream().skip(1).filter(item -> item.checkpoint.isPresent()).toList();
+  Item removeHead(String key) {
+    return untrack(byKey.get(key).removeFirst());
   }
 
-  private void untrack(Item item) {
+  /** Removes the items behind the head that the journal still has, and returns them in order. */
+  List<Item> removeTail(String key) {
+    var tail = new ArrayList<Item>();
+    while (size(key) > 1 && byKey.get(key).getLast().position.isPresent()) {
+      tail.add(untrack(byKey.get(key).removeLast()));
+    }
+    return tail.reversed();
+  }
+
+  private Item untrack(Item item) {
+    String key = item.message.key();
+    item.position.ifPresent(unsettled::remove);
     size--;
-    unsettled.remove(item);
+    stuckSize -= isStuck(key) ? 1 : 0;
+    if (byKey.get(key).isEmpty()) {
+      byKey.remove(key);
+      stuck.remove(key);
+    }
+    return item;
   }
 
-  /** Returns the unsettled item that was read first. */
+  /** Returns the unsettled item that comes first in the journal. */
   Optional<Item> oldest() {
-    return unsettled.stream().findFirst();
+    return unsettled.values().stream().findFirst();
   }
 
-  /** Returns a failure of the payload function that currently blocks a key. */
+  /** Returns the {@link Item#problem} of one stuck queue. */
   Optional<String> problem() {
-    return byKey.values().stream().flatMap(queue -> queue.element().problem.stream()).findFirst();
+    return stuck.stream().flatMap(key -> byKey.get(key).element().problem.stream()).findFirst();
   }
 
   int size() {
     return size;
+  }
+
+  int size(String key) {
+    return byKey.containsKey(key) ? byKey.get(key).size() : 0;
+  }
+
+  /** Returns the number of items in the queues that are not stuck. */
+  int flowing() {
+    return size - stuckSize;
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.transactions.outbox;
 
+import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.resilience.Guard;
 import dev.troupe.transactions.offsets.Cursor;
 import java.util.List;
@@ -29,6 +30,7 @@ final class JournalReader {
   private final TaggedEvents events;
   private final Materializer materializer;
   private final Consumer<Signal> actor;
+  private final FailureReporter failures;
   private Cursor cursor;
 
   /** Identifies the current stream, so that signals of earlier ones are ignored. */
@@ -40,17 +42,34 @@ final class JournalReader {
   /**
    * @param actor called on any thread
    */
-  JournalReader(TaggedEvents events, Materializer materializer, Consumer<Signal> actor) {
+  JournalReader(
+      TaggedEvents events,
+      Materializer materializer,
+      FailureReporter failures,
+      Consumer<Signal> actor) {
+    this.failures = failures;
     this.events = events;
     this.materializer = materializer;
     this.actor = actor;
   }
 
-  /** Starts reading after this offset, in place of any earlier stream. */
-  void start(String offset) {
-    cursor = Cursor.parse(offset);
+  /** Starts reading after this cursor, in place of any earlier stream. */
+  void start(Cursor after, String settledTo) {
+    cursor = after;
     problem = Optional.empty();
-    restart(offset);
+    restart(settledTo);
+  }
+
+  /** Cancels the stream, and ignores its further signals. */
+  void stop() {
+    demand.ifPresent(JournalReader::cancel);
+    demand = Optional.empty();
+    stream = new Object();
+  }
+
+  /** Returns the position after the last envelope read. */
+  Cursor cursor() {
+    return cursor;
   }
 
   /**
@@ -59,10 +78,8 @@ final class JournalReader {
    * @param settledTo the stored offset. Events after it may be read but not yet sent
    */
   void restart(String settledTo) {
-    demand.ifPresent(JournalReader::cancel);
-    demand = Optional.empty();
-    Object current = new Object();
-    stream = current;
+    stop();
+    Object current = stream;
     events
         .read(
             materializer,
@@ -101,6 +118,9 @@ final class JournalReader {
         stream = new Object();
         demand = Optional.empty();
         problem = Optional.of(describe(cause));
+        if (cause != null) {
+          failures.attemptFailed("reading the journal", cause);
+        }
         return false;
       }
       case Stopped stale -> {}

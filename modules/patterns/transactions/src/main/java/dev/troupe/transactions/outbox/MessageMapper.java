@@ -3,6 +3,7 @@ package dev.troupe.transactions.outbox;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.text.Texts;
 import dev.troupe.transactions.offsets.Offsets;
+import dev.troupe.transactions.offsets.UnreadableEvents;
 import dev.troupe.transactions.outbox.OutboxState.Unmapped;
 import java.time.Instant;
 import java.util.Base64;
@@ -32,7 +33,7 @@ record MessageMapper(
    *
    * @param placeholder the message with an empty payload; it is never sent
    */
-  record Failed(QueuedMessage placeholder, String reason) implements Result {}
+  record Failed(QueuedMessage placeholder, Throwable cause) implements Result {}
 
   /**
    * @param part see {@link QueuedMessage#part}
@@ -40,14 +41,24 @@ record MessageMapper(
   Result map(EventEnvelope event, int part) {
     return Callbacks.call(
         () ->
-            Objects.requireNonNull(payload.apply(event), "it returned null")
+            Objects.requireNonNull(
+                    payload.apply(UnreadableEvents.requireReadable(event)), "it returned null")
                 .<Result>map(text -> new Mapped(message(event, part, text)))
                 .orElseGet(Skipped::new),
-        e ->
-            new Failed(
-                message(event, part, ""),
-                "the payload function failed for event %d of %s: %s"
-                    .formatted(event.sequenceNr(), event.persistenceId(), e)));
+        e -> new Failed(message(event, part, ""), e));
+  }
+
+  /** Returns the item for an envelope, unless the application skips it. */
+  Optional<Backlog.Item> item(EventEnvelope event, Backlog.Position position) {
+    return switch (map(event, position.cursor().parts() - 1)) {
+      case Mapped(var message) -> Optional.of(new Backlog.Item(message, Optional.of(position)));
+      case Skipped() -> Optional.empty();
+      case Failed failed -> {
+        var item = new Backlog.Item(failed.placeholder(), Optional.of(position));
+        item.unmapped = Optional.of(event);
+        yield Optional.of(item);
+      }
+    };
   }
 
   private QueuedMessage message(EventEnvelope event, int part, String text) {
@@ -56,7 +67,7 @@ record MessageMapper(
   }
 
   /** An event for which the lane function fails is in the default lane. */
-  private String key(EventEnvelope event) {
+  String key(EventEnvelope event) {
     return Callbacks.call(
         () -> {
           String name = Texts.whole("lane", lane.apply(event));
@@ -88,10 +99,7 @@ record MessageMapper(
     byte[] bytes = Base64.getDecoder().decode(stored.bytes());
     var event = serialization.deserialize(bytes, stored.serializerId(), stored.manifest());
     if (event.isFailure()) {
-      return new Failed(
-          placeholder,
-          "the stored event of %s cannot be deserialized (%s): drop this dead letter"
-              .formatted(placeholder.id(), event.failed().get()));
+      return new Failed(placeholder, UnreadableEvents.failure(event.failed().get()));
     }
     return map(
         new EventEnvelope(

@@ -1,13 +1,13 @@
 package dev.troupe.transactions.outbox;
 
 import dev.troupe.core.ask.Asks;
+import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.TroupeException;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.transactions.outbox.OutboxProtocol.Command;
-import dev.troupe.transactions.outbox.OutboxProtocol.DeadLetters;
 import dev.troupe.transactions.outbox.OutboxProtocol.Drop;
 import dev.troupe.transactions.outbox.OutboxProtocol.GetMetrics;
 import dev.troupe.transactions.outbox.OutboxProtocol.ListDeadLetters;
@@ -48,6 +48,7 @@ import org.apiguardian.api.API;
 public final class Outbox {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final Function<EventEnvelope, String> NO_LANES = event -> "";
 
   /**
    * The current state of an outbox.
@@ -56,9 +57,10 @@ public final class Outbox {
    * @param waiting messages read but not yet acknowledged, excluding dead letters and the messages
    *     behind them
    * @param inFlight waiting messages that are being sent
-   * @param lag the age of the oldest waiting message; zero if there is none
+   * @param lag the age of the oldest message that waits or is not read yet; zero if there is none.
+   *     While the journal cannot be read, at least the duration of that failure
    * @param deadLetters keys that are blocked by a dead letter
-   * @param problem why the outbox cannot read further, or why the payload function fails
+   * @param problem why the outbox cannot read further, or why a message cannot be mapped or read
    */
   public record Status(
       long sent,
@@ -102,9 +104,15 @@ public final class Outbox {
   private final String name;
   private final ActorRef<Command> actor;
   private final boolean isOfExtension;
+  private final Optional<Duration> retention;
 
   private Outbox(
-      ActorSystem<?> system, String name, ActorRef<Command> actor, boolean isOfExtension) {
+      ActorSystem<?> system,
+      String name,
+      ActorRef<Command> actor,
+      boolean isOfExtension,
+      Optional<Duration> retention) {
+    this.retention = retention;
     this.name = name;
     this.isOfExtension = isOfExtension;
     this.system = system;
@@ -134,7 +142,7 @@ public final class Outbox {
       String tag,
       Function<EventEnvelope, Optional<String>> payload,
       Sink sink) {
-    return start(context, node, name, tag, event -> "", payload, sink);
+    return start(context, node, name, tag, NO_LANES, payload, sink);
   }
 
   /**
@@ -181,30 +189,36 @@ public final class Outbox {
       Function<EventEnvelope, Optional<String>> payload,
       Sink sink) {
     ActorSystem<?> system = context.getSystem();
-    var events = new TaggedEvents(system, node.trace(), name, tag, settings.readJournal());
+    var events =
+        new TaggedEvents(system, node.trace(), name, tag, settings.readJournal(), lane != NO_LANES);
     var mapper = new MessageMapper(lane, payload, SerializationExtension.get(system));
     var actor =
         context.spawn(
             OutboxActor.create(node, settings, name, events, mapper, sink), "outbox-" + name);
     context.watch(actor);
-    return new Outbox(system, name, actor, false).register();
+    return new Outbox(system, name, actor, false, settings.retention()).register();
   }
 
   /** Starts an outbox once per journal. */
   static Outbox start(
       Placement placement,
+      OutboxSettings settings,
       String name,
       String tag,
       Function<EventEnvelope, Optional<String>> payload,
       Sink sink) {
     ActorSystem<?> system = placement.system();
     var node = Troupe.get(system).node();
-    var settings =
-        OutboxSettings.from(placement.configWithReadJournal("troupe.outbox.read-journal"));
-    var events = new TaggedEvents(system, node.trace(), name, tag, settings.readJournal());
-    var mapper = new MessageMapper(event -> "", payload, SerializationExtension.get(system));
+
+    var events = new TaggedEvents(system, node.trace(), name, tag, settings.readJournal(), false);
+    var mapper = new MessageMapper(NO_LANES, payload, SerializationExtension.get(system));
     var behavior = OutboxActor.create(node, settings, name, events, mapper, sink);
-    return new Outbox(system, name, placement.oncePerJournal("outbox-" + name, behavior), true)
+    return new Outbox(
+            system,
+            name,
+            placement.oncePerJournal("outbox-" + name, behavior),
+            true,
+            settings.retention())
         .register();
   }
 
@@ -243,18 +257,62 @@ public final class Outbox {
    * truncated to 1,000 characters.
    */
   public CompletionStage<List<DeadLetter>> deadLetters() {
-    return deadLetters("", new ArrayList<>());
+    return deadLetters("", Integer.MAX_VALUE, new ArrayList<>());
   }
 
-  private CompletionStage<List<DeadLetter>> deadLetters(String from, List<DeadLetter> all) {
-    return this.<DeadLetters>ask(it -> new ListDeadLetters(from, it), UnavailableException::new)
+  private CompletionStage<List<DeadLetter>> deadLetters(
+      String from, int max, List<DeadLetter> all) {
+    return this.<OutboxProtocol.DeadLetters>ask(
+            it -> new ListDeadLetters(from, it), UnavailableException::new)
         .thenCompose(
             page -> {
               page.keys().forEach(it -> all.add(deadLetter(it)));
               return page.next()
-                  .map(next -> deadLetters(next, all))
+                  .filter(next -> all.size() < max)
+                  .map(next -> deadLetters(next, max, all))
                   .orElseGet(() -> CompletableFuture.completedFuture(List.copyOf(all)));
             });
+  }
+
+  /**
+   * Returns the dead letters behind the interface that all kinds of work share. Their ids are their
+   * keys.
+   */
+  @API(status = API.Status.EXPERIMENTAL)
+  public DeadLetters deadLetterQueue() {
+    var outbox = new Outbox(system, name, actor, true, retention);
+    return new DeadLetters() {
+      @Override
+      public CompletionStage<List<Entry>> list(int max) {
+        return outbox
+            .deadLetters("", max, new ArrayList<>())
+            .thenApply(all -> all.stream().limit(Math.max(0, max)).map(this::entry).toList());
+      }
+
+      private Entry entry(DeadLetter it) {
+        return new Entry(it.message().key(), it.message().payload(), it.reason(), it.attempts());
+      }
+
+      @Override
+      public CompletionStage<Boolean> retry(String id) {
+        return outbox.retry(id);
+      }
+
+      @Override
+      public CompletionStage<Integer> retryAll() {
+        return outbox.retryAll();
+      }
+
+      @Override
+      public CompletionStage<Boolean> drop(String id) {
+        return outbox.drop(id, "dropped from the dead-letter queue");
+      }
+
+      @Override
+      public Optional<Duration> retention() {
+        return retention;
+      }
+    };
   }
 
   private static DeadLetter deadLetter(OutboxProtocol.Blocked it) {
@@ -280,7 +338,8 @@ public final class Outbox {
   }
 
   /**
-   * Discards the dead letter of a key, and sends the messages behind it.
+   * Discards the dead letter of a key, and sends the messages behind it. It also discards a message
+   * that waits because this build cannot read it.
    *
    * @param why the reason, which is persisted and traced
    * @return false if the key has no dead letter

@@ -1,14 +1,11 @@
 package dev.troupe.transactions.outbox;
 
+import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.text.Texts;
 import dev.troupe.transactions.offsets.Cursor;
 import dev.troupe.transactions.outbox.Backlog.Item;
-import dev.troupe.transactions.outbox.MessageMapper.Failed;
-import dev.troupe.transactions.outbox.MessageMapper.Mapped;
-import dev.troupe.transactions.outbox.MessageMapper.Skipped;
-import dev.troupe.transactions.outbox.OffsetTracker.Checkpoint;
 import dev.troupe.transactions.outbox.OutboxProtocol.Attempted;
 import dev.troupe.transactions.outbox.OutboxProtocol.Command;
 import dev.troupe.transactions.outbox.OutboxProtocol.DeadLetters;
@@ -17,6 +14,7 @@ import dev.troupe.transactions.outbox.OutboxProtocol.GetMetrics;
 import dev.troupe.transactions.outbox.OutboxProtocol.ListDeadLetters;
 import dev.troupe.transactions.outbox.OutboxProtocol.Metrics;
 import dev.troupe.transactions.outbox.OutboxProtocol.Read;
+import dev.troupe.transactions.outbox.OutboxProtocol.ReadOverflow;
 import dev.troupe.transactions.outbox.OutboxProtocol.Redrive;
 import dev.troupe.transactions.outbox.OutboxProtocol.RedriveAll;
 import dev.troupe.transactions.outbox.OutboxProtocol.ResetOffset;
@@ -26,27 +24,33 @@ import dev.troupe.transactions.outbox.OutboxState.Advanced;
 import dev.troupe.transactions.outbox.OutboxState.AllRedriven;
 import dev.troupe.transactions.outbox.OutboxState.Died;
 import dev.troupe.transactions.outbox.OutboxState.Event;
-import dev.troupe.transactions.outbox.OutboxState.Followed;
 import dev.troupe.transactions.outbox.OutboxState.Revived;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.PreRestart;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.typed.EventRejectedException;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
+import org.apache.pekko.persistence.typed.javadsl.EffectBuilder;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
 import org.apache.pekko.stream.Materializer;
@@ -56,7 +60,7 @@ import org.apache.pekko.stream.Materializer;
  * messages but loses none. A dead letter is persisted before the offset moves past it.
  *
  * <p>Events flow from the {@link JournalReader} through the {@link MessageMapper} into the {@link
- * Backlog}, and from there to the {@link Sender}. The {@link OffsetTracker} turns the
+ * Intake}, and from its {@link Backlog} to the {@link Sender}. The {@link OffsetTracker} turns the
  * acknowledgements into progress for the {@link OutboxState}.
  */
 final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
@@ -64,6 +68,10 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
   private static final Duration RESTART_DELAY = Duration.ofSeconds(1);
   private static final Duration MAX_RESTART_DELAY = Duration.ofSeconds(30);
   private static final int MAX_REASON_LENGTH = 1_000;
+  private static final int MAX_EXPIRED_PER_WRITE = 50;
+
+  /** Sending pauses during a write, so dead letters are collected for this long. */
+  private static final Duration DEAD_LETTER_DELAY = Duration.ofMillis(50);
 
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
@@ -73,11 +81,17 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
   private final MessageMapper mapper;
   private final Sender sender;
   private final JournalReader reader;
+  private final Overflow overflow;
+  private final InFlight inFlight;
+  private final FailureReporter failures;
 
-  // These start afresh at recovery, and when the offset is reset.
-  private Backlog backlog;
-  private OffsetTracker tracker;
-  private int inFlight;
+  private final List<Cancellable> shutdownTasks;
+  private final CompletableFuture<Done> drained = new CompletableFuture<>();
+
+  /** Starts afresh at recovery, and when the offset is reset. */
+  private Intake intake;
+
+  private boolean isDraining;
 
   /**
    * While the disk is full the journal rejects events. The actor then restarts with backoff, which
@@ -119,12 +133,34 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
     this.settings = settings;
     this.name = name;
     this.mapper = mapper;
-    this.sender = new Sender(context.getSystem(), node, settings, name, mapper, sink);
-    this.reader =
-        new JournalReader(
-            events,
-            Materializer.createMaterializer(context),
-            signal -> context.getSelf().tell(new Read(signal)));
+    this.failures = FailureReporter.of(context.getSystem(), FailureReporter.Kind.OUTBOX, name);
+    this.sender = new Sender(context.getSystem(), node, settings, failures, mapper, sink);
+    this.inFlight = new InFlight(settings);
+    var self = context.getSelf();
+    var streams = Materializer.createMaterializer(context);
+    this.reader = new JournalReader(events, streams, failures, it -> self.tell(new Read(it)));
+    this.overflow =
+        new Overflow(
+            new JournalReader(events, streams, failures, it -> self.tell(new ReadOverflow(it))));
+    var shutdown = CoordinatedShutdown.get(context.getSystem());
+    this.isDraining = shutdown.getShutdownReason().isPresent();
+    Supplier<CompletionStage<Done>> drain =
+        () -> {
+          self.tell(Tick.DRAIN);
+          return drained;
+        };
+    // By default, a send may take as long as these two phases together.
+    this.shutdownTasks =
+        Stream.of(
+                CoordinatedShutdown.PhaseServiceRequestsDone(),
+                CoordinatedShutdown.PhaseServiceStop())
+            .map(phase -> shutdown.addCancellableTask(phase, "troupe-outbox-" + name, drain))
+            .toList();
+  }
+
+  @Override
+  protected long size(OutboxState state) {
+    return state.storedMessages();
   }
 
   @Override
@@ -139,7 +175,10 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
 
   @Override
   protected SignalHandlerBuilder<OutboxState> onSignals(SignalHandlerBuilder<OutboxState> signals) {
-    return signals.onSignal(RecoveryCompleted.instance(), this::recovered);
+    return signals
+        .onSignal(RecoveryCompleted.instance(), this::recovered)
+        .onSignal(PostStop.instance(), state -> stopped())
+        .onSignal(PreRestart.instance(), state -> stopped());
   }
 
   @Override
@@ -153,216 +192,231 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
   }
 
   private void recovered(OutboxState state) {
-    backlog = new Backlog();
-    tracker = new OffsetTracker(state);
-    inFlight = 0;
-    state.redriven().forEach(backlog::addRedriven);
+    overflow.clear();
+    intake = new Intake(state, settings.maxWaiting(), mapper, reader, overflow);
     timers.startTimerWithFixedDelay(Tick.RELEASE, Cursor.RELEASE_INTERVAL);
     if (state.needsUpgrade()) {
       context.getSelf().tell(Tick.UPGRADE);
     }
-    reader.start(state.offset());
+    reader.start(Cursor.parse(state.offset()), state.offset());
+    measure(state);
     pump(state);
   }
 
+  private void stopped() {
+    shutdownTasks.forEach(Cancellable::cancel);
+    drained.complete(Done.getInstance());
+    failures.stopped();
+    node.trace().measure("outbox-status", "outbox", name);
+    node.trace().measure("outbox-backlog", "outbox", name);
+  }
+
   private Effect<Event, OutboxState> handle(OutboxState state, Command command) {
+    isDraining |= command == Tick.DRAIN;
     return switch (command) {
-      case Read(var signal) -> read(state, signal);
-      case Attempted(var item, var outcome) when backlog.isHead(item) -> attempted(item, outcome);
-      case RetryDue(Item item) when backlog.isHead(item) -> {
-        backlog.retry(item);
-        yield Effect().none().thenRun(this::pump);
-      }
+      case Read(var signal) -> run(() -> read(signal));
+      case ReadOverflow(var signal) -> run(() -> overflow.handle(signal, mapper, intake.backlog));
+      case Attempted(var item, var outcome) -> run(() -> attempted(item, outcome));
+      case RetryDue(Item item) ->
+          intake.backlog.isHead(item) ? run(() -> intake.backlog.retry(item)) : Effect().none();
       case Tick.UPGRADE -> Effect().persist(state.upgrade(node.wall().now())).thenRun(this::pump);
-      case Tick.RESTART_READER -> Effect().none().thenRun(now -> reader.restart(now.offset()));
-      case Tick.SAVE_PROGRESS -> {
-        Advanced progress = takeProgress();
-        yield progress.sent().isEmpty() && progress.offset().equals(state.offset())
-            ? Effect().none()
-            : save(progress, List.of());
-      }
-      case Tick.RELEASE -> Effect().none().thenRun(now -> releaseIfIdle());
-      case GetMetrics(var replyTo) -> Effect().reply(replyTo, metrics(state));
+      case Tick.RESTART_READER -> run(() -> reader.restart(state.offset()));
+      case Tick.RESUME_OVERFLOW -> run(() -> overflow.resume(intake::isFlowing, state.offset()));
+      case Tick.SAVE_PROGRESS -> save(state, List.of());
+      case Tick.SAVE_DEAD_LETTERS, Tick.DRAIN ->
+          save(state, intake.deadLetters.take(node.wall().now()));
+      case Tick.RELEASE -> releaseAndExpire(state);
+      case GetMetrics(var replyTo) ->
+          Effect().reply(replyTo, intake.metrics(inFlight.size(), node.wall().now()));
       case ListDeadLetters(var from, var replyTo) -> {
         boolean isRemote = replyTo.path().address().hasGlobalScope();
-        yield Effect().reply(replyTo, DeadLetters.of(state, from, isRemote));
+        yield Effect().reply(replyTo, DeadLetters.of(state, intake::size, from, isRemote));
       }
       case Redrive(var key, var replyTo) -> unblock(state, key, Revived::redriven, replyTo);
       case Drop(var key, var reason, var replyTo) ->
-          unblock(
-              state, key, it -> Revived.dropped(it, Texts.cut(reason, MAX_REASON_LENGTH)), replyTo);
+          drop(state, key, Texts.cut(reason, MAX_REASON_LENGTH), replyTo);
       case RedriveAll(var replyTo) -> redriveAll(state, replyTo);
       case ResetOffset(var replyTo) ->
           Effect()
-              .persist(tracker.reset(state))
+              .persist(intake.tracker.reset(state))
               .thenRun(this::recovered)
               .thenReply(replyTo, now -> Done.getInstance());
-      default -> Effect().none(); // refers to an item of an earlier backlog
     };
   }
 
-  // Reading
+  private Effect<Event, OutboxState> run(Runnable step) {
+    step.run();
+    return Effect().none().thenRun(this::pump);
+  }
 
-  private Effect<Event, OutboxState> read(OutboxState state, JournalReader.Signal signal) {
-    var items = new ArrayList<Item>();
-    Optional<String> known = reader.problem();
-    if (!reader.handle(
-        signal, (event, cursor) -> item(state, event, cursor).ifPresent(items::add))) {
-      readerStopped(known);
+  private void schedule(Tick tick, Duration delay) {
+    if (!timers.isTimerActive(tick)) {
+      timers.startSingleTimer(tick, delay);
     }
-    var blocked = new ArrayList<Item>();
-    for (Item item : items) {
-      if (state.isBlocked(item.message.key())) {
-        blocked.add(item);
-      } else {
-        backlog.add(item);
+  }
+
+  private void read(JournalReader.Signal signal) {
+    boolean wasReading = reader.problem().isEmpty();
+    if (!intake.read(signal, node.wall().now())) {
+      String reason = reader.problem().orElseThrow();
+      if (wasReading) {
+        String line = "outbox {} cannot read the journal, and keeps trying: {}";
+        context.getLog().warn(line, name, Texts.oneLine(reason));
       }
+      node.trace().emit("outbox-reads-nothing", "outbox", name, "why", reason);
+      timers.startSingleTimer(Tick.RESTART_READER, RESTART_DELAY);
     }
-    scheduleSave();
-    return blocked.isEmpty()
-        ? Effect().none().thenRun(this::pump)
-        : save(takeProgress(), queuedBehindDeadLetters(blocked));
-  }
-
-  /** Returns the message for an envelope, unless it is skipped or already settled. */
-  private Optional<Item> item(OutboxState state, EventEnvelope event, Cursor cursor) {
-    Optional<Checkpoint> checkpoint = Optional.of(tracker.read(cursor, state));
-    Optional<Item> mapped =
-        switch (mapper.map(event, cursor.parts() - 1)) {
-          case Mapped(var message) -> Optional.of(new Item(message, checkpoint));
-          case Skipped() -> Optional.empty();
-          case Failed failed -> {
-            var item = new Item(failed.placeholder(), checkpoint);
-            item.unmapped = Optional.of(event);
-            yield Optional.of(item);
-          }
-        };
-    return mapped.filter(item -> !tracker.isSettled(item.message, event.offset(), state));
-  }
-
-  private void readerStopped(Optional<String> knownProblem) {
-    String reason = reader.problem().orElseThrow();
-    if (knownProblem.isEmpty()) {
-      context
-          .getLog()
-          .warn(
-              "outbox {} cannot read the journal, and keeps trying: {}",
-              name,
-              Texts.oneLine(reason));
-    }
-    node.trace().emit("outbox-reads-nothing", "outbox", name, "why", reason);
-    timers.startSingleTimer(Tick.RESTART_READER, RESTART_DELAY);
+    schedule(Tick.SAVE_PROGRESS, settings.progressInterval());
   }
 
   // Sending
 
   /** Sends and reads as much as the limits allow. */
   private void pump(OutboxState state) {
-    while (inFlight < settings.maxInFlight() && !state.needsUpgrade()) {
-      Optional<Item> next = backlog.next();
+    if (isDraining) {
+      drain();
+      return;
+    }
+    while (!state.needsUpgrade()) {
+      Optional<Item> next = inFlight.next(intake.backlog);
       if (next.isEmpty()) {
         break;
       }
-      inFlight++;
       context.pipeToSelf(
           sender.attempt(next.get(), state),
           (outcome, never) -> new Attempted(next.get(), outcome));
     }
-    int blocked = state.blockedMessages();
-    node.trace()
-        .measure("outbox-status", "outbox", name, "backlog", backlog.size(), "blocked", blocked);
-    if (backlog.size() + blocked < settings.maxWaiting()) {
-      reader.requestMore();
+    node.trace().measure("outbox-backlog", "outbox", name, "backlog", intake.backlog.size());
+    intake.requestMore();
+    if (intake.deadLetters.hasWork()) {
+      schedule(Tick.SAVE_DEAD_LETTERS, DEAD_LETTER_DELAY);
+    }
+    if (!overflow.keys().isEmpty()) {
+      schedule(Tick.RESUME_OVERFLOW, RESTART_DELAY);
     }
   }
 
-  private Effect<Event, OutboxState> attempted(Item item, Sender.Outcome outcome) {
-    inFlight--;
+  /** Saves each acknowledgement at once, because another send may outlast the shutdown. */
+  private void drain() {
+    if (intake.tracker.unsaved() > 0 || intake.deadLetters.hasWork()) {
+      context.getSelf().tell(Tick.DRAIN);
+    } else if (inFlight.size() == 0) {
+      drained.complete(Done.getInstance());
+    }
+  }
+
+  private void attempted(Item item, Sender.Outcome outcome) {
+    inFlight.completed(item, outcome instanceof Sender.Acknowledged);
+    if (!intake.backlog.isHead(item)) {
+      return; // it was dropped, or the offset was reset
+    }
     switch (outcome) {
       case Sender.Acknowledged() -> {
-        backlog.acknowledge(item);
-        tracker.acknowledged(item.message);
-        scheduleSave();
+        intake.acknowledged(item);
+        schedule(Tick.SAVE_PROGRESS, settings.progressInterval());
       }
-      case Sender.Failed(String reason, Duration delay) -> {
-        node.trace()
-            .emit("outbox-failed", "outbox", name, "message", item.message.id(), "why", reason);
-        timers.startSingleTimer(item, new RetryDue(item), delay);
+      case Sender.Failed failed -> retryLater(item, failed);
+      // The shutdown may have caused the failure, so the next incarnation tries again.
+      case Sender.Undeliverable it when isDraining -> {}
+      case Sender.Undeliverable(String reason) when intake.deadLetters.canStore(item) -> {
+        intake.failed(item);
+        item.isDroppable = false;
+        item.undeliverable = Optional.of(Texts.cut(reason, MAX_REASON_LENGTH));
+        intake.deadLetters.add(item.message.key());
       }
       case Sender.Undeliverable(String reason) -> {
-        return deadLetter(item, Texts.cut(reason, MAX_REASON_LENGTH));
+        String tooLarge = "it is too large for a dead letter: " + Texts.oneLine(reason);
+        retryLater(item, new Sender.Failed(tooLarge, settings.retries().maxDelay(), false));
       }
     }
-    return Effect().none().thenRun(this::pump);
+  }
+
+  private void retryLater(Item item, Sender.Failed failed) {
+    var id = item.message.id();
+    intake.failed(item);
+    item.isDroppable = !failed.isCounted();
+    if (!failed.isCounted()) {
+      item.attempts--;
+      item.problem = Optional.of("the key " + item.message.key() + " waits: " + failed.reason());
+    }
+    node.trace().emit("outbox-failed", "outbox", name, "message", id, "why", failed.reason());
+    timers.startSingleTimer(item, new RetryDue(item), failed.delay());
   }
 
   // Progress
 
-  private void scheduleSave() {
-    if (!timers.isTimerActive(Tick.SAVE_PROGRESS)) {
-      timers.startSingleTimer(Tick.SAVE_PROGRESS, settings.progressInterval());
-    }
-  }
-
-  private Advanced takeProgress() {
-    return tracker.takeProgress(backlog.oldest().flatMap(item -> item.checkpoint));
-  }
-
   /** Persists the progress atomically with further events. */
-  private Effect<Event, OutboxState> save(Advanced progress, List<Event> further) {
-    var events = new ArrayList<Event>(List.of(progress));
-    events.addAll(further);
+  private EffectBuilder<Event, OutboxState> save(OutboxState state, List<? extends Event> further) {
+    Advanced progress = intake.takeProgress();
+    if (further.isEmpty()
+        && progress.sent().isEmpty()
+        && progress.offset().equals(state.offset())) {
+      return Effect().none().thenRun(this::pump);
+    }
     return Effect()
-        .persist(events)
+        .persist(Stream.<Event>concat(Stream.of(progress), further.stream()).toList())
         .thenRun(
             now -> {
+              further.forEach(this::persisted);
               reader.release(now.offset());
+              measure(now);
               pump(now);
             });
   }
 
-  private void releaseIfIdle() {
-    if (backlog.size() == 0 && tracker.unsaved() == 0) {
+  private void persisted(Event event) {
+    if (event instanceof Died it) {
+      var id = it.message().id();
+      node.trace().emit("outbox-dead-letter", "outbox", name, "message", id, "why", it.reason());
+    } else if (event instanceof Revived(String key, String dropReason)) {
+      node.trace().emit("outbox-revived", "outbox", name, "key", key, "dropped", dropReason);
+      intake.unblocked(key);
+    }
+  }
+
+  private Effect<Event, OutboxState> releaseAndExpire(OutboxState state) {
+    if (intake.isIdle()) {
       reader.releaseAll();
     }
+    measure(state);
+    var keys =
+        settings
+            .retention()
+            .map(age -> state.expiredKeys(node.wall().now(), age))
+            .orElse(List.of());
+    if (keys.size() > MAX_EXPIRED_PER_WRITE) {
+      context.getSelf().tell(Tick.RELEASE);
+    }
+    var drops =
+        keys.stream().limit(MAX_EXPIRED_PER_WRITE).map(it -> Revived.dropped(it, "expired"));
+    return keys.isEmpty() ? Effect().none() : save(state, drops.toList());
+  }
+
+  private void measure(OutboxState state) {
+    Metrics now = intake.metrics(inFlight.size(), node.wall().now());
+    long lag = now.lag().toSeconds();
+    failures.deadLetters(now.deadLetters());
+    node.trace()
+        .measure("outbox-status", "outbox", name, "lag", lag, "blocked", state.blockedMessages());
   }
 
   // Dead letters
 
-  private Effect<Event, OutboxState> deadLetter(Item item, String reason) {
-    QueuedMessage message = item.message;
-    node.trace().emit("outbox-dead-letter", "outbox", name, "message", message.id(), "why", reason);
-    var events = new ArrayList<Event>();
-    events.add(new Died(message, reason, item.attempts, node.wall().now()));
-    item.unmapped.ifPresent(event -> events.add(mapper.store(message, event)));
-    events.addAll(queuedBehindDeadLetters(backlog.removeQueue(item)));
-    return save(takeProgress(), events);
-  }
-
-  /** Returns the events that put these items behind the dead letters of their keys. */
-  private List<Event> queuedBehindDeadLetters(List<Item> items) {
-    var events = new ArrayList<Event>();
-    events.add(new Followed(items.stream().map(item -> item.message).toList()));
-    items.forEach(
-        item -> item.unmapped.ifPresent(event -> events.add(mapper.store(item.message, event))));
-    return events;
+  private Effect<Event, OutboxState> drop(
+      OutboxState state, String key, String reason, ActorRef<Boolean> replyTo) {
+    Optional<Item> head = intake.backlog.head(key).filter(it -> it.isDroppable);
+    if (head.isEmpty()) {
+      return unblock(state, key, it -> Revived.dropped(it, reason), replyTo);
+    }
+    intake.acknowledged(head.get());
+    node.trace().emit("outbox-revived", "outbox", name, "key", key, "dropped", reason);
+    return save(state, List.of()).thenReply(replyTo, now -> true);
   }
 
   private Effect<Event, OutboxState> unblock(
       OutboxState state, String key, Function<String, Revived> how, ActorRef<Boolean> replyTo) {
-    Optional<String> blocked = state.blockedKey(key);
-    if (blocked.isEmpty()) {
-      return Effect().reply(replyTo, false);
-    }
-    Revived event = how.apply(blocked.get());
-    return Effect()
-        .persist(event)
-        .thenRun(
-            now -> {
-              unblocked(now, event.key(), event.dropReason());
-              replyTo.tell(true);
-              pump(now);
-            });
+    var events = state.blockedKey(key).map(how).stream().toList();
+    return save(state, events).thenReply(replyTo, now -> !events.isEmpty());
   }
 
   private Effect<Event, OutboxState> redriveAll(OutboxState state, ActorRef<Integer> replyTo) {
@@ -370,32 +424,10 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
     return (keys.isEmpty() ? Effect().none() : Effect().persist(new AllRedriven()))
         .thenRun(
             now -> {
-              keys.forEach(key -> unblocked(now, key, ""));
+              keys.forEach(key -> persisted(Revived.redriven(key)));
               replyTo.tell(keys.size());
+              measure(now);
               pump(now);
             });
-  }
-
-  private void unblocked(OutboxState state, String key, String dropReason) {
-    node.trace().emit("outbox-revived", "outbox", name, "key", key, "dropped", dropReason);
-    state.messages(key).forEach(backlog::addRedriven);
-  }
-
-  private Metrics metrics(OutboxState state) {
-    Duration lag =
-        backlog
-            .oldest()
-            .map(item -> Duration.between(item.message.at(), node.wall().now()))
-            .filter(age -> !age.isNegative())
-            .orElse(Duration.ZERO);
-    Optional<String> full =
-        Optional.of("troupe.outbox.max-waiting is reached").filter(it -> reader.isPaused());
-    return new Metrics(
-        state.sent() + tracker.unsaved(),
-        backlog.size(),
-        inFlight,
-        lag,
-        state.blockedKeys().size(),
-        reader.problem().or(() -> full).or(backlog::problem));
   }
 }

@@ -2,10 +2,11 @@ package dev.troupe.transactions.outbox;
 
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RejectedException;
-import dev.troupe.resilience.Guard;
+import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.transactions.placement.Placement;
+import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -16,6 +17,7 @@ import org.apiguardian.api.API;
 public final class OutboxBuilder<P> {
 
   private final Placement placement;
+  private final OutboxSettings settings;
   private final String name;
   private final String tag;
   private final JsonValues<P> json;
@@ -23,11 +25,13 @@ public final class OutboxBuilder<P> {
 
   private OutboxBuilder(
       Placement placement,
+      OutboxSettings settings,
       String name,
       String tag,
       Class<P> type,
       Function<Object, Optional<P>> payload) {
     this.placement = placement;
+    this.settings = settings;
     this.name = name;
     this.tag = tag;
     this.json = JsonValues.of(placement.system(), type);
@@ -38,6 +42,7 @@ public final class OutboxBuilder<P> {
   public static <E> OutboxBuilder<E> of(Placement placement, String name, Class<E> type) {
     return new OutboxBuilder<>(
         placement,
+        OutboxSettings.from(placement.configWithReadJournal("troupe.outbox.read-journal")),
         name,
         name,
         type,
@@ -46,18 +51,40 @@ public final class OutboxBuilder<P> {
 
   /** Selects the events with this tag. */
   public OutboxBuilder<P> tag(String other) {
-    return new OutboxBuilder<>(placement, name, other, json.type(), payload);
+    return new OutboxBuilder<>(placement, settings, name, other, json.type(), payload);
+  }
+
+  /** Replaces the retry policy of {@code troupe.outbox}. */
+  public OutboxBuilder<P> retryPolicy(RetryPolicy policy) {
+    return with(settings.with(Objects.requireNonNull(policy), settings.retention()));
+  }
+
+  /**
+   * Drops dead letters after this time. By default they are kept indefinitely.
+   *
+   * @throws IllegalArgumentException if the time is not positive
+   */
+  public OutboxBuilder<P> deadLetterRetention(Duration retention) {
+    if (!retention.isPositive()) {
+      throw new IllegalArgumentException("Use a positive retention, not " + retention);
+    }
+    return with(settings.with(settings.retries(), Optional.of(retention)));
+  }
+
+  private OutboxBuilder<P> with(OutboxSettings other) {
+    return new OutboxBuilder<>(placement, other, name, tag, json.type(), payload);
   }
 
   /** Publishes another payload, or none for null. If the function throws, only that key waits. */
   public <Q> OutboxBuilder<Q> map(Class<Q> type, Function<P, Q> function) {
-    return new OutboxBuilder<>(placement, name, tag, type, payload.andThen(it -> it.map(function)));
+    return new OutboxBuilder<>(
+        placement, settings, name, tag, type, payload.andThen(it -> it.map(function)));
   }
 
   /** Starts the outbox, which delivers to a sink such as {@link Sink#webhook}. */
   public Outbox to(Sink sink) {
     return Outbox.start(
-        placement, name, tag, it -> payload.apply(it.event()).map(json::write), sink);
+        placement, settings, name, tag, it -> payload.apply(it.event()).map(json::write), sink);
   }
 
   /**
@@ -67,14 +94,8 @@ public final class OutboxBuilder<P> {
   public Outbox forEach(BiFunction<Message, P, CompletionStage<?>> handler) {
     return to(
         (message, deadline) ->
-            CompletableFuture.completedStage(message.payload())
-                .thenCompose(text -> handler.apply(message, json.readOfAnyBuild(text)))
-                .<Receipt>thenApply(done -> new Receipt.Taken())
-                .exceptionallyCompose(
-                    failure ->
-                        Guard.cause(failure) instanceof RejectedException rejected
-                            ? CompletableFuture.completedStage(
-                                new Receipt.Refused(rejected.getMessage()))
-                            : CompletableFuture.failedStage(failure)));
+            handler
+                .apply(message, json.readOfAnyBuild(message.payload()))
+                .thenApply(done -> new Receipt.Taken()));
   }
 }

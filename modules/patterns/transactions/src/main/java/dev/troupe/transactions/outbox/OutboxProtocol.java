@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -35,9 +36,10 @@ final class OutboxProtocol {
     private static final int REMOTE_PAGE = 25;
 
     /** A reply to another node must fit into a frame, so it has few keys and short payloads. */
-    static DeadLetters of(OutboxState state, String from, boolean isRemote) {
+    static DeadLetters of(
+        OutboxState state, ToIntFunction<String> unstored, String from, boolean isRemote) {
       var queues = state.blockedQueues(from, isRemote ? REMOTE_PAGE + 1 : Integer.MAX_VALUE);
-      var keys = queues.stream().map(it -> blocked(it, isRemote)).toList();
+      var keys = queues.stream().map(it -> blocked(it, unstored, isRemote)).toList();
       return isRemote && keys.size() > REMOTE_PAGE
           ? new DeadLetters(
               keys.subList(0, REMOTE_PAGE),
@@ -45,11 +47,12 @@ final class OutboxProtocol {
           : new DeadLetters(keys, Optional.empty());
     }
 
-    private static Blocked blocked(DeadLetterQueue queue, boolean isRemote) {
+    private static Blocked blocked(
+        DeadLetterQueue queue, ToIntFunction<String> unstored, boolean isRemote) {
       var failure = queue.failure().orElseThrow();
       var first = queue.messages().getFirst();
       var message = isRemote ? first.withPayload(Texts.cut(first.payload(), 1_000)) : first;
-      int behind = queue.messages().size() - 1;
+      int behind = queue.messages().size() - 1 + unstored.applyAsInt(first.key());
       return new Blocked(
           message.published(), failure.reason(), failure.attempts(), failure.at(), behind);
     }
@@ -70,6 +73,8 @@ final class OutboxProtocol {
 
   record Read(JournalReader.Signal signal) implements Command {}
 
+  record ReadOverflow(JournalReader.Signal signal) implements Command {}
+
   record Attempted(Backlog.Item item, Sender.Outcome outcome) implements Command {}
 
   record RetryDue(Backlog.Item item) implements Command {}
@@ -78,6 +83,10 @@ final class OutboxProtocol {
     UPGRADE,
     RESTART_READER,
     SAVE_PROGRESS,
+    SAVE_DEAD_LETTERS,
+    RESUME_OVERFLOW,
+    /** The node shuts down. */
+    DRAIN,
     /**
      * Lets the journal discard deleted events while the outbox is idle. Otherwise the outbox of a
      * rare tag would seem to lag, and be cut off.

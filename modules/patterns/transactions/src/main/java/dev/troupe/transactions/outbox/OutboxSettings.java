@@ -1,9 +1,10 @@
 package dev.troupe.transactions.outbox;
 
 import com.typesafe.config.Config;
+import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.settings.Keys;
-import dev.troupe.resilience.retry.Backoff;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The settings of {@code troupe.outbox}; {@code reference.conf} explains each.
@@ -13,25 +14,32 @@ import java.time.Duration;
 record OutboxSettings(
     String readJournal,
     int maxInFlight,
+    int maxStragglers,
     int maxWaiting,
     Duration timeout,
-    int maxAttempts,
-    Backoff backoff,
+    RetryPolicy retries,
+    Optional<Duration> retention,
     Duration progressInterval,
     int snapshotEvery) {
 
   private static final String PATH = "troupe.outbox.";
+  private static final int DEFAULT_IN_FLIGHT = 16;
 
-  OutboxSettings withUnlimitedAttempts() {
+  OutboxSettings with(RetryPolicy otherRetries, Optional<Duration> otherRetention) {
     return new OutboxSettings(
         readJournal,
         maxInFlight,
+        maxStragglers,
         maxWaiting,
         timeout,
-        Integer.MAX_VALUE,
-        backoff,
+        otherRetries,
+        otherRetention,
         progressInterval,
         snapshotEvery);
+  }
+
+  OutboxSettings withUnlimitedAttempts() {
+    return with(retries.withMaxAttempts(Integer.MAX_VALUE), retention);
   }
 
   /**
@@ -40,22 +48,22 @@ record OutboxSettings(
   static OutboxSettings from(Config config) {
     var keys = new Keys(config);
     Duration least = Duration.ofMillis(1);
-    Duration first = keys.duration(PATH + "wait-duration", least);
     String readJournal = keys.text(PATH + "read-journal");
     if (!config.hasPath(readJournal)) {
       throw keys.refuse(PATH + "read-journal", "name the section of a read journal");
     }
+    int maxInFlight = keys.integer(PATH + "max-in-flight", 1, 10_000);
+    int autoStragglers = maxInFlight == DEFAULT_IN_FLIGHT ? 1_000 : 0;
     return new OutboxSettings(
         readJournal,
-        keys.integer(PATH + "max-in-flight", 1, 10_000),
+        maxInFlight,
+        keys.text(PATH + "max-stragglers").equals("auto")
+            ? autoStragglers
+            : keys.integer(PATH + "max-stragglers", 0, 1_000_000),
         keys.integer(PATH + "max-waiting", 1, 10_000_000),
         keys.duration(PATH + "timeout", least),
-        keys.integer(PATH + "max-attempts", 1, 1_000_000_000),
-        new Backoff(
-            first,
-            keys.number(PATH + "exponential-backoff-multiplier", 1, 100),
-            keys.duration(PATH + "exponential-max-wait-duration", first),
-            keys.number(PATH + "jitter", 0, 1)),
+        RetryPolicy.from(config, "troupe.outbox"),
+        Optional.empty(),
         keys.duration(PATH + "progress-interval", least),
         keys.integer(PATH + "snapshot-every", 10, 1_000_000));
   }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -157,6 +158,7 @@ final class OutboxState {
   private Optional<Instant> upgradedAt = Optional.empty();
   private long settlements;
   private long sent;
+  private int storedMessages;
   private final SequencedMap<String, Settlement> settled = new LinkedHashMap<>();
   private final TreeMap<String, DeadLetterQueue> queues = new TreeMap<>();
   private final SequencedMap<RequestKey, Unmapped> unmapped = new LinkedHashMap<>();
@@ -179,6 +181,7 @@ final class OutboxState {
         List<QueuedMessage> messages = redriven == null ? new ArrayList<>() : redriven.messages();
         if (redriven == null) {
           messages.add(message);
+          storedMessages++;
           settle(message.id());
         }
         var failure = new Failure(reason, attempts, at);
@@ -188,6 +191,7 @@ final class OutboxState {
           messages.forEach(
               message -> {
                 queues.get(message.key()).messages().add(message);
+                storedMessages++;
                 settle(message.id());
               });
       case Unmapped stored -> unmapped.put(stored.placeholder().id(), stored);
@@ -220,6 +224,7 @@ final class OutboxState {
   private void removeHead(String key) {
     List<QueuedMessage> messages = queues.get(key).messages();
     RequestKey id = messages.removeFirst().id();
+    storedMessages--;
     if (unmapped.containsKey(id) && messages.stream().noneMatch(it -> it.id().equals(id))) {
       unmapped.remove(id);
     }
@@ -294,6 +299,21 @@ final class OutboxState {
     return queues.keySet().stream().filter(this::isBlocked).toList();
   }
 
+  /** Returns the keys whose dead letters are older than this age. */
+  List<String> expiredKeys(Instant now, Duration age) {
+    return blockedKeys().stream()
+        .filter(
+            it ->
+                Duration.between(queues.get(it).failure().orElseThrow().at(), now).compareTo(age)
+                    > 0)
+        .toList();
+  }
+
+  /** Returns the number of messages in all queues, blocked or redriven. */
+  int storedMessages() {
+    return storedMessages;
+  }
+
   /** Returns the number of dead letters and of messages behind them. */
   int blockedMessages() {
     return queues.values().stream()
@@ -356,6 +376,7 @@ final class OutboxState {
       state.sent = snapshot.sent();
       snapshot.settled().forEach(it -> state.settled.put(it.key(), it));
       state.queues.putAll(copy(snapshot.queues()));
+      state.queues.values().forEach(it -> state.storedMessages += it.messages().size());
       snapshot.unmapped().forEach(state::apply);
       return state;
     }

@@ -1,7 +1,12 @@
 package dev.troupe.transactions.outbox;
 
+import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.extension.FailureReporter;
+import dev.troupe.core.extension.JsonValues;
+import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.RetryPolicy;
+import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.resilience.Guard;
 import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.resilience.deadline.TimeLimiter;
 import dev.troupe.resilience.retry.RetryAfter;
@@ -11,6 +16,7 @@ import dev.troupe.transactions.outbox.MessageMapper.Skipped;
 import dev.troupe.transactions.outbox.Receipt.Refused;
 import dev.troupe.transactions.outbox.Receipt.Taken;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -34,8 +40,12 @@ final class Sender {
   /** The message was refused or has used up its attempts, and becomes a dead letter. */
   record Undeliverable(String reason) implements Outcome {}
 
-  /** The message is to be sent again after the delay. */
-  record Failed(String reason, Duration delay) implements Outcome {}
+  /**
+   * The message is to be sent again after the delay.
+   *
+   * @param isCounted false if this build cannot read the message, which costs no attempt
+   */
+  record Failed(String reason, Duration delay, boolean isCounted) implements Outcome {}
 
   private final NodeContext node;
   private final OutboxSettings settings;
@@ -43,20 +53,22 @@ final class Sender {
   private final Sink sink;
   private final TimeLimiter limiter;
   private final RandomGenerator jitter;
+  private final FailureReporter failures;
 
   Sender(
       ActorSystem<?> system,
       NodeContext node,
       OutboxSettings settings,
-      String outbox,
+      FailureReporter failures,
       MessageMapper mapper,
       Sink sink) {
     this.node = node;
     this.settings = settings;
+    this.failures = failures;
     this.mapper = mapper;
     this.sink = sink;
     this.limiter = new TimeLimiter(system, settings.timeout(), /* reserve= */ 0);
-    this.jitter = node.random("outbox-" + outbox);
+    this.jitter = node.random("outbox-" + failures.name());
   }
 
   /**
@@ -66,8 +78,8 @@ final class Sender {
    */
   CompletionStage<Outcome> attempt(Item item, OutboxState state) {
     item.attempts++;
-    item.problem = Optional.empty();
-    Duration backoff = settings.backoff().delay(item.attempts, jitter.nextDouble());
+    Duration backoff = settings.retries().delay(item.attempts, jitter);
+    boolean isLast = item.attempts >= settings.retries().maxAttempts();
     // An event that could not be mapped is in the item if it was read from the journal, and in the
     // state if it was redriven.
     var mapping =
@@ -79,19 +91,23 @@ final class Sender {
       case Mapped(var message) -> {
         item.message = item.message.withPayload(message.payload());
         item.unmapped = Optional.empty();
+        item.problem = Optional.empty();
         Sink target =
             sink instanceof UpgradeAwareSink aware && state.predatesUpgrade(item.message)
                 ? aware.former()
                 : sink;
-        yield send(
-            target, item.message.published(), item.attempts >= settings.maxAttempts(), backoff);
+        yield send(target, item.message.published(), isLast, backoff);
       }
       // The payload function failed earlier and now skips the event, which counts as sent.
       case Skipped() -> CompletableFuture.completedStage(new Acknowledged());
-      case MessageMapper.Failed failed -> {
-        item.problem = Optional.of(failed.reason());
-        boolean isLast = item.attempts >= Math.min(settings.maxAttempts(), MAX_MAPPING_ATTEMPTS);
-        yield CompletableFuture.completedStage(failed(failed.reason(), isLast, backoff));
+      case MessageMapper.Failed(var message, Throwable cause) -> {
+        String reason =
+            "the payload function failed for event %d of %s: %s"
+                .formatted(message.sequence(), message.key(), FailureReporter.reason(cause));
+        item.problem = Optional.of(reason);
+        boolean isExhausted = isLast || item.attempts >= MAX_MAPPING_ATTEMPTS;
+        yield CompletableFuture.completedStage(
+            failed(message.id(), cause, reason, isExhausted, backoff));
       }
     };
   }
@@ -102,21 +118,34 @@ final class Sender {
         .call(
             Deadline.in(node.monotonic(), settings.timeout()),
             deadline -> target.send(message, deadline))
-        .handle(
-            (receipt, failure) ->
-                switch (receipt) {
+        .<Outcome>thenApply(
+            receipt ->
+                switch (Objects.requireNonNull(receipt, "no receipt")) {
                   case Taken taken -> new Acknowledged();
-                  case Refused(String reason) -> new Undeliverable(String.valueOf(reason));
-                  case null -> {
-                    Throwable cause = failure == null ? null : Guard.cause(failure);
-                    String reason = cause == null ? "no receipt" : cause.toString();
-                    yield failed(reason, isLast, delay(cause, backoff));
-                  }
-                });
+                  case Refused(String reason) -> throw new RejectedException(reason);
+                })
+        .exceptionally(
+            failure ->
+                failed(
+                    message.id(),
+                    Callbacks.cause(failure),
+                    FailureReporter.reason(failure),
+                    isLast,
+                    backoff));
   }
 
-  private static Outcome failed(String reason, boolean isLast, Duration delay) {
-    return isLast ? new Undeliverable(reason) : new Failed(reason, delay);
+  private Outcome failed(
+      RequestKey id, Throwable cause, String reason, boolean isLast, Duration backoff) {
+    failures.attemptFailed(id, cause);
+    if (cause instanceof JsonValues.UnreadableException) {
+      return new Failed(reason, settings.retries().maxDelay(), false);
+    }
+    if (RetryPolicy.isFinal(cause)) {
+      return new Undeliverable(String.valueOf(cause.getMessage()));
+    }
+    return isLast
+        ? new Undeliverable(reason)
+        : new Failed(reason, Callbacks.call(() -> delay(cause, backoff), e -> backoff), true);
   }
 
   private static Duration delay(Throwable cause, Duration backoff) {

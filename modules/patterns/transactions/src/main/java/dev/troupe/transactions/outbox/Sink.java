@@ -25,7 +25,8 @@ public interface Sink {
    * @param deadline after which the receipt is ignored
    * @return the receipt. If the stage fails or times out, the message is retried with backoff, and
    *     later messages of its key wait. A failure that implements {@link
-   *     dev.troupe.resilience.retry.RetryAfter} lengthens the delay, to at most an hour
+   *     dev.troupe.resilience.retry.RetryAfter} lengthens the delay, to at most an hour. A {@code
+   *     RejectedException} of the application is a refusal
    */
   CompletionStage<Receipt> send(Message message, Deadline deadline);
 

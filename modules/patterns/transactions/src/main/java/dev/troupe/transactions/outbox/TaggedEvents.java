@@ -2,13 +2,16 @@ package dev.troupe.transactions.outbox;
 
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.core.trace.Trace;
+import dev.troupe.journal.query.AbstractReadJournal;
 import dev.troupe.journal.query.ConsumerOffsets;
 import dev.troupe.journal.store.ConsumerCutOffException;
 import dev.troupe.resilience.Guard;
 import dev.troupe.transactions.offsets.Cursor;
 import dev.troupe.transactions.offsets.Offsets;
+import dev.troupe.transactions.offsets.UnreadableEvents;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -35,12 +38,20 @@ final class TaggedEvents {
   private final String tag;
   private final String consumer;
   private final EventsByTagQuery journal;
+  private final Optional<AbstractReadJournal> lenient;
 
   /**
    * @param outbox the name of the outbox
+   * @param hasLanes if so, the key of an unreadable event is unknown, and reading stops there
    * @throws SettingsException if the journal cannot query events by tag
    */
-  TaggedEvents(ActorSystem<?> system, Trace trace, String outbox, String tag, String readJournal) {
+  TaggedEvents(
+      ActorSystem<?> system,
+      Trace trace,
+      String outbox,
+      String tag,
+      String readJournal,
+      boolean hasLanes) {
     this.trace = trace;
     this.outbox = outbox;
     this.tag = tag;
@@ -53,6 +64,7 @@ final class TaggedEvents {
               .formatted(readJournal));
     }
     this.journal = byTag;
+    this.lenient = UnreadableEvents.lenient(system, readJournal).filter(it -> !hasLanes);
   }
 
   /**
@@ -72,8 +84,9 @@ final class TaggedEvents {
     return release(settledTo)
         .thenCompose(
             released ->
-                journal
-                    .eventsByTag(tag, cursor.resumeAfter())
+                lenient
+                    .map(it -> it.eventsOfAnyBuild(tag, cursor.resumeAfter(), true))
+                    .orElseGet(() -> journal.eventsByTag(tag, cursor.resumeAfter()))
                     .via(cursor.skipConsumed())
                     .map(TaggedEvents::storable)
                     .batch(BATCH_SIZE, first -> new ArrayList<>(List.of(first)), TaggedEvents::with)

@@ -39,7 +39,8 @@
  *
  * <p><b>Dead letters.</b> A message that is refused, or has used up its attempts, becomes a dead
  * letter. Later messages with the same key wait behind it until an operator redrives or drops it.
- * Other keys do not wait, until {@code troupe.outbox.max-waiting} messages have accumulated.
+ * Other keys do not wait. Beyond {@code troupe.outbox.max-waiting}, the messages of such keys stay
+ * in the journal, and are read again later ({@code Overflow}).
  *
  * <p><b>Not guaranteed.</b> Order between keys. That a dropped message never arrived: an attempt
  * may have, without an acknowledgement. Deleted events beyond {@code troupe.journal.consumer-lag}:

@@ -75,7 +75,7 @@ record Customers(DataSource database, List<String> statements) implements Projec
     long next = 100 + to.events();
     return generations()
         .apply(
-            this,
+            this::apply,
             to,
             List.of(new EventEnvelope(Offset.sequence(next), "till", next, customer, 0L)));
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.resilience.retry.RetryAfter;
+import dev.troupe.simulation.junit.SimulationTest;
 import dev.troupe.transactions.outbox.Outbox.DeadLetter;
 import dev.troupe.transactions.outbox.Outbox.Status;
 import dev.troupe.transactions.outbox.Receipt.Refused;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -108,19 +110,76 @@ class OutboxTest {
   }
 
   @Test
-  void blockedMessagesAreBounded() {
+  void messagesBeyondMaxWaitingStayInTheJournalAndOtherKeysContinue() {
     try (var books = new Books(8, "troupe.outbox.max-waiting = 3", event -> {})) {
       refuse(books, "book|ada", "1");
       books.fill("ada", 3);
       books.sim.runFor(Duration.ofSeconds(5));
-      assertThat(status(books).problem().orElseThrow()).contains("max-waiting");
+
       books.fill("bob", 20);
       books.fill("ada", 20);
       books.sim.runFor(Duration.ofSeconds(5));
-      assertThat(books.delivered()).as("stays in the journal").isEmpty();
+      books.check(new TreeMap<>(Map.of("bob", 20)));
+      books.sim.node("shop").crash();
+      books.sim.node("shop").restart();
+      books.sim.runFor(Duration.ofSeconds(15));
+      assertThat(books.await(() -> books.outbox.deadLetters()).getFirst().behind()).isEqualTo(19);
       books.sink = world -> world;
       assertThat(books.await(() -> books.outbox.retry("book|ada"))).isTrue();
       books.check(new TreeMap<>(Map.of("ada", 20, "bob", 20)));
+    }
+  }
+
+  @Test
+  void readingStopsWhileEveryKeyFailsAndTheLagIncludesUnreadEvents() {
+    try (var books = new Books(8, "troupe.outbox.max-waiting = 2", event -> {})) {
+      books.sink =
+          world -> (message, deadline) -> CompletableFuture.completedStage(new Refused("401"));
+      books.fill("ada", 1);
+      books.fill("bob", 1);
+      books.sim.runFor(Duration.ofSeconds(5));
+      books.fill("eve", 20);
+      books.sim.runFor(Duration.ofSeconds(30));
+      assertThat(status(books).problem().orElseThrow()).contains("max-waiting");
+      assertThat(status(books).lag()).isGreaterThan(Duration.ofSeconds(25));
+      books.sink = world -> world;
+      books.await(() -> books.outbox.retryAll());
+      books.check(new TreeMap<>(Map.of("ada", 1, "bob", 1, "eve", 20)));
+    }
+  }
+
+  @SimulationTest(seeds = 5)
+  void overflowKeepsEveryMessageInOrderThroughFailuresAndCrashes(long seed) {
+    var random = new Random(seed);
+    try (var books = new Books(seed, "troupe.outbox.max-waiting = 5", event -> {})) {
+      books.sink =
+          world ->
+              (message, deadline) ->
+                  switch (random.nextInt(12)) {
+                    case 0 -> CompletableFuture.completedStage(new Refused("no"));
+                    case 1, 2 -> throw new IllegalStateException("not now");
+                    default -> world.send(message, deadline);
+                  };
+      for (int i = 1; i <= 20; i++) {
+        for (String name : Books.NAMES) {
+          books.fill(name, 3 * i);
+        }
+        books.sim.runFor(Duration.ofMillis(random.nextInt(1_500)));
+        books
+            .sim
+            .node("shop")
+            .call(
+                "redrive",
+                system -> books.outbox.retry("book|" + Books.NAMES.get(random.nextInt(3))));
+        if (random.nextInt(6) == 0) {
+          books.sim.node("shop").crash();
+          books.sim.node("shop").restart();
+        }
+      }
+      books.sink = world -> world;
+      books.sim.runFor(Duration.ofSeconds(2));
+      books.await(() -> books.outbox.retryAll());
+      books.check(new TreeMap<>(Map.of("ada", 60, "bob", 60, "eve", 60)));
     }
   }
 

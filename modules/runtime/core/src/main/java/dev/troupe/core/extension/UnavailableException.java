@@ -7,7 +7,7 @@ import org.apiguardian.api.API;
  * retry is safe.
  */
 @API(status = API.Status.EXPERIMENTAL)
-public final class UnavailableException extends TroupeException {
+public non-sealed class UnavailableException extends TroupeException {
 
   public UnavailableException(String message) {
     super(message);

@@ -67,26 +67,32 @@ public abstract class AbstractReadJournal implements Queries {
 
   @Override
   public Source<EventEnvelope, NotUsed> currentEventsByTag(String tag, Offset offset) {
-    return byTag(tag, offset, false).map(it -> envelope(it.event(), it.offset()));
+    return byTag(tag, offset, false).map(it -> envelope(it.readable().event(), it.offset()));
   }
 
   @Override
   public Source<EventEnvelope, NotUsed> eventsByTag(String tag, Offset offset) {
-    return byTag(tag, offset, true).map(it -> envelope(it.event(), it.offset()));
+    return byTag(tag, offset, true).map(it -> envelope(it.readable().event(), it.offset()));
+  }
+
+  /** Reads by tag, and emits an {@code EventCodec.Unreadable} where the other queries fail. */
+  @API(status = API.Status.INTERNAL)
+  public Source<EventEnvelope, NotUsed> eventsOfAnyBuild(String tag, Offset offset, boolean live) {
+    return byTag(tag, offset, live).map(it -> envelope(it.event(), it.offset()));
   }
 
   @Override
   public <E>
       Source<org.apache.pekko.persistence.query.typed.EventEnvelope<E>, NotUsed>
           currentEventsBySlices(String entityType, int minSlice, int maxSlice, Offset offset) {
-    return bySlices(entityType, minSlice, maxSlice, offset, false).map(this::typed);
+    return bySlices(entityType, minSlice, maxSlice, offset, false).map(it -> typed(it.readable()));
   }
 
   @Override
   public <E>
       Source<org.apache.pekko.persistence.query.typed.EventEnvelope<E>, NotUsed> eventsBySlices(
           String entityType, int minSlice, int maxSlice, Offset offset) {
-    return bySlices(entityType, minSlice, maxSlice, offset, true).map(this::typed);
+    return bySlices(entityType, minSlice, maxSlice, offset, true).map(it -> typed(it.readable()));
   }
 
   @Override

@@ -93,14 +93,14 @@ public final class LogDurableStateStore<A> extends AbstractStateStore<A>
 
   @Override
   protected Source<DurableStateChange<A>, NotUsed> byTag(String tag, Offset offset, boolean live) {
-    return streams.select(Selection.tagged(tag), offset, live).map(this::change);
+    return streams.select(Selection.tagged(tag), offset, live).map(it -> change(it.readable()));
   }
 
   @Override
   protected Source<DurableStateChange<A>, NotUsed> bySlices(
       String entityType, int min, int max, Offset offset, boolean live) {
     var slices = streams.slices(persistence, entityType, min, max);
-    return streams.select(slices, offset, live).map(this::change);
+    return streams.select(slices, offset, live).map(it -> change(it.readable()));
   }
 
   private DurableStateChange<A> change(JournalReader.Event found) {

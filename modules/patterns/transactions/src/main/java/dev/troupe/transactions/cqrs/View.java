@@ -1,0 +1,167 @@
+package dev.troupe.transactions.cqrs;
+
+import com.typesafe.config.Config;
+import dev.troupe.core.extension.FailureReporter;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.journal.EventCodec;
+import dev.troupe.transactions.offsets.Cursor;
+import dev.troupe.transactions.offsets.UnreadableEvents;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import javax.sql.DataSource;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.persistence.query.EventEnvelope;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.apache.pekko.persistence.query.javadsl.ReadJournal;
+import org.apache.pekko.stream.Materializer;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+
+/**
+ * What the parts of one view share on a node.
+ *
+ * @param projection the version to build
+ * @param versions that one and the older ones
+ * @param isOfExtension false for the low-level API, whose views keep a total order
+ */
+record View(
+    NodeContext node,
+    CqrsSettings settings,
+    Generations database,
+    Projection projection,
+    SortedMap<Integer, Projection> versions,
+    Blocking blocking,
+    boolean isOfExtension) {
+
+  static View of(
+      ActorSystem<?> system,
+      NodeContext node,
+      Config config,
+      boolean isOfExtension,
+      DataSource database,
+      Projection projection,
+      Projection... older) {
+    if (!projection.name().matches("[a-z][a-z0-9_]{0,39}")) {
+      throw new IllegalArgumentException(
+          "a view's name has 1 to 40 lowercase letters, digits and underscores, and begins with a letter, not "
+              + projection.name());
+    }
+    var versions = new TreeMap<Integer, Projection>();
+    for (Projection one : older) {
+      versions.put(one.version(), one);
+    }
+    versions.put(projection.version(), projection);
+    return new View(
+        node,
+        CqrsSettings.from(config),
+        new Generations(database, projection),
+        projection,
+        versions,
+        Blocking.of(system),
+        isOfExtension);
+  }
+
+  String name() {
+    return projection.name();
+  }
+
+  ActorSystem<?> system() {
+    return blocking.system();
+  }
+
+  FailureReporter failures() {
+    return FailureReporter.of(system(), FailureReporter.Kind.VIEW, name());
+  }
+
+  EventCodec codec() {
+    return new EventCodec((ExtendedActorSystem) system().classicSystem());
+  }
+
+  ReadJournal journal() {
+    return PersistenceQuery.get(system())
+        .getReadJournalFor(ReadJournal.class, settings.readJournal());
+  }
+
+  /**
+   * Returns a generation's events after the cursor, including those that this build cannot read.
+   */
+  Source<EventEnvelope, NotUsed> events(Generation it, Cursor cursor, boolean isLive) {
+    var events = versions.getOrDefault(it.version(), projection).events();
+    var lenient = UnreadableEvents.lenient(system(), settings.readJournal());
+    Offset after = cursor.resumeAfter();
+    if (lenient.isPresent() && events instanceof Events.Tagged(String tag)) {
+      return lenient.get().eventsOfAnyBuild(tag, after, isLive).via(cursor.skipConsumed());
+    }
+    return (isLive ? events.live(journal(), after) : events.current(journal(), after))
+        .via(cursor.skipConsumed());
+  }
+
+  /** Returns the failed events of the generations that serve or are being built, oldest first. */
+  List<FailedEvents> failedEvents(Connection connection, String views) throws SQLException {
+    var found = new ArrayList<FailedEvents>();
+    for (Generation it : database.all(connection, views)) {
+      if ((Generations.serves(it) || it.state() == Generation.State.BUILDING)
+          && FailedEvents.exist(connection, views, it)) {
+        found.add(new FailedEvents(connection, it));
+      }
+    }
+    return found;
+  }
+
+  /** Reads the status from the database and the journal, without a timeout. */
+  CompletionStage<ReadModel.Status> status(Materializer materializer) {
+    return blocking
+        .call(this::unread)
+        .thenCompose(
+            events ->
+                events.map(EventEnvelope::timestamp).take(1).runWith(Sink.seq(), materializer))
+        .thenCompose(
+            unread ->
+                blocking.call(
+                    () ->
+                        database.transact(
+                            (connection, views) ->
+                                status(failedEvents(connection, views), unread))));
+  }
+
+  private Source<EventEnvelope, NotUsed> unread() throws SQLException {
+    var all = database.all();
+    var serving =
+        all.stream()
+            .filter(Generations::serves)
+            .findFirst()
+            .or(() -> all.reversed().stream().findFirst())
+            .orElseThrow(() -> new NotBuiltException(name(), all));
+    return events(serving, database.cursor(serving), false);
+  }
+
+  private ReadModel.Status status(List<FailedEvents> failed, List<Long> unread)
+      throws SQLException {
+    long now = node.wall().now().toEpochMilli();
+    var timestamps = new ArrayList<>(unread);
+    var problems = new ArrayList<String>();
+    long waiting = 0;
+    long dead = 0;
+    for (FailedEvents it : failed) {
+      waiting += it.waiting();
+      dead += it.deadLetters();
+      timestamps.addAll(Generations.serves(it.generation()) ? it.oldest() : List.of());
+      it.first()
+          .ifPresent(
+              head ->
+                  problems.add(
+                      FailedEvents.id(it.generation(), head.ordinal()) + ": " + head.reason()));
+    }
+    Duration lag = Duration.ofMillis(now - timestamps.stream().reduce(now, Math::min));
+    return new ReadModel.Status(lag, waiting, dead, problems.stream().findFirst());
+  }
+}

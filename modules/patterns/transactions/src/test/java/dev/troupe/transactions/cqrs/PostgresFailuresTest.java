@@ -1,0 +1,165 @@
+package dev.troupe.transactions.cqrs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.core.Postgres;
+import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.extension.DeadLetters;
+import dev.troupe.core.extension.RetryPolicy;
+import dev.troupe.core.extension.Troupe;
+import dev.troupe.core.extension.UnavailableException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.persistence.query.EventEnvelope;
+import org.apache.pekko.persistence.query.Offset;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/** Events that fail or hang, with real threads and PostgreSQL's aborted transactions. */
+@Tag("slow")
+class PostgresFailuresTest {
+
+  @RegisterExtension static final Postgres POSTGRES = new Postgres();
+
+  private final ActorTestKit kit =
+      ActorTestKit.create(
+          ConfigFactory.parseString("troupe.cqrs { apply-timeout = 1s, query-timeout = 2s }"));
+  private final Semaphore hang = new Semaphore(0);
+
+  /** Inserts a row for each event, and then fails as the event says. */
+  private final class Failing implements Projection {
+    @Override
+    public String name() {
+      return "sales";
+    }
+
+    @Override
+    public int version() {
+      return 1;
+    }
+
+    @Override
+    public Events events() {
+      return Events.tagged("sales");
+    }
+
+    @Override
+    public RetryPolicy retryPolicy() {
+      return RetryPolicy.DEFAULT.withMaxAttempts(1);
+    }
+
+    @Override
+    public void create(Connection connection) throws SQLException {
+      Sql.run(connection, "CREATE TABLE sales (item TEXT UNIQUE DEFERRABLE INITIALLY DEFERRED)");
+    }
+
+    @Override
+    public void apply(Connection connection, EventEnvelope event) throws SQLException {
+      Sql.run(connection, "INSERT INTO sales VALUES (?)", event.event());
+      switch ((String) event.event()) {
+        case "slow statement" -> Sql.select(connection, "SELECT pg_sleep(600)");
+        case "swallowed" -> Callbacks.call(() -> Sql.run(connection, "typo"), e -> 0);
+        case "interruptible" ->
+            Callbacks.call(() -> hang.tryAcquire(1, TimeUnit.HOURS), e -> false);
+        case "uninterruptible" -> hang.acquireUninterruptibly();
+        default -> {}
+      }
+    }
+  }
+
+  @AfterEach
+  void close() {
+    hang.release(10);
+    kit.shutdownTestKit();
+  }
+
+  private static <T> T await(CompletionStage<T> stage) throws Exception {
+    return stage.toCompletableFuture().get(1, TimeUnit.MINUTES);
+  }
+
+  private static List<EventEnvelope> events(Generation after, String... entityAndItem) {
+    var events = new ArrayList<EventEnvelope>();
+    for (String text : entityAndItem) {
+      long number = after.events() + events.size() + 1;
+      events.add(
+          new EventEnvelope(
+              Offset.sequence(number), text.split(":")[0], number, text.split(":")[1], 0L));
+    }
+    return events;
+  }
+
+  @Test
+  void eachKindOfFailureCostsOnlyItsEvent() throws Exception {
+    var database = new PGSimpleDataSource();
+    database.setURL(POSTGRES.url() + "&sslmode=disable");
+    var view =
+        View.of(
+            kit.system(),
+            Troupe.get(kit.system()).node(),
+            kit.system().settings().config(),
+            true,
+            database,
+            new Failing());
+    var empty =
+        view.database().takeOver(view.database().prepare(false).getFirst(), Optional.empty());
+    var writer = new EventWriter(view, empty);
+    var deadLetters = new ViewDeadLetters(view);
+    ReadModel.Query<List<String>> rows =
+        (connection, it) -> Sql.select(connection, "SELECT * FROM sales");
+
+    var first =
+        await(
+            writer.write(
+                empty,
+                events(
+                    empty,
+                    "a:tea",
+                    "b:slow statement",
+                    "c:interruptible",
+                    "d:swallowed",
+                    "e:tea",
+                    "\0:\0",
+                    "a:jam",
+                    "b:egg",
+                    "b:jam",
+                    "b:ham")));
+    var last = events(first, "a:oil", "f:uninterruptible", "a:rye");
+    assertThatThrownBy(() -> await(writer.write(first, last)))
+        .hasRootCauseInstanceOf(TimeoutException.class);
+    var second = await(writer.write(first, last));
+    assertThat(view.database().read(rows)).containsExactly("tea", "jam", "oil", "rye");
+    assertThat(await(deadLetters.list(10)))
+        .extracting(DeadLetters.Entry::id)
+        .containsExactly("1-2", "1-3", "1-4", "1-5", "1-6", "1-12");
+
+    await(deadLetters.drop("1-2"));
+    for (int i = 0; i < 5; i++) {
+      await(writer.retry(second));
+    }
+    assertThat(view.database().read(rows)).contains("egg").doesNotContain("ham");
+    assertThat(await(deadLetters.retryAll())).isEqualTo(6);
+    assertThat(
+            view.database()
+                .<List<Long>>transact(
+                    (connection, views) -> new FailedEvents(connection, second).oldest()))
+        .containsExactly(0L);
+
+    var hanging = view.blocking().call(() -> hang.tryAcquire(1, TimeUnit.HOURS));
+    assertThatThrownBy(
+            () -> await(view.blocking().request("sales", hanging, UnavailableException::new)))
+        .hasCauseInstanceOf(UnavailableException.class);
+  }
+}
