@@ -1,5 +1,6 @@
 package dev.troupe.cli;
 
+import dev.troupe.core.extension.Ownership;
 import dev.troupe.mutants.Modules;
 import dev.troupe.mutants.ProjectCopy;
 import java.io.IOException;
@@ -166,6 +167,8 @@ final class Signatures {
     Class<?> type = method.getDeclaringClass();
     return type.isEnum() && OF_ANY_ENUM.contains(method.getName())
         || ancestors(type)
+            // Its implementations were released before it, so their methods stay listed.
+            .filter(ancestor -> ancestor != Ownership.class)
             .filter(
                 ancestor -> !ancestor.getName().startsWith("dev.troupe.") || isOffered(ancestor))
             .flatMap(ancestor -> Stream.of(ancestor.getDeclaredMethods()))

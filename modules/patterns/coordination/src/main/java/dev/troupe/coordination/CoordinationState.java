@@ -9,6 +9,7 @@ import dev.troupe.consensus.state.ReplicatedState;
 import dev.troupe.consensus.state.Step;
 import dev.troupe.coordination.config.Key;
 import dev.troupe.coordination.config.KeySpace;
+import dev.troupe.coordination.jobs.Claims;
 import dev.troupe.coordination.jobs.Item;
 import dev.troupe.coordination.jobs.Job;
 import dev.troupe.coordination.jobs.Jobs;
@@ -67,7 +68,14 @@ public record CoordinationState(
 
   static final CborForm<CoordinationState> CODEC =
       new CborForm<>(
-          Image.class, Lease.class, Lock.class, Key.class, Job.class, Limit.class, Requests.class);
+          Image.class,
+          Lease.class,
+          Lock.class,
+          Key.class,
+          Job.class,
+          Claims.class,
+          Limit.class,
+          Requests.class);
 
   private static final String REASON_DROPPED = "(no space for the reason)";
 
@@ -155,16 +163,38 @@ public record CoordinationState(
           "lease %d has ended or never existed: request a new lease".formatted(bound.lease()));
     }
     var step = execute(change, moment);
-    var violation = violation(step.state());
+    var violation = violation(step.state()).or(() -> fullQueue(change, step.state()));
     // A revocation grows the job pool, because it gives each claimed job a reason for its failure.
     if (violation.isEmpty()
         || change instanceof Lease.Revoke && featureLevel >= FeatureLevel.LEVEL_2) {
       return step;
     }
     // A worker must be able to return its job, however full the queue is.
-    return change instanceof Job.Fail(long job, long token, String reason, long delay)
-        ? execute(new Job.Fail(job, token, REASON_DROPPED, delay), moment)
-        : Step.refused(this, violation.get());
+    return switch (change) {
+      case Job.Fail fail -> execute(withoutReason(fail), moment);
+      case Claims.Return(var fail, var cause) ->
+          execute(new Claims.Return(withoutReason(fail), cause), moment);
+      default -> Step.refused(this, violation.get());
+    };
+  }
+
+  private static Job.Fail withoutReason(Job.Fail fail) {
+    return new Job.Fail(fail.job(), fail.token(), REASON_DROPPED, fail.delay());
+  }
+
+  private Optional<String> fullQueue(Change<?> change, CoordinationState next) {
+    if (featureLevel < FeatureLevel.LEVEL_3 || next.jobs.bytes() <= jobs.bytes()) {
+      return Optional.empty();
+    }
+    Optional<String> queue =
+        switch (change) {
+          case Job.Enqueue it -> Optional.of(it.queue());
+          case Job.Fail it -> Optional.of(jobs.items().get(it.job()).queue());
+          case Claims.Return it -> Optional.of(jobs.items().get(it.fail().job()).queue());
+          default -> Optional.empty();
+        };
+    return queue.flatMap(
+        name -> quota.queueViolation(name, jobs.usage(name), jobUsage(), next.jobUsage()));
   }
 
   private Step<CoordinationState> execute(Change<?> change, long moment) {
@@ -177,7 +207,9 @@ public record CoordinationState(
           then(locks.withdraw(it.name(), it.lease(), it.ticket()), this::with);
       case Key.Write it -> then(keys.apply(it, moment), this::with);
       case Job.Command<?> it -> then(jobs.apply(it, moment), this::with);
-      case Limit.Claim it -> then(limits.apply(it, moment), this::with);
+      case Claims.Command<?> it -> then(jobs.apply(it, moment), this::with);
+      case Limit.Claim it ->
+          then(limits.claim(it, featureLevel >= FeatureLevel.LEVEL_3), this::with);
       default -> throw new IllegalArgumentException("not a coordination command: " + change);
     };
   }
@@ -316,6 +348,8 @@ public record CoordinationState(
       case Key.Watch it -> keys.answer(it);
       case Job.AwaitWork it -> jobs.answer(it);
       case Job.Browse it -> jobs.answer(it);
+      case Claims.Await it -> jobs.answer(it);
+      case Claims.GetUsage it -> jobs.answer(it);
       case Limit.Look it -> limits.answer(it);
       case Requests.FindJob(long job) ->
           Optional.of(

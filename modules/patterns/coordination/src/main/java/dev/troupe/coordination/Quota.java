@@ -1,7 +1,10 @@
 package dev.troupe.coordination;
 
+import dev.troupe.coordination.jobs.Claims;
+import dev.troupe.text.Texts;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.UnaryOperator;
 import org.apiguardian.api.API;
 
 /**
@@ -25,6 +28,9 @@ public record Quota(
 
   /** How far a pool may grow beyond its {@link Baseline}. Replay depends on this value. */
   private static final long DEFAULT_GROWTH_BYTES = 32 << 20;
+
+  /** A queue may use this multiple of what it leaves free. Replay depends on this value. */
+  private static final int QUEUE_TO_RESERVE = 4;
 
   /** The parts of the state that are limited separately. */
   enum Pool {
@@ -83,6 +89,21 @@ public record Quota(
         .or(() -> baseline.map(it -> it.of(after.pool()) + DEFAULT_GROWTH_BYTES))
         .filter(limit -> after.bytes() > Math.max(limit, before.bytes()))
         .map(limit -> exceeded(after.pool(), after.bytes(), MAX_BYTES, limit));
+  }
+
+  /** Returns why a queue may not grow: it must leave a reserve for the other queues. */
+  Optional<String> queueViolation(String name, Claims.Usage queue, Usage before, Usage after) {
+    UnaryOperator<Usage> withReserve =
+        pool ->
+            new Usage(
+                Pool.JOBS,
+                pool.entries() + queue.jobs() / QUEUE_TO_RESERVE,
+                pool.bytes() + queue.bytes() / QUEUE_TO_RESERVE);
+    return violation(withReserve.apply(before), withReserve.apply(after))
+        .map(
+            reason ->
+                "queue '%s' is full: with the reserve for other queues, %s"
+                    .formatted(Texts.cut(name, 100), reason));
   }
 
   private static String exceeded(Pool pool, long needed, String limit, long value) {

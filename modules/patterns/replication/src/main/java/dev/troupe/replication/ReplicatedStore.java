@@ -101,7 +101,7 @@ public final class ReplicatedStore<V> {
       String key, Store.Reply reply, Function<String, RuntimeException> incomplete) {
     String about = "The request for '%s%s' failed: ".formatted(prefix, key);
     return switch (reply) {
-      case Store.Refused it -> new RejectedException(about + it.reason());
+      case Store.Refused it -> RejectedException.byTroupe(about + it.reason());
       case Store.Overloaded it ->
           new UnavailableException(about + "reached troupe.store.max-requests = " + it.limit());
       case Store.Unknown it -> incomplete.apply(about + it.silent() + " did not reply");

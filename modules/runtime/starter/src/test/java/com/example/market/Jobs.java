@@ -1,6 +1,7 @@
 package com.example.market;
 
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
@@ -8,6 +9,8 @@ import com.example.market.Downstream.Site;
 import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.coordination.extension.JobQueue;
 import dev.troupe.coordination.jobs.Job;
+import dev.troupe.core.extension.JsonValues;
+import dev.troupe.core.extension.RetryPolicy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 
 /** Job queues, with a worker on every node. */
@@ -39,7 +43,9 @@ final class Jobs extends Part<CoordinationService> {
     for (String queue : queues(node)) {
       node.coordination()
           .jobQueue(queue, node.code().orderType())
-          .process(attempt -> work(node, attempt));
+          .withConcurrency(2)
+          .withTimeout(ofMinutes(1))
+          .process((attempt, claim) -> work(node, attempt));
     }
     return node.coordination();
   }
@@ -100,22 +106,40 @@ final class Jobs extends Part<CoordinationService> {
     Duration delay = ofSeconds(id % 5 == 0 ? 2 : 0);
     foundIdleWorkers.clear(); // This job may overtake the previous one.
     if (delay.isPositive()) {
-      queue = queue.withDelay(delay).withPriority(9).withMaxAttempts(5);
+      queue =
+          queue
+              .withDelay(delay)
+              .withPriority(9)
+              .withRetry(RetryPolicy.DEFAULT)
+              .withMaxAttempts(5_000);
     } else if (done.containsAll(due.keySet())) {
       foundIdleWorkers.add(id);
     }
     due.put(id, run.sim.time().plus(delay));
-    enqueues.track(node, id, queue.enqueue(code.order(id, run.padding())));
+    O order = code.order(id, run.padding());
+    if (id % 4 == 0
+        && !run.has(Feature.AGING)) { // whose periods are shorter than a key's ten minutes
+      var same = queue;
+      var first = same.enqueue("order-" + id, order);
+      enqueues.track(node, id, first);
+      first.thenRun(() -> same.enqueue("order-" + id, order));
+    } else {
+      enqueues.track(node, id, queue.enqueue(order));
+    }
   }
 
-  /** After a rollback, the jobs of the new queue wait for the next deploy. */
+  /**
+   * After a rollback, the jobs of the new queue and those with new data wait for the next deploy.
+   */
   @Override
   void audit() {
     for (String queue : queues(run.instances.get("n1"))) {
-      run.await(Promise.WORK_ENDS, name, () -> redrive(list(queue)));
+      run.await(Promise.WORK_ENDS, name, () -> redrive(queue));
     }
     var effects = new TreeSet<>(done);
-    list(NEW_QUEUE).forEach(job -> effects.add(idOf(job)));
+    Stream.of(QUEUE, NEW_QUEUE)
+        .flatMap(queue -> list(queue).stream())
+        .forEach(job -> effects.add(idOf(job)));
     enqueues.compareWith(effects);
     if (run.isIn(Feature.CALM)) {
       checkPriorities();
@@ -142,7 +166,8 @@ final class Jobs extends Part<CoordinationService> {
         order);
   }
 
-  private List<Job.Details> redrive(List<Job.Details> jobs) {
+  private List<Job.Details> redrive(String queue) {
+    var jobs = list(queue);
     for (Job.Details job : jobs) {
       if (job.state().equals("dead")) {
         require(
@@ -151,10 +176,19 @@ final class Jobs extends Part<CoordinationService> {
             "%d is dead-lettered: %s",
             idOf(job),
             job.why());
-        ask(it -> it.ask(new Job.Revive(job.job())));
+        ask(it -> it.jobQueue(queue, String.class).deadLetterQueue().retry("" + job.job()));
       }
     }
-    return jobs;
+    return jobs.stream().filter(this::isReadable).toList();
+  }
+
+  private boolean isReadable(Job.Details job) {
+    Class<?> type = run.instances.get("n1").code().orderType();
+    return ask(
+        it ->
+            completedStage(job.payload())
+                .thenApply(JsonValues.of(it.protocol().system(), type)::readOfAnyBuild)
+                .handle((order, failure) -> failure == null));
   }
 
   private static long idOf(Job.Details job) {

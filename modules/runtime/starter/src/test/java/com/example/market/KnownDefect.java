@@ -34,20 +34,13 @@ import java.util.regex.Pattern;
  * {@code KnownDefectTest} fails once it no longer reproduces.
  */
 enum KnownDefect {
-  RATE_LIMITER_REJECTS_FAR_BELOW_ITS_LIMIT(
-      Handling.COUNTED, "CALLS_SUCCEED of rate limiter .*no permit", 3, CALM),
-  FULL_QUEUE_BLOCKS_THE_OTHERS(Handling.COUNTED, "a full queue blocks an empty one", 3, FULL_QUEUE),
   BACKUP_OMITS_THE_EXTENSIONS(
       Handling.COUNTED, "IS_LOST of (enqueue|submit|update) in RESTORE", 3, RESTORE),
   TOKENS_START_AGAIN_AFTER_A_RESTORE(
       Handling.COUNTED, "TOKENS_RISE of \\w+ in RESTORE", 3, RESTORE),
   STARTING_ACTORS_STARVE_THE_RAFT_LOG(
       Handling.AVOIDED, "CALLS_SUCCEED of registers", 3, ACTORS_AT_STARTUP),
-  JOB_FAILURE_HAS_NO_TRACE(
-      Handling.COUNTED, "PROBLEMS_ARE_VISIBLE of jobs", 3, POISON_ITEMS, Site.JOB),
 
-  SHORT_OUTAGE_DEAD_LETTERS_ALL_JOBS(
-      Handling.COUNTED, "GOOD_WORK_SUCCEEDS of jobs in DOWNSTREAM_OUTAGE", 6, DOWNSTREAM_OUTAGE),
   RESTORE_FROM_IS_SKIPPED_BY_A_CLIENT(
       Handling.AVOIDED,
       "IS_LOST of deposit in RESTORE",
@@ -77,8 +70,6 @@ enum KnownDefect {
       Handling.AVOIDED, "REPLICAS_AGREE", 1, ORDERED_SET, DEPLOYS, LOW_LIMITS),
   NEW_COMMAND_CRASH_LOOPS_OLD_VOTERS(
       Handling.AVOIDED, "failed.*unknown request 'Gift'", 1, NEW_COMMAND, DEPLOYS),
-  OLD_WORKER_DEAD_LETTERS_NEW_DATA(
-      Handling.AVOIDED, "GOOD_WORK_SUCCEEDS of jobs .*EXPRESS", 1, NEW_ENUM_CONSTANT, DEPLOYS),
   PARTICIPANT_IGNORES_MIGRATION(Handling.AVOIDED, "TOTALS_ADD_UP", 3, RENAMED_FIELD, DEPLOYS),
   EMPTIED_LOG_FOLDER_KEEPS_ITS_VOTE(
       Handling.AVOIDED, "IS_LOST of deposit", 3, MISTAKE_EMPTIES_ONE_FOLDER, DAMAGED_LOG),

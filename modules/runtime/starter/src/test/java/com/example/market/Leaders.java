@@ -24,7 +24,15 @@ final class Leaders extends Part<Coordination> {
   @Override
   Coordination start(Instance node) {
     var consensus = Consensus.get(node.system());
-    consensus.runOnLeader("billing", lease -> work(node, elected, lease.token(), lease::isValid));
+    consensus.runOnLeader(
+        "billing",
+        lease -> {
+          lease
+              .lost()
+              .thenRun(
+                  () -> require(Promise.ONE_HOLDER, !lease.isValid(), "a lost lease is valid"));
+          return work(node, elected, lease.token(), lease::isValid);
+        });
     if (node.has(Feature.NEW_LEADER_JOB)) {
       consensus.runOnLeader("archiving", lease -> work(node, added, lease.token(), lease::isValid));
     }

@@ -1,15 +1,20 @@
 package dev.troupe.consensus.extension;
 
+import dev.troupe.core.extension.Ownership;
 import dev.troupe.core.node.MonotonicClock;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
 import org.apiguardian.api.API;
 
 /** This node's leadership in one term. Thread-safe. */
 @API(status = API.Status.EXPERIMENTAL)
-public final class LeaderLease {
+public final class LeaderLease implements Ownership {
 
   private final long term;
   private final MonotonicClock clock;
   volatile long validUntil;
+  final CompletableFuture<Done> lost = new CompletableFuture<>();
 
   LeaderLease(long term, MonotonicClock clock, long validUntil) {
     this.term = term;
@@ -18,12 +23,20 @@ public final class LeaderLease {
   }
 
   /** Returns the fencing token, which is the term. Send it with every write. */
+  @Override
   public long token() {
     return term;
   }
 
   /** Returns whether no other node can be the leader now. A pause can still follow the check. */
+  @Override
   public boolean isValid() {
     return clock.nanos() < validUntil;
+  }
+
+  /** Completes when the lease expires, this node stops leading, or the actor stops. */
+  @Override
+  public CompletionStage<Done> lost() {
+    return lost.copy();
   }
 }

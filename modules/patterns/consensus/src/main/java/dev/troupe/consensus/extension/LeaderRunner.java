@@ -6,6 +6,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Leading;
 import dev.troupe.core.node.MonotonicClock;
 import java.time.Duration;
 import java.util.function.Function;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
@@ -89,6 +90,7 @@ final class LeaderRunner {
   private Behavior<Leadership> endLease() {
     if (lease != null) {
       lease.validUntil = ENDED;
+      lease.lost.complete(Done.done());
     }
     return Behaviors.same();
   }

@@ -6,6 +6,8 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
 
@@ -20,9 +22,15 @@ public final class Stages {
    * fails with the cause itself, not with a {@link CompletionException}.
    */
   public static <T> CompletionStage<T> call(Supplier<? extends CompletionStage<T>> code) {
+    return cancellable(call -> code.get());
+  }
+
+  /** Like {@link #call}, for code that withdraws its request once the given future is cancelled. */
+  public static <T> CompletionStage<T> cancellable(
+      Function<Future<?>, ? extends CompletionStage<T>> code) {
     var copy = new CompletableFuture<T>();
-    CompletableFuture.completedFuture(code)
-        .thenCompose(Supplier::get)
+    CompletableFuture.completedFuture(copy)
+        .thenCompose(code)
         .handle(
             (value, failure) ->
                 failure == null

@@ -1,6 +1,7 @@
 package dev.troupe.consensus.state;
 
 import dev.troupe.core.Bytes;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** A request of a {@link StateClient} that has no outcome yet. */
@@ -16,6 +17,8 @@ final class Pending {
   long session;
 
   boolean wasSubmitted;
+
+  BooleanSupplier isWithdrawn = () -> false;
 
   /** Whether the latest attempt went straight to this node's member. */
   boolean skippedForwarder;

@@ -32,7 +32,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -88,6 +90,10 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       callback.accept((Outcome<R>) outcome);
     }
   }
+
+  /** A change that is no longer sent, or sent again, once its caller has cancelled the future. */
+  @API(status = API.Status.INTERNAL)
+  public record Withdrawable<R>(Change<R> change, Future<?> call) implements Change<R> {}
 
   private record Replied(ReplicatedLog.Reply reply) implements Message {}
 
@@ -213,7 +219,15 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
     return this;
   }
 
-  private void ask(Call<?> call) {
+  private <R> void ask(Call<R> call) {
+    if (call.ask() instanceof Withdrawable<R>(var change, var future)) {
+      ask(new Call<>(change, call.timeout(), call.callback()), future::isCancelled);
+    } else {
+      ask(call, () -> false);
+    }
+  }
+
+  private void ask(Call<?> call, BooleanSupplier isWithdrawn) {
     Bytes bytes;
     try {
       bytes = new Bytes(form.bytes(call.ask()));
@@ -227,6 +241,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       return;
     }
     var pending = new Pending(call, bytes, node.monotonic().nanos());
+    pending.isWithdrawn = isWithdrawn;
     if (!(call.ask() instanceof Change<?> change)) {
       lastOther += 2;
       questions.put(lastOther, pending);
@@ -287,6 +302,8 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       group.tell(new OpenSession(id, replies));
     } else if (pending == null) {
       return; // it has timed out or been answered
+    } else if (pending.isWithdrawn.getAsBoolean()) {
+      timers.startSingleTimer(new TimedOut(id), new TimedOut(id), Duration.ZERO);
     } else if (pending.call.ask() instanceof Change<?>) {
       submit(pending, new Propose(pending.session, id, pending.bytes, replies));
     } else if (pending.call.ask() instanceof Awaited<?>) {

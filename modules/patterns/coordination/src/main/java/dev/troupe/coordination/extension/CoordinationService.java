@@ -4,15 +4,21 @@ import dev.troupe.consensus.extension.RaftGroup;
 import dev.troupe.consensus.extension.Stages;
 import dev.troupe.consensus.extension.Tasks;
 import dev.troupe.consensus.state.Ask;
+import dev.troupe.consensus.state.StateClient;
 import dev.troupe.coordination.Coordination;
 import dev.troupe.coordination.CoordinationSettings;
+import dev.troupe.coordination.jobs.WorkerSettings;
 import dev.troupe.coordination.lease.LeaseHolder;
 import dev.troupe.coordination.lock.Exclusive;
 import dev.troupe.coordination.ratelimit.RateLimiter;
 import dev.troupe.core.ask.Asks;
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.JsonValues;
+import dev.troupe.core.extension.RejectedException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Cancellable;
@@ -28,8 +34,8 @@ import org.apiguardian.api.API;
 
 /**
  * The Pekko extension for locks, keys, job queues and rate limits. Thread-safe. Its stages fail
- * with a {@link dev.troupe.core.extension.TroupeException}. The functions that you pass run in
- * actors, so they must not block.
+ * with a {@link dev.troupe.core.extension.TroupeException}. Cancelling one withdraws a change that
+ * has not been sent yet. The functions that you pass run in actors, so they must not block.
  *
  * <p>Every voter must start it, by a call or by listing {@link Id} in {@code
  * pekko.actor.typed.library-extensions}. Coordinated shutdown releases what it holds.
@@ -61,6 +67,11 @@ public final class CoordinationService implements Extension {
   /** They drain in an earlier phase, since a job may use locks. */
   final Tasks workers;
 
+  /** Completes when the workers' phase is over, so that they return the jobs that still run. */
+  final CompletableFuture<Done> drained = new CompletableFuture<>();
+
+  final double clockDrift;
+  private final WorkerSettings workerSettings;
   private final RaftGroup group;
   private final Coordination protocol;
 
@@ -72,9 +83,10 @@ public final class CoordinationService implements Extension {
     tasks = new Tasks(system, Coordination.GROUP);
     workers = new Tasks(system, "jobs");
     group = new RaftGroup(system, node, Coordination.GROUP);
+    workerSettings = WorkerSettings.from(system.settings().config());
+    clockDrift = group.settings().timing().drift();
     // Its own lease holder, because singletons and shards need their leases in later phases.
-    var holder =
-        LeaseHolder.create(node, client, settings.lease(), group.settings().timing().drift());
+    var holder = LeaseHolder.create(node, client, settings.lease(), clockDrift);
     var resuming = Behaviors.supervise(holder).onFailure(SupervisorStrategy.resume());
     var leases = system.systemActorOf(resuming, "troupe-extension-leases", Props.empty());
     protocol = new Coordination(system, node, client, leases, settings.timeout());
@@ -123,7 +135,14 @@ public final class CoordinationService implements Extension {
 
   /** Returns a job queue. A {@code String} is stored as it is, any other type as JSON. */
   public <T> JobQueue<T> jobQueue(String name, Class<T> type) {
-    return new JobQueue<>(this, name, payloads(type), 5, Duration.ZERO, 3);
+    return new JobQueue<>(
+        this,
+        name,
+        payloads(type),
+        5,
+        Duration.ZERO,
+        workerSettings.retry().maxAttempts(),
+        workerSettings);
   }
 
   /** Returns this node's limiter for a limit of the whole cluster: {@link RateLimiter#start}. */
@@ -133,7 +152,7 @@ public final class CoordinationService implements Extension {
 
   /** Sends any request of the protocols, with the timeout {@code troupe.coordination.timeout}. */
   public <R> CompletionStage<R> ask(Ask<R> request) {
-    return Stages.call(() -> ask(request, settings.timeout()));
+    return Stages.cancellable(call -> ask(request, call));
   }
 
   /** Returns the handle that the actors of the protocols take, such as {@code Services}. */
@@ -141,8 +160,27 @@ public final class CoordinationService implements Extension {
     return protocol;
   }
 
+  <R> CompletionStage<R> ask(Ask<R> request, Future<?> call) {
+    if (request == null) {
+      throw RejectedException.byTroupe("The request must not be null");
+    }
+    return ask(
+        request instanceof Ask.Change<R> change
+            ? new StateClient.Withdrawable<>(change, call)
+            : request,
+        settings.timeout());
+  }
+
+  /** This group runs none of the application's code, so each rejection is Troupe's own. */
   <R> CompletionStage<R> ask(Ask<R> request, Duration timeout) {
-    return group.ask(protocol.group(), request, timeout);
+    return group
+        .ask(protocol.group(), request, timeout)
+        .exceptionallyCompose(
+            failure ->
+                CompletableFuture.failedStage(
+                    Callbacks.cause(failure) instanceof RejectedException it
+                        ? RejectedException.byTroupe(it.getMessage())
+                        : failure));
   }
 
   Behavior<?> exclusive(
@@ -157,8 +195,10 @@ public final class CoordinationService implements Extension {
   /** If the group does not respond, the leases expire instead. */
   private CompletionStage<Done> shutDown() {
     var asks = Asks.get(protocol.system());
-    return tasks
+    drained.complete(Done.done());
+    return workers
         .stopAll()
+        .thenCombine(tasks.stopAll(), (jobs, locks) -> locks)
         .thenCompose(
             done -> asks.ask(protocol.leases(), LeaseHolder.RevokeAll::new, RELEASE_TIMEOUT))
         .handle((revoked, timeout) -> Done.done());

@@ -1,11 +1,21 @@
 package dev.troupe.coordination.extension;
 
 import dev.troupe.consensus.extension.Stages;
+import dev.troupe.coordination.Requests;
 import dev.troupe.coordination.jobs.Job;
 import dev.troupe.coordination.jobs.Worker;
+import dev.troupe.coordination.jobs.WorkerSettings;
+import dev.troupe.core.extension.DeadLetters;
+import dev.troupe.core.extension.Ownership;
+import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.RetryPolicy;
+import dev.troupe.text.Texts;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Cancellable;
@@ -24,6 +34,7 @@ public final class JobQueue<T> {
   private final int priority;
   private final Duration delay;
   private final int maxAttempts;
+  private final WorkerSettings worker;
 
   JobQueue(
       CoordinationService service,
@@ -31,57 +42,130 @@ public final class JobQueue<T> {
       Payloads<T> payloads,
       int priority,
       Duration delay,
-      int maxAttempts) {
+      int maxAttempts,
+      WorkerSettings worker) {
     this.service = service;
     this.name = name;
     this.payloads = payloads;
     this.priority = priority;
     this.delay = delay;
     this.maxAttempts = maxAttempts;
+    this.worker = worker;
   }
 
   /** Returns a view that enqueues with this priority, from 0 to 9. The default is 5; 9 is first. */
   public JobQueue<T> withPriority(int priority) {
-    return new JobQueue<>(service, name, payloads, priority, delay, maxAttempts);
+    return new JobQueue<>(service, name, payloads, priority, delay, maxAttempts, worker);
   }
 
   /** Returns a view whose jobs start after this delay, of at most one year. */
   public JobQueue<T> withDelay(Duration delay) {
-    return new JobQueue<>(service, name, payloads, priority, delay, maxAttempts);
+    return new JobQueue<>(service, name, payloads, priority, delay, maxAttempts, worker);
   }
 
-  /** Returns a view whose jobs are dead-lettered after this many attempts. The default is 3. */
+  /** Returns a view whose jobs are dead-lettered after this many attempts. The default is 1,500. */
   public JobQueue<T> withMaxAttempts(int maxAttempts) {
-    return new JobQueue<>(service, name, payloads, priority, delay, maxAttempts);
+    return new JobQueue<>(service, name, payloads, priority, delay, maxAttempts, worker);
+  }
+
+  /** Returns a view that enqueues with this policy's attempts, and whose workers use its delays. */
+  public JobQueue<T> withRetry(RetryPolicy policy) {
+    return with(worker.withRetry(policy)).withMaxAttempts(policy.maxAttempts());
+  }
+
+  /**
+   * Returns a view whose workers each run this many jobs at once, from 1 to 1,000. The default is
+   * 1. Retries of jobs that have timed out run in addition, up to the same number.
+   */
+  public JobQueue<T> withConcurrency(int concurrency) {
+    return with(worker.withConcurrency(concurrency));
+  }
+
+  /** Returns a view whose workers abandon an attempt after this time. The default is 15 minutes. */
+  public JobQueue<T> withTimeout(Duration timeout) {
+    return with(worker.withTimeout(timeout));
+  }
+
+  private JobQueue<T> with(WorkerSettings other) {
+    return new JobQueue<>(service, name, payloads, priority, delay, maxAttempts, other);
   }
 
   /** Adds a job, and returns its id. */
   public CompletionStage<Long> enqueue(T payload) {
-    return Stages.call(
-        () -> {
-          String text = payloads.write(payload);
-          var request = new Job.Enqueue(name, text, priority, delay.toMillis(), maxAttempts);
-          return service.ask(request).thenApply(Job.Enqueued::job);
-        });
+    return Stages.cancellable(
+        call -> service.ask(request(payload), call).thenApply(Job.Enqueued::job));
   }
 
   /**
-   * Starts a worker that runs one job at a time. An attempt fails if its payload cannot be read,
-   * the work throws or fails, {@code troupe.coordination.job-timeout} passes, or the worker is
-   * cancelled. At shutdown the worker takes no further job, and the phase {@code
-   * service-requests-done} waits for the one that runs.
+   * Adds a job once per idempotency key, and returns its id. For ten minutes, a retry from any node
+   * returns the same id, even if the job is done. With another payload or other options it fails
+   * with {@link RejectedException}. Each queue has its own keys.
+   */
+  public CompletionStage<Long> enqueue(String key, T payload) {
+    return Stages.cancellable(
+        call ->
+            service
+                .ask(once(key, payload), call)
+                .thenApply(
+                    reply -> {
+                      if (reply instanceof Job.Enqueued(long job)) {
+                        return job;
+                      }
+                      throw RejectedException.byTroupe(
+                          "A different job was already enqueued with the idempotency key '%s': use one key per job"
+                              .formatted(Texts.cut(key, 100)));
+                    }));
+  }
+
+  private Requests.Once once(String key, T payload) {
+    if (name == null || key == null || key.isEmpty()) {
+      throw RejectedException.byTroupe("The queue's name or the idempotency key is missing");
+    }
+    try {
+      return Requests.Once.of("job/" + name.length() + "/" + name + "/" + key, request(payload));
+    } catch (IllegalArgumentException unencodable) {
+      throw RejectedException.byTroupe(unencodable.getMessage());
+    }
+  }
+
+  private Job.Enqueue request(T payload) {
+    return new Job.Enqueue(
+        name, payloads.write(payload), priority, TimeUnit.MILLISECONDS.convert(delay), maxAttempts);
+  }
+
+  /** Returns the jobs that were rejected or have used up their attempts. An id is the job's id. */
+  public DeadLetters deadLetterQueue() {
+    return new JobDeadLetters(
+        service, name, Optional.of(worker.retention()).filter(Duration::isPositive));
+  }
+
+  /**
+   * Starts a worker. An attempt fails if the work throws, fails or times out, or if the worker is
+   * cancelled. The job is then retried with backoff, unless the work threw its own {@link
+   * RejectedException}. A job whose payload this node cannot read is left to other workers.
+   *
+   * <p>At shutdown the worker takes no further job, and the phase {@code service-requests-done}
+   * waits for those that run. It then returns the rest, at no cost in attempts.
    */
   public Cancellable process(Function<Attempt<T>, ? extends CompletionStage<?>> work) {
-    Function<Job.Taken, Attempt<T>> typed =
-        job -> new Attempt<>(job.job(), payloads.read(job.payload()), job.token(), job.attempt());
-    Function<Job.Taken, CompletionStage<?>> guarded =
-        job -> Stages.call(() -> work.apply(typed.apply(job)).thenApply(result -> job));
-    var worker = Worker.create(service.protocol(), name, service.settings.jobTimeout(), guarded);
-    var shutdown = new CompletableFuture<Done>();
+    return process((attempt, claim) -> work.apply(attempt));
+  }
+
+  /** Like {@link #process(Function)}, for work that stops when its claim on the job is lost. */
+  public Cancellable process(BiFunction<Attempt<T>, Ownership, ? extends CompletionStage<?>> work) {
+    Worker.Reader reader =
+        job -> {
+          var attempt =
+              new Attempt<>(
+                  job.job(), payloads.readOfAnyBuild(job.payload()), job.token(), job.attempt());
+          return claim -> work.apply(attempt, claim);
+        };
+    var shutdown = new CompletableFuture<CompletionStage<Done>>();
     return service.workers.start(
-        Worker.until(shutdown, worker),
+        Worker.until(
+            shutdown, Worker.create(service.protocol(), name, worker, service.clockDrift, reader)),
         () -> {
-          shutdown.complete(Done.done());
+          shutdown.complete(service.drained);
           return new CompletableFuture<>(); // The worker stops by itself.
         });
   }

@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
@@ -49,18 +50,21 @@ public final class KeyValues<T> {
 
   /** Writes a key, whatever its value is. */
   public CompletionStage<Done> put(String key, T value) {
-    return Stages.call(() -> write(List.of(), putting(key, value)).thenApply(it -> Done.done()));
+    return Stages.cancellable(
+        call -> write(call, List.of(), putting(key, value)).thenApply(it -> Done.done()));
   }
 
   /** Deletes a key, if it exists. */
   public CompletionStage<Done> delete(String key) {
-    return Stages.call(() -> write(List.of(), Operation.delete(key)).thenApply(it -> Done.done()));
+    return Stages.cancellable(
+        call ->
+            write(call, List.of(), Operation.delete(present(key))).thenApply(it -> Done.done()));
   }
 
   /** Writes a key unless it has changed since it was read, and returns whether it did. */
   public CompletionStage<Boolean> compareAndSet(Versioned<T> read, T value) {
     var unchanged = Condition.revision(read.key(), read.revision());
-    return Stages.call(() -> write(List.of(unchanged), putting(read.key(), value)));
+    return Stages.cancellable(call -> write(call, List.of(unchanged), putting(read.key(), value)));
   }
 
   /**
@@ -70,10 +74,11 @@ public final class KeyValues<T> {
    * @return the value that was written
    */
   public CompletionStage<T> update(String key, Function<Optional<T>, T> change) {
-    return Stages.call(() -> update(key, change, MAX_UPDATE_ATTEMPTS));
+    return Stages.cancellable(call -> update(call, key, change, MAX_UPDATE_ATTEMPTS));
   }
 
-  private CompletionStage<T> update(String key, Function<Optional<T>, T> change, int attempts) {
+  private CompletionStage<T> update(
+      Future<?> call, String key, Function<Optional<T>, T> change, int attempts) {
     if (attempts == 0) {
       throw new UnavailableException(
           "key '%s' was changed by other writers in each of %d attempts: use a lock or a state machine"
@@ -84,8 +89,9 @@ public final class KeyValues<T> {
             read -> {
               T next = change.apply(read.value());
               var done = CompletableFuture.completedFuture(next);
-              return compareAndSet(read, next)
-                  .thenCompose(written -> written ? done : update(key, change, attempts - 1));
+              return write(
+                      call, List.of(Condition.revision(key, read.revision())), putting(key, next))
+                  .thenCompose(written -> written ? done : update(call, key, change, attempts - 1));
             });
   }
 
@@ -125,12 +131,18 @@ public final class KeyValues<T> {
     return Collections.unmodifiableSortedMap(values);
   }
 
-  private Operation putting(String key, T value) {
-    return Operation.put(key, payloads.write(value));
+  private static String present(String key) {
+    return Optional.ofNullable(key)
+        .orElseThrow(() -> RejectedException.byTroupe("A key must not be null"));
   }
 
-  private CompletionStage<Boolean> write(List<Condition> conditions, Operation operation) {
+  private Operation putting(String key, T value) {
+    return Operation.put(present(key), payloads.write(value));
+  }
+
+  private CompletionStage<Boolean> write(
+      Future<?> call, List<Condition> conditions, Operation operation) {
     var write = new Key.Write(0, conditions, List.of(operation));
-    return service.ask(write).thenApply(Key.Written.class::isInstance);
+    return service.ask(write, call).thenApply(Key.Written.class::isInstance);
   }
 }

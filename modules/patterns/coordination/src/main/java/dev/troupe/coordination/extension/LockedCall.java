@@ -4,6 +4,7 @@ import dev.troupe.consensus.extension.Stages;
 import dev.troupe.coordination.lock.Exclusive;
 import dev.troupe.coordination.lock.Lock;
 import dev.troupe.core.extension.OutcomeUnknownException;
+import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.text.Texts;
 import java.time.Duration;
@@ -43,7 +44,7 @@ final class LockedCall implements HeldLock {
   <T> CompletionStage<T> run(
       Duration timeout, Function<HeldLock, ? extends CompletionStage<T>> work) {
     if (timeout.isNegative() || timeout.compareTo(MAX_TIMEOUT) > 0) {
-      throw new IllegalArgumentException(
+      throw RejectedException.byTroupe(
           "invalid lock timeout %s: use a duration from zero to 200 days".formatted(timeout));
     }
     CompletionStage<T> result =

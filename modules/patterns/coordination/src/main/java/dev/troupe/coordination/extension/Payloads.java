@@ -12,4 +12,8 @@ record Payloads<T>(JsonValues<T> json) {
   T read(String text) {
     return json.type() == String.class ? json.type().cast(text) : json.read(text);
   }
+
+  T readOfAnyBuild(String text) {
+    return json.type() == String.class ? read(text) : json.readOfAnyBuild(text);
+  }
 }

@@ -1,9 +1,12 @@
 package dev.troupe.coordination.jobs;
 
 import dev.troupe.coordination.Timetable;
+import dev.troupe.coordination.jobs.Claims.Cause;
+import dev.troupe.coordination.jobs.Claims.Lane;
 import dev.troupe.coordination.jobs.Job.Details;
 import dev.troupe.coordination.jobs.Job.Enqueue;
 import java.util.Locale;
+import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
@@ -12,8 +15,10 @@ import org.apiguardian.api.API;
  * @param attempt the number of the latest attempt; 0 before the first
  * @param lease the lease of the worker that has claimed it, or 0
  * @param token the token of the latest attempt
- * @param until when its delay or claim expires, or 0
+ * @param until when its delay, claim or retention expires, or 0
  * @param why the reason for the latest failure
+ * @param history empty until a command of {@link Claims} changes the job, so older logs replay
+ *     unchanged
  */
 @API(status = API.Status.INTERNAL)
 public record Item(
@@ -26,7 +31,23 @@ public record Item(
     long lease,
     long token,
     long until,
-    String why) {
+    String why,
+    Optional<History> history) {
+  /**
+   * A job that crashes its worker's node must not do so for all of its attempts. Replay depends on
+   * this value.
+   */
+  private static final int MAX_LOST_WORKERS = 5;
+
+  static final long ORDERS_PER_LANE = 1L << 60;
+
+  /**
+   * How the job's latest attempts ended.
+   *
+   * @param lostWorkers the attempts in a row whose lease ended
+   * @param retention the milliseconds for which it may be a dead letter; 0 for no limit
+   */
+  public record History(Lane lane, int lostWorkers, long retention) {}
 
   public enum State {
     READY,
@@ -47,12 +68,35 @@ public record Item(
             0,
             0,
             0,
-            "")
+            "",
+            Optional.empty())
         .waiting(from, "");
   }
 
   private Item with(State next, int tried, long whose, long newToken, long end, String reason) {
-    return new Item(queue, payload, priority, attempts, next, tried, whose, newToken, end, reason);
+    return new Item(
+        queue, payload, priority, attempts, next, tried, whose, newToken, end, reason, history);
+  }
+
+  private Item with(Optional<History> other) {
+    return new Item(
+        queue, payload, priority, attempts, state, attempt, lease, token, until, why, other);
+  }
+
+  private Item with(Lane lane, int lostWorkers, long retention) {
+    return with(Optional.of(new History(lane, lostWorkers, retention)));
+  }
+
+  Lane lane() {
+    return history.map(History::lane).orElse(Lane.NEW);
+  }
+
+  private long retention() {
+    return history.map(History::retention).orElse(0L);
+  }
+
+  Item retainedFor(long millis) {
+    return with(lane(), history.map(History::lostWorkers).orElse(0), millis);
   }
 
   Item taken(long by, long newToken, long end) {
@@ -75,18 +119,46 @@ public record Item(
 
   /** Dead-letters the job, or lets its next attempt start at {@code from}. */
   Item failed(String reason, long from, long now) {
-    return attempt >= attempts
-        ? with(State.DEAD, attempt, 0, token, 0, reason)
-        : waiting(from > now ? from : 0, reason);
+    return attempt >= attempts ? dead(reason, now) : waiting(from > now ? from : 0, reason);
+  }
+
+  Item returned(Cause cause, String reason, long from, long now) {
+    Item refunded = with(State.READY, attempt - 1, 0, token, 0, reason);
+    return switch (cause) {
+      case FAILED -> with(Lane.FAILED, 0, retention()).failed(reason, from, now);
+      case TIMED_OUT -> with(Lane.TIMED_OUT, 0, retention()).failed(reason, from, now);
+      case REJECTED -> dead(reason, now);
+      case UNREADABLE -> refunded.with(Lane.UNREADABLE, 0, retention());
+      case SHUTDOWN -> refunded;
+    };
+  }
+
+  Item workerLost(long now) {
+    var next = history.map(it -> new History(it.lane, it.lostWorkers + 1, it.retention));
+    return next.filter(it -> it.lostWorkers == MAX_LOST_WORKERS).isPresent()
+        ? dead("its worker was lost in %d attempts in a row".formatted(MAX_LOST_WORKERS), now)
+        : with(next).failed("its worker is gone", 0, now);
+  }
+
+  private Item dead(String reason, long now) {
+    long end = retention() == 0 ? 0 : Timetable.rounded(now + retention());
+    return with(State.DEAD, attempt, 0, token, end, reason);
   }
 
   Item redriven() {
-    return with(State.READY, 0, 0, token, 0, why);
+    return with(State.READY, 0, 0, token, 0, why).with(Optional.empty());
   }
 
-  /** Returns the job's sort key in its queue: highest priority first, then FIFO. */
+  /**
+   * Returns the job's sort key in its queue: by lane, then highest priority first, then FIFO. Ids
+   * and tokens share a counter, so a retry queues behind the jobs that preceded its latest attempt.
+   */
   long order(long job) {
-    return ((long) (9 - priority) << 56) + job;
+    return firstOrder(lane()) + ((long) (9 - priority) << 56) + (lane() == Lane.NEW ? job : token);
+  }
+
+  static long firstOrder(Lane lane) {
+    return lane.ordinal() * ORDERS_PER_LANE;
   }
 
   Details details(long job) {

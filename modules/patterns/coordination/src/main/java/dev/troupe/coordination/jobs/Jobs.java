@@ -8,6 +8,7 @@ import dev.troupe.coordination.Part;
 import dev.troupe.coordination.ReplyBudget;
 import dev.troupe.coordination.Sizes;
 import dev.troupe.coordination.Timetable;
+import dev.troupe.coordination.jobs.Claims.Lane;
 import dev.troupe.coordination.jobs.Item.State;
 import dev.troupe.coordination.jobs.Job.AwaitWork;
 import dev.troupe.coordination.jobs.Job.Browse;
@@ -28,9 +29,12 @@ import dev.troupe.coordination.jobs.Job.Take;
 import dev.troupe.coordination.jobs.Job.Taken;
 import dev.troupe.coordination.jobs.Job.Work;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -39,8 +43,9 @@ import org.pcollections.TreePMap;
  * All jobs that have not been completed.
  *
  * @param ready for each queue, its ready jobs in the order in which they are claimed
- * @param due when delays and claims expire
+ * @param due when delays, claims and dead letters expire
  * @param last the highest job id or token so far
+ * @param usages empty in an older snapshot, until it is {@link #recounted}
  */
 @API(status = API.Status.INTERNAL)
 public record Jobs(
@@ -49,24 +54,46 @@ public record Jobs(
     Attached leases,
     Timetable due,
     long last,
-    long bytes)
+    long bytes,
+    Optional<Usages> usages)
     implements Part<Jobs> {
 
   private static final long MAX_MILLIS = 365L * 24 * 3600 * 1000;
 
   public static final Jobs NONE =
-      new Jobs(TreePMap.empty(), TreePMap.empty(), Attached.NONE, Timetable.EMPTY, 0, 0);
+      new Jobs(
+          TreePMap.empty(),
+          TreePMap.empty(),
+          Attached.NONE,
+          Timetable.EMPTY,
+          0,
+          0,
+          Optional.of(Usages.NONE));
 
   /** The heap that a job and its index entries use, apart from the characters of its strings. */
   private static final int JOB_BYTES = 400;
 
   @Override
   public Jobs recounted() {
+    var counted = Usages.NONE;
+    for (Item item : items.values()) {
+      counted = counted.plus(1, item);
+    }
     return new Jobs(
-        items, ready, leases, due, last, items.values().stream().mapToLong(Jobs::bytes).sum());
+        items,
+        ready,
+        leases,
+        due,
+        last,
+        items.values().stream().mapToLong(Jobs::bytes).sum(),
+        Optional.of(counted));
   }
 
-  private static long bytes(Item item) {
+  public Claims.Usage usage(String queue) {
+    return usages.orElseThrow().of(queue);
+  }
+
+  static long bytes(Item item) {
     return item == null ? 0 : JOB_BYTES + Sizes.of(item.queue(), item.payload(), item.why());
   }
 
@@ -77,9 +104,15 @@ public record Jobs(
 
   @Override
   public Step<Jobs> apply(Change<?> change, long moment) {
+    if (change instanceof Claims.Command<?> command) {
+      return applyClaim(command, moment);
+    }
     return switch ((Command<?>) change) {
       case Enqueue wanted -> enqueue(wanted, moment);
-      case Take(String queue, long lease, long millis) -> take(queue, lease, millis, moment);
+      case Take take ->
+          next(take.queue(), List.of(Lane.values()))
+              .map(job -> take(job, items.get(job), take, moment))
+              .orElseGet(() -> Step.of(this, new Empty()));
       case Extend(long job, long token, long millis) ->
           own(job, token, item -> item.until(moment + Math.clamp(millis, 1, MAX_MILLIS)));
       case Complete(long job, long token) -> own(job, token, item -> null);
@@ -101,6 +134,21 @@ public record Jobs(
     };
   }
 
+  private Step<Jobs> applyClaim(Claims.Command<?> command, long moment) {
+    return switch (command) {
+      case Claims.Claim claim ->
+          next(claim.take().queue(), claim.lanes())
+              .map(job -> claim(job, claim, moment))
+              .orElseGet(() -> Step.of(this, new Claims.Claimed(Optional.empty(), Lane.NEW)));
+      case Claims.Return(Fail(long job, long token, String reason, long delay), var cause) ->
+          own(
+              job,
+              token,
+              item ->
+                  item.returned(cause, reason, moment + Math.clamp(delay, 0, MAX_MILLIS), moment));
+    };
+  }
+
   private Step<Jobs> enqueue(Enqueue wanted, long moment) {
     if (wanted.priority() < 0 || wanted.priority() > 9) {
       return Step.refused(this, "invalid priority %d: use 0 to 9".formatted(wanted.priority()));
@@ -113,17 +161,30 @@ public record Jobs(
     }
     long job = last + 1;
     var item = Item.of(wanted, wanted.delay() == 0 ? 0 : moment + wanted.delay());
-    return new Jobs(items, ready, leases, due, job, bytes).replaced(job, item, new Enqueued(job));
+    return new Jobs(items, ready, leases, due, job, bytes, usages)
+        .replaced(job, item, new Enqueued(job));
   }
 
-  private Step<Jobs> take(String queue, long lease, long millis, long moment) {
-    var here = ready.get(queue);
-    if (here == null) {
-      return Step.of(this, new Empty());
-    }
-    long job = here.get(here.firstKey());
-    Item taken = items.get(job).taken(lease, last + 1, moment + Math.clamp(millis, 1, MAX_MILLIS));
-    return new Jobs(items, ready, leases, due, last + 1, bytes)
+  /** Returns the first ready job of these lanes. */
+  private Optional<Long> next(String queue, List<Lane> lanes) {
+    var here = ready.getOrDefault(queue, TreePMap.empty());
+    return Stream.of(Lane.values())
+        .map(lane -> here.ceilingEntry(Item.firstOrder(lane)))
+        .filter(first -> first != null && lanes.contains(items.get(first.getValue()).lane()))
+        .min(Comparator.comparingLong(first -> first.getKey() % Item.ORDERS_PER_LANE))
+        .map(Map.Entry::getValue);
+  }
+
+  private Step<Jobs> claim(long job, Claims.Claim claim, long moment) {
+    Item item = items.get(job).retainedFor(Math.clamp(claim.retention(), 0, Long.MAX_VALUE / 2));
+    var step = take(job, item, claim.take(), moment);
+    return step.replying(new Claims.Claimed(Optional.of((Taken) step.reply()), item.lane()));
+  }
+
+  private Step<Jobs> take(long job, Item item, Take take, long moment) {
+    Item taken =
+        item.taken(take.lease(), last + 1, moment + Math.clamp(take.millis(), 1, MAX_MILLIS));
+    return new Jobs(items, ready, leases, due, last + 1, bytes, usages)
         .replaced(job, taken, new Taken(job, last + 1, taken.payload(), taken.attempt()));
   }
 
@@ -147,13 +208,14 @@ public record Jobs(
     var attached = leases;
     var times = due;
     long used = bytes - bytes(before) + bytes(item);
+    var sizes = usages.map(it -> it.plus(-1, before).plus(1, item));
     if (before != null) {
       queues = before.state() == State.READY ? withoutReady(before, job) : queues;
       attached = before.lease() == 0 ? attached : attached.minus(before.lease(), name);
       times = times.minus(before.until(), name);
     }
     if (item == null) {
-      return Step.of(new Jobs(items.minus(job), queues, attached, times, last, used), reply);
+      return Step.of(new Jobs(items.minus(job), queues, attached, times, last, used, sizes), reply);
     }
     if (item.state() == State.READY) {
       var here = queues.getOrDefault(item.queue(), TreePMap.<Long, Long>empty());
@@ -161,7 +223,8 @@ public record Jobs(
     }
     attached = item.lease() == 0 ? attached : attached.plus(item.lease(), name, job);
     times = item.until() == 0 ? times : times.plus(item.until(), name);
-    var step = Step.of(new Jobs(items.plus(job, item), queues, attached, times, last, used), reply);
+    var step =
+        Step.of(new Jobs(items.plus(job, item), queues, attached, times, last, used, sizes), reply);
     if (item.state() == State.DEAD) {
       step =
           step.telling(
@@ -180,6 +243,9 @@ public record Jobs(
     return switch (question) {
       case AwaitWork(String queue) ->
           Optional.ofNullable(ready.get(queue)).map(jobs -> new Work(jobs.size()));
+      case Claims.Await(String queue, var lanes) ->
+          next(queue, lanes).map(job -> new Work(ready.get(queue).size()));
+      case Claims.GetUsage(String queue) -> Optional.of(usage(queue));
       case Browse browse -> Optional.of(page(browse));
       default -> throw new IllegalArgumentException("not a job query: " + question);
     };
@@ -202,9 +268,7 @@ public record Jobs(
 
   @Override
   public Step<Jobs> leaseEnded(long lease, long moment) {
-    return changeAll(
-        leases.names(lease).stream().toList(),
-        item -> item.failed("its worker is gone", 0, moment));
+    return changeAll(leases.names(lease).stream().toList(), item -> item.workerLost(moment));
   }
 
   @Override
@@ -212,9 +276,11 @@ public record Jobs(
     return changeAll(
         due.dueAt(moment),
         item ->
-            item.state() == State.DELAYED
-                ? item.ready()
-                : item.failed("its worker took too long", 0, moment));
+            switch (item.state()) {
+              case DELAYED -> item.ready();
+              case DEAD -> null;
+              case READY, TAKEN -> item.failed("its worker took too long", 0, moment);
+            });
   }
 
   private Step<Jobs> changeAll(List<String> jobs, UnaryOperator<Item> change) {
@@ -224,6 +290,9 @@ public record Jobs(
     for (String job : jobs) {
       long number = Long.parseLong(job);
       var step = left.replaced(number, change.apply(left.items.get(number)), null);
+      if (!step.state().items.containsKey(number)) {
+        step = step.telling("job-expired", "job", number, "queue", items.get(number).queue());
+      }
       left = step.state();
       touched.addAll(step.touched());
       events.addAll(step.events());

@@ -1,30 +1,37 @@
 package dev.troupe.coordination.jobs;
 
-import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Outcome;
 import dev.troupe.consensus.state.Outcome.Answered;
 import dev.troupe.consensus.state.Outcome.Refused;
 import dev.troupe.coordination.Coordination;
 import dev.troupe.coordination.CoordinationSettings;
-import dev.troupe.coordination.jobs.Job.AwaitWork;
+import dev.troupe.coordination.jobs.Claims.Cause;
+import dev.troupe.coordination.jobs.Claims.Lane;
 import dev.troupe.coordination.jobs.Job.Complete;
-import dev.troupe.coordination.jobs.Job.Extend;
-import dev.troupe.coordination.jobs.Job.Fail;
 import dev.troupe.coordination.jobs.Job.Lost;
-import dev.troupe.coordination.jobs.Job.Take;
 import dev.troupe.coordination.jobs.Job.Taken;
 import dev.troupe.coordination.lease.HeldLease;
 import dev.troupe.coordination.lease.LeaseHolder;
 import dev.troupe.coordination.lease.LeaseHolder.News;
 import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.extension.FailureReporter;
+import dev.troupe.core.extension.Ownership;
+import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.text.Texts;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -33,68 +40,89 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apiguardian.api.API;
 
 /**
- * Runs the jobs of a queue, one at a time. Start several workers to run several jobs at once.
+ * Runs the jobs of a queue, with the concurrency and the backoff of {@code
+ * troupe.coordination.jobs}.
  *
  * <p>While a job runs, the worker extends its claim. An attempt that exceeds the job timeout counts
  * as failed: the worker takes the next job, but cannot stop the abandoned work. A worker that is
  * paused can also lose its job, so send the attempt's token with every write.
  */
 public final class Worker extends AbstractBehavior<Worker.Message> {
-
-  /** How long a claim lasts unless it is extended. */
-  private static final Duration VISIBILITY_TIMEOUT = Duration.ofSeconds(30);
-
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-  /** A lagging member reports work that is gone, and each attempt to take it is a log entry. */
-  private static final Duration MIN_TAKE_INTERVAL = Duration.ofMillis(100);
+  /** A lagging member reports work that is gone, and each attempt to claim it is a log entry. */
+  private static final Duration MIN_CLAIM_INTERVAL = Duration.ofMillis(100);
 
-  private static final Duration POLL_TIMEOUT = Duration.ofMinutes(10);
-
-  /** Pekko's scheduler rejects delays of more than 248 days. */
-  private static final Duration MAX_JOB_TIMEOUT = Duration.ofDays(200);
-
-  private static final int MAX_REASON_LENGTH = 1_000;
+  private static final Duration RETURN_TIMEOUT = Duration.ofSeconds(2);
 
   /** The actor's internal messages. */
   public sealed interface Message {}
 
+  /** Reads a job, and returns its work. If it throws, the job is left to other workers. */
+  @API(status = API.Status.INTERNAL)
+  public interface Reader {
+    Function<Ownership, CompletionStage<?>> read(Taken job);
+  }
+
   private record LeaseNews(News news) implements Message {}
 
-  private record PollReply(HeldLease lease, Outcome<?> outcome) implements Message {}
+  private record ClaimReply(HeldLease lease, long sentAt, boolean wasWoken, Outcome<?> outcome)
+      implements Message {}
 
-  private record Finished(Taken job, Optional<String> failure) implements Message {}
+  private record AwaitReply(List<Lane> lanes, Outcome<?> outcome) implements Message {}
 
-  private record TimedOut(Taken job) implements Message {}
+  private record ExtendReply(RunningJob attempt, long sentAt, Outcome<?> outcome)
+      implements Message {}
 
-  private record Drain() implements Message {}
+  private record Finished(RunningJob attempt, Optional<Throwable> failure) implements Message {}
 
-  private record Reported() implements Message {}
+  private record TimedOut(long token) implements Message {}
 
-  private record ExtendClaim() implements Message {}
+  private record Expired(long token) implements Message {}
 
-  private record Retry(HeldLease lease) implements Message {}
+  private record Counted(Outcome<?> outcome) implements Message {}
+
+  private enum Signal implements Message {
+    TICK,
+    RETRY,
+    RESUME,
+    LANE_OPENS,
+    REPORTED,
+    DRAIN,
+    ABANDON,
+    STOP
+  }
 
   private final TimerScheduler<Message> timers;
   private final Coordination coordination;
-  private final String queue;
-  private final Duration jobTimeout;
-  private final Function<Taken, CompletionStage<?>> work;
-  private Optional<HeldLease> lease = Optional.empty();
-  private Optional<Taken> running = Optional.empty();
+  private final QueueClient client;
+  private final Reader reader;
+  private final FailureReporter failures;
+  private final Permits permits;
+  private final RandomGenerator jitter;
 
-  /** Whether the latest request was rejected, so that a series of rejections is logged once. */
+  /** For how long after its request a claim is certain to be valid. */
+  private final long validityNanos;
+
+  /** By token. */
+  private final Map<Long, RunningJob> running = new TreeMap<>();
+
+  /** The lanes of each waiting query in flight. */
+  private final List<List<Lane>> awaited = new ArrayList<>();
+
+  private Optional<HeldLease> lease = Optional.empty();
+
+  /** Whether the latest claim was rejected, so that a series of rejections is logged once. */
   private boolean rejected;
 
-  private long lastTakeNanos;
-  private boolean isTaking;
+  private boolean isClaiming;
   private int reportsInFlight;
   private boolean isDraining;
 
   /**
    * Creates a worker with the job timeout {@code troupe.coordination.job-timeout}.
    *
-   * @param work runs a job; if it throws or its stage fails, the job is retried after one second
+   * @param work runs a job; if it throws or its stage fails, the job is retried with backoff
    */
   public static Behavior<Message> create(
       Coordination coordination, String queue, Function<Taken, CompletionStage<?>> work) {
@@ -106,7 +134,7 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
    * Creates a worker with its own job timeout.
    *
    * @param jobTimeout the longest time for one attempt; more than 200 days counts as 200 days
-   * @param work runs a job; if it throws or its stage fails, the job is retried after one second
+   * @param work runs a job; if it throws or its stage fails, the job is retried with backoff
    * @throws IllegalArgumentException if the timeout is not positive
    */
   public static Behavior<Message> create(
@@ -114,23 +142,40 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
       String queue,
       Duration jobTimeout,
       Function<Taken, CompletionStage<?>> work) {
-    if (!jobTimeout.isPositive()) {
-      throw new IllegalArgumentException(
-          "invalid job timeout %s: use a positive duration".formatted(jobTimeout));
-    }
-    Duration timeout = jobTimeout.compareTo(MAX_JOB_TIMEOUT) > 0 ? MAX_JOB_TIMEOUT : jobTimeout;
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new Worker(context, timers, coordination, queue, timeout, work)));
+    var settings = WorkerSettings.from(coordination.system().settings().config());
+    return create(
+        coordination, queue, settings.withTimeout(jobTimeout), 0, job -> claim -> work.apply(job));
   }
 
-  /** Makes a worker take no further job once the stage completes, and stop when it has none. */
+  /** Creates a worker whose claims allow for this clock drift. */
   @API(status = API.Status.INTERNAL)
-  public static Behavior<Message> until(CompletionStage<?> shutdown, Behavior<Message> worker) {
+  public static Behavior<Message> create(
+      Coordination coordination,
+      String queue,
+      WorkerSettings settings,
+      double drift,
+      Reader reader) {
+    var client = new QueueClient(coordination, queue, settings);
+    return Behaviors.setup(
+        context ->
+            Behaviors.withTimers(timers -> new Worker(context, timers, client, drift, reader)));
+  }
+
+  /**
+   * Makes a worker take no further job once the stage completes, and stop when it has none. When
+   * the inner stage completes too, the worker returns the jobs that still run.
+   */
+  @API(status = API.Status.INTERNAL)
+  public static Behavior<Message> until(
+      CompletionStage<CompletionStage<Done>> shutdown, Behavior<Message> worker) {
     return Behaviors.setup(
         context -> {
-          context.pipeToSelf(shutdown, (done, never) -> new Drain());
+          var self = context.getSelf();
+          shutdown.thenAccept(
+              timeIsUp -> {
+                self.tell(Signal.DRAIN);
+                timeIsUp.thenRun(() -> self.tell(Signal.ABANDON));
+              });
           return worker;
         });
   }
@@ -138,150 +183,243 @@ public final class Worker extends AbstractBehavior<Worker.Message> {
   private Worker(
       ActorContext<Message> context,
       TimerScheduler<Message> timers,
-      Coordination coordination,
-      String queue,
-      Duration jobTimeout,
-      Function<Taken, CompletionStage<?>> work) {
+      QueueClient client,
+      double drift,
+      Reader reader) {
     super(context);
     this.timers = timers;
-    this.coordination = coordination;
-    this.queue = queue;
-    this.jobTimeout = jobTimeout;
-    this.work = work;
+    this.coordination = client.coordination();
+    this.client = client;
+    this.reader = reader;
+    this.failures =
+        FailureReporter.of(context.getSystem(), FailureReporter.Kind.JOB, client.queue());
+    this.permits = new Permits(client.settings().concurrency());
+    this.jitter = coordination.node().random("job-backoff");
+    this.validityNanos = (long) (QueueClient.VISIBILITY_TIMEOUT.toNanos() * (1 - drift));
     var news = context.messageAdapter(News.class, LeaseNews::new);
     coordination.leases().tell(new LeaseHolder.Subscribe(news));
-    timers.startTimerWithFixedDelay(new ExtendClaim(), VISIBILITY_TIMEOUT.dividedBy(3));
+    timers.startTimerWithFixedDelay(Signal.TICK, QueueClient.VISIBILITY_TIMEOUT.dividedBy(3));
   }
 
   @Override
   public Receive<Message> createReceive() {
-    return newReceiveBuilder().onMessage(Message.class, this::receive).build();
+    return newReceiveBuilder()
+        .onMessage(Message.class, this::receive)
+        .onSignal(PostStop.class, stop -> stopped())
+        .build();
   }
 
   private Behavior<Message> receive(Message message) {
     switch (message) {
       case LeaseNews(LeaseHolder.Held(HeldLease granted)) -> {
         lease = Optional.of(granted);
-        take();
+        poll(true, false);
       }
       case LeaseNews(LeaseHolder.Lost lost) -> {
         lease = Optional.empty();
-        isTaking = false;
+        isClaiming = false;
+        running.values().forEach(RunningJob::lose);
       }
-      case PollReply(HeldLease of, var outcome) when lease.equals(Optional.of(of)) ->
-          onReply(of, outcome);
-      case Retry(HeldLease of) when lease.equals(Optional.of(of)) -> take();
-      case Finished(Taken job, var failure) when running.equals(Optional.of(job)) ->
-          finish(job, failure);
-      case TimedOut(Taken job) when running.equals(Optional.of(job)) -> timeOut(job);
-      case ExtendClaim extend ->
-          running.ifPresent(
-              job ->
-                  coordination.ask(
-                      new Extend(job.job(), job.token(), VISIBILITY_TIMEOUT.toMillis())));
-      case Drain drain -> isDraining = true;
-      case Reported reported -> reportsInFlight--;
-      case Message stale -> {
-        // It belongs to a lease that was lost, or to an attempt that timed out.
+      case ClaimReply reply when lease.equals(Optional.of(reply.lease())) -> onReply(reply);
+      case AwaitReply(var lanes, var outcome) -> {
+        awaited.remove(lanes);
+        if (outcome instanceof Answered) {
+          poll(
+              false, lanes.stream().anyMatch(permits.openLanes(running.values(), now())::contains));
+        } else if (outcome instanceof Refused) {
+          timers.startSingleTimer(Signal.RETRY, RETRY_DELAY);
+        } else {
+          poll(true, false);
+        }
+      }
+      case ExtendReply(var attempt, long sentAt, Answered<?>(Job.Done done))
+          when attempt.isValid() ->
+          extend(attempt, sentAt);
+      case Finished(var attempt, var failure) when running.containsKey(attempt.token()) ->
+          finish(attempt, failure);
+      case TimedOut(long token) -> timeOut(running.get(token));
+      case Expired(long token) -> running.get(token).lose();
+      case Counted(Answered<?>(Claims.Usage usage)) -> failures.deadLetters(usage.deadLetters());
+      case Signal.TICK -> tick();
+      case Signal.RETRY -> poll(true, false);
+      case Signal.RESUME, Signal.LANE_OPENS -> poll(false, false);
+      case Signal.REPORTED -> reportsInFlight--;
+      case Signal.DRAIN -> isDraining = true;
+      case Signal.ABANDON -> {
+        List.copyOf(running.values()).forEach(this::abandon);
+        timers.startSingleTimer(Signal.STOP, RETURN_TIMEOUT);
+      }
+      default -> {
+        // It belongs to a lost lease or a past attempt, or the next tick repeats its request.
       }
     }
-    boolean isBusy = running.isPresent() || isTaking || reportsInFlight > 0;
-    return isDraining && !isBusy ? Behaviors.stopped() : this;
+    boolean isBusy = !running.isEmpty() || isClaiming || reportsInFlight > 0;
+    return message == Signal.STOP || isDraining && !isBusy ? Behaviors.stopped() : this;
   }
 
-  private void take() {
-    if (running.isEmpty() && !isDraining) {
-      isTaking = lease.isPresent();
-      lastTakeNanos = coordination.node().monotonic().nanos();
-      lease.ifPresent(
-          it ->
-              poll(
-                  it,
-                  new Take(queue, it.number(), VISIBILITY_TIMEOUT.toMillis()),
-                  coordination.patience()));
+  private Behavior<Message> stopped() {
+    running.values().forEach(RunningJob::lose);
+    failures.stopped();
+    return this;
+  }
+
+  private void tick() {
+    long now = now();
+    running
+        .values()
+        .forEach(it -> pipe(client.extend(it.job), reply -> new ExtendReply(it, now, reply)));
+    pipe(coordination.ask(new Claims.GetUsage(client.queue())), Counted::new);
+  }
+
+  /**
+   * Claims a job, or waits until one is ready.
+   *
+   * @param isEager whether to try the claim without waiting, if a new job could start
+   * @param isWoken whether a member has reported a ready job
+   */
+  private void poll(boolean isEager, boolean isWoken) {
+    if (isClaiming || isDraining || lease.isEmpty() || timers.isTimerActive(Signal.RESUME)) {
+      return;
+    }
+    long now = now();
+    List<Lane> lanes = permits.openLanes(running.values(), now);
+    permits
+        .nextOpening()
+        .ifPresent(at -> timers.startSingleTimer(Signal.LANE_OPENS, Duration.ofNanos(at - now)));
+    if (isWoken || isEager && lanes.contains(Lane.NEW)) {
+      HeldLease held = lease.get();
+      isClaiming = true;
+      pipe(client.claim(held, lanes), outcome -> new ClaimReply(held, now, isWoken, outcome));
+    } else if (!lanes.isEmpty() && !awaited.contains(lanes)) {
+      awaited.add(lanes);
+      pipe(client.await(lanes), outcome -> new AwaitReply(lanes, outcome));
     }
   }
 
-  private void onReply(HeldLease of, Outcome<?> outcome) {
-    if (outcome instanceof Refused<?>(String reason) && of.isValid() && !rejected) {
+  private void onReply(ClaimReply reply) {
+    if (reply.outcome() instanceof Refused<?>(String reason)
+        && reply.lease().isValid()
+        && !rejected) {
       getContext()
           .getLog()
           .warn(
               "Cannot take a job from {}, will retry: {}",
-              Texts.oneLine(queue),
+              Texts.oneLine(client.queue()),
               Texts.oneLine(reason));
     }
-    rejected = outcome instanceof Refused;
-    isTaking = false;
-    switch (outcome) {
-      case Answered<?>(Taken job) -> start(job);
-      case Answered<?>(Job.Empty none) -> poll(of, new AwaitWork(queue), POLL_TIMEOUT);
-      case Answered<?>(Job.Work ready) -> {
-        long elapsed = coordination.node().monotonic().nanos() - lastTakeNanos;
-        long pause = Math.max(0, MIN_TAKE_INTERVAL.toNanos() - elapsed);
-        timers.startSingleTimer(Retry.class, new Retry(of), Duration.ofNanos(pause));
-      }
-      default -> timers.startSingleTimer(Retry.class, new Retry(of), RETRY_DELAY);
+    rejected = reply.outcome() instanceof Refused;
+    isClaiming = false;
+    switch (reply.outcome()) {
+      case Answered<?>(Claims.Claimed(var job, Lane lane)) when job.isPresent() ->
+          start(job.get(), lane, reply);
+      case Answered<?>(Taken job) -> start(job, Lane.NEW, reply);
+      case Answered<?> none when reply.wasWoken() ->
+          timers.startSingleTimer(Signal.RESUME, MIN_CLAIM_INTERVAL);
+      case Answered<?> none -> poll(false, false);
+      default -> timers.startSingleTimer(Signal.RETRY, RETRY_DELAY);
     }
   }
 
-  private void start(Taken job) {
-    running = Optional.of(job);
-    coordination.node().trace().emit("job-taken", "job", job.job(), "token", job.token());
-    timers.startSingleTimer(TimedOut.class, new TimedOut(job), jobTimeout);
-    getContext()
-        .pipeToSelf(
-            run(job),
-            (done, failure) ->
-                new Finished(job, Optional.ofNullable(failure).map(Throwable::toString)));
+  private void start(Taken job, Lane lane, ClaimReply claim) {
+    var attempt =
+        new RunningJob(job, lane, claim.sentAt(), claim.lease(), coordination.node().monotonic());
+    if (isDraining) {
+      abandon(attempt);
+      return;
+    }
+    Callbacks.<Optional<Function<Ownership, CompletionStage<?>>>>call(
+            () -> Optional.of(reader.read(job)),
+            unreadable -> {
+              fail(attempt, Cause.UNREADABLE, unreadable);
+              return Optional.empty();
+            })
+        .ifPresent(work -> run(attempt, work));
+    poll(true, false);
   }
 
-  private CompletionStage<?> run(Taken job) {
-    return Callbacks.call(
-        () -> Objects.requireNonNull(work.apply(job), "the job's function returned null"),
-        CompletableFuture::failedFuture);
+  private void run(RunningJob attempt, Function<Ownership, CompletionStage<?>> work) {
+    running.put(attempt.token(), attempt);
+    extend(attempt, attempt.claimedAt);
+    coordination
+        .node()
+        .trace()
+        .emit("job-taken", "job", attempt.job.job(), "token", attempt.token());
+    timers.startSingleTimer(new TimedOut(attempt.token()), client.settings().timeout());
+    var self = getContext().getSelf();
+    Callbacks.stage(
+            () ->
+                Objects.requireNonNull(work.apply(attempt), "the job's function returned null")
+                    .thenApply(result -> attempt))
+        .whenComplete(
+            (done, failure) -> self.tell(new Finished(attempt, Optional.ofNullable(failure))));
   }
 
-  private void timeOut(Taken job) {
+  private void extend(RunningJob attempt, long sentAt) {
+    attempt.validUntil = Math.max(attempt.validUntil, sentAt + validityNanos);
+    timers.startSingleTimer(
+        new Expired(attempt.token()), Duration.ofNanos(Math.max(0, attempt.validUntil - now())));
+  }
+
+  private void timeOut(RunningJob attempt) {
+    attempt.lose();
     String reason =
-        "the attempt exceeded the job timeout of %d ms".formatted(jobTimeout.toMillis());
-    getContext()
-        .getLog()
-        .warn(
-            "Job {} of queue {} failed: {}. Its work may still be running. If jobs take longer, raise troupe.coordination.job-timeout or pass a timeout to Worker.create.",
-            job.job(),
-            Texts.oneLine(queue),
-            reason);
-    finish(job, Optional.of(reason));
+        "the attempt exceeded the job timeout of %d ms, and may still be running. If jobs take longer, raise troupe.coordination.job-timeout";
+    fail(
+        attempt,
+        Cause.TIMED_OUT,
+        new TimeoutException(reason.formatted(client.settings().timeout().toMillis())));
+    poll(true, false);
   }
 
-  private void finish(Taken job, Optional<String> failure) {
-    running = Optional.empty();
-    timers.cancel(TimedOut.class);
-    String result = failure.isEmpty() ? "completed" : "failed";
-    coordination.node().trace().measure("job-finished", "outcome", result);
-    Ask<Job.Reply> report =
-        failure
-            .map(reason -> Texts.cut(reason, MAX_REASON_LENGTH))
-            .<Ask<Job.Reply>>map(
-                reason -> new Fail(job.job(), job.token(), reason, RETRY_DELAY.toMillis()))
-            .orElseGet(() -> new Complete(job.job(), job.token()));
+  private void finish(RunningJob attempt, Optional<Throwable> failure) {
+    attempt.end();
+    if (failure.isEmpty()) {
+      coordination.node().trace().measure("job-finished", "outcome", "completed");
+      report(attempt, coordination.ask(new Complete(attempt.job.job(), attempt.token())));
+    } else if (RetryPolicy.isFinal(failure.get())) {
+      fail(attempt, Cause.REJECTED, failure.get());
+    } else { // A shutdown may have closed what the job needs.
+      fail(attempt, isDraining ? Cause.SHUTDOWN : Cause.FAILED, failure.get());
+    }
+    poll(true, false);
+  }
+
+  private void fail(RunningJob attempt, Cause cause, Throwable failure) {
+    coordination.node().trace().measure("job-finished", "outcome", "failed");
+    failures.attemptFailed(attempt.job.job(), failure);
+    permits.returned(attempt, cause, now());
+    Duration delay = client.settings().retry().delay(attempt.job.attempt(), jitter);
+    report(attempt, client.giveBack(attempt.job, cause, FailureReporter.reason(failure), delay));
+  }
+
+  private void abandon(RunningJob attempt) {
+    attempt.lose();
+    report(
+        attempt,
+        client.giveBack(attempt.job, Cause.SHUTDOWN, "its worker shut down", Duration.ZERO));
+  }
+
+  private void report(RunningJob attempt, CompletionStage<? extends Outcome<?>> reply) {
+    running.remove(attempt.token());
+    timers.cancel(new TimedOut(attempt.token()));
+    timers.cancel(new Expired(attempt.token()));
     reportsInFlight++;
-    getContext()
-        .pipeToSelf(
-            coordination.ask(report),
-            (outcome, never) -> {
-              if (outcome instanceof Answered<Job.Reply>(Lost lost)) {
-                coordination.node().trace().emit("job-lost", "job", job.job());
-              }
-              return new Reported();
-            });
-    take();
+    pipe(
+        reply,
+        outcome -> {
+          if (outcome instanceof Answered<?>(Lost lost)) {
+            coordination.node().trace().emit("job-lost", "job", attempt.job.job());
+          }
+          return Signal.REPORTED;
+        });
   }
 
-  private <R> void poll(HeldLease of, Ask<R> request, Duration timeout) {
-    getContext()
-        .pipeToSelf(
-            coordination.ask(request, timeout), (outcome, never) -> new PollReply(of, outcome));
+  private void pipe(
+      CompletionStage<? extends Outcome<?>> reply, Function<Outcome<?>, Message> message) {
+    getContext().pipeToSelf(reply, (outcome, never) -> message.apply(outcome));
+  }
+
+  private long now() {
+    return coordination.node().monotonic().nanos();
   }
 }

@@ -9,13 +9,13 @@
  * running when the next attempt starts, so fence the effects with the attempt's token or make them
  * idempotent.
  *
- * <p><b>Order.</b> Highest priority first, then FIFO. With several workers, a job may start before
- * the previous one has finished.
+ * <p><b>Order.</b> Highest priority first, then FIFO. A retry queues behind the jobs that preceded
+ * its latest attempt. With several workers, a job may start before the previous one has finished.
  *
  * <p><b>API.</b> {@link dev.troupe.coordination.jobs.Job} is the protocol. {@link
  * dev.troupe.coordination.jobs.Worker} runs the jobs of a queue and extends their claims.
  *
- * <p><b>Settings.</b> {@code troupe.coordination.job-timeout}.
+ * <p><b>Settings.</b> {@code troupe.coordination.job-timeout} and {@code troupe.coordination.jobs}.
  *
  * <p><b>Scenario.</b> {@code crashed-worker}. Its naive twin deletes a job when a worker takes it.
  */

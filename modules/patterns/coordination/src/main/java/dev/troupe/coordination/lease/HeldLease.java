@@ -1,6 +1,10 @@
 package dev.troupe.coordination.lease;
 
 import dev.troupe.core.node.MonotonicClock;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+import org.apiguardian.api.API;
 
 /**
  * A lease as its holder sees it. Thread-safe. Check it immediately before you act. The process can
@@ -10,6 +14,7 @@ public final class HeldLease {
 
   private final long number;
   private final MonotonicClock clock;
+  private final CompletableFuture<Done> lost = new CompletableFuture<>();
   private volatile long until;
 
   HeldLease(long number, MonotonicClock clock, long until) {
@@ -39,6 +44,13 @@ public final class HeldLease {
 
   void end() {
     until = Long.MIN_VALUE;
+    lost.complete(Done.done());
+  }
+
+  /** Completes when the lease has expired or was given up. */
+  @API(status = API.Status.INTERNAL)
+  public CompletionStage<Done> lost() {
+    return lost.copy();
   }
 
   @Override

@@ -12,10 +12,13 @@ import dev.troupe.coordination.lock.Lock.Acquire;
 import dev.troupe.coordination.lock.Lock.Acquired;
 import dev.troupe.coordination.lock.Lock.AwaitTurn;
 import dev.troupe.coordination.lock.Lock.Queued;
+import dev.troupe.core.extension.Ownership;
 import dev.troupe.text.Texts;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
@@ -45,7 +48,17 @@ public final class Exclusive extends AbstractBehavior<Exclusive.Message> {
    * @param token the fencing token to send with every write
    * @param lease the lease to check immediately before acting
    */
-  public record Held(long token, HeldLease lease) {}
+  public record Held(long token, HeldLease lease) implements Ownership {
+    @Override
+    public boolean isValid() {
+      return lease.isValid();
+    }
+
+    @Override
+    public CompletionStage<Done> lost() {
+      return lease.lost();
+    }
+  }
 
   private record LeaseNews(News news) implements Message {}
 

@@ -32,6 +32,9 @@ final class Bucket {
   private long calls;
   private int idleClaims;
 
+  /** The moving average of the calls per claim. */
+  private double rate;
+
   Bucket(long perSecond) {
     this.perSecond = perSecond;
   }
@@ -75,12 +78,16 @@ final class Bucket {
     return Math.max(share * SECOND, PERMIT);
   }
 
-  /** Returns the permits per second to claim: the calls since the last claim plus a quarter. */
+  /**
+   * Returns the permits per second to claim: the rate of calls plus a quarter. The rate is
+   * smoothed, unless the calls have exceeded the share.
+   */
   long nextDemand() {
     long recent = calls;
     calls = 0;
     idleClaims = recent == 0 ? idleClaims + 1 : 0;
-    return idleClaims > IDLE_CLAIMS ? 0 : recent + recent / 4 + 1;
+    rate = recent * 1_000 > share ? recent : (3 * Math.min(rate, perSecond) + recent) / 4;
+    return idleClaims > IDLE_CLAIMS ? 0 : (long) (1.25 * rate) + 1;
   }
 
   /** Returns whether the share has been returned and no call has come since. */

@@ -23,8 +23,8 @@ public final class Limit {
    * A share, which is valid until the next claim or the end of the lease.
    *
    * @param thousandths in thousandths of a permit per second, because a limit may be lower than the
-   *     number of nodes. It is at most what was wanted, and may be less than the fair share until
-   *     other nodes have lowered theirs, so claim it again regularly
+   *     number of nodes. It includes a part of what no node wants, and may be less than the fair
+   *     share until other nodes have lowered theirs, so claim it again regularly
    */
   public record Share(long thousandths) {}
 

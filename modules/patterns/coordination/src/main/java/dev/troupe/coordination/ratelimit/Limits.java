@@ -13,6 +13,7 @@ import dev.troupe.coordination.ratelimit.Limit.Share;
 import dev.troupe.coordination.ratelimit.Limit.View;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.apiguardian.api.API;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -72,7 +73,11 @@ public record Limits(PSortedMap<String, Entry> entries, Attached leases, long by
 
   @Override
   public Step<Limits> apply(Change<?> change, long moment) {
-    var claim = (Claim) change;
+    return claim((Claim) change, false);
+  }
+
+  /** Replaces a share. From feature level 3 it includes a part of the limit that no node wants. */
+  public Step<Limits> claim(Claim claim, boolean withSurplus) {
     if (claim.perSecond() < 1 || claim.perSecond() > MAX_PER_SECOND || claim.wanted() < 0) {
       return Step.refused(
           this,
@@ -88,6 +93,9 @@ public record Limits(PSortedMap<String, Entry> entries, Attached leases, long by
     long taken = others.values().stream().mapToLong(Claimed::share).sum();
     long free = Math.max(0, WHOLE * claim.perSecond() - taken);
     long share = Math.min(free, fair(claim, others));
+    if (withSurplus) { // A quarter stays free, so that another node's first claim gets something.
+      share += Math.min((free - share) * 3 / 4, surplus(claim, others) / (others.size() + 1));
+    }
     var now =
         new Entry(
             claim.perSecond(), others.plus(claim.lease(), new Claimed(claim.wanted(), share)));
@@ -97,6 +105,15 @@ public record Limits(PSortedMap<String, Entry> entries, Attached leases, long by
             leases.plus(claim.lease(), claim.name(), 1),
             bytesWithout(claim.name(), claim.lease()) + bytes(claim.name())),
         new Share(share));
+  }
+
+  private static long surplus(Claim claim, PSortedMap<Long, Claimed> others) {
+    long wanted =
+        LongStream.concat(
+                LongStream.of(claim.wanted()), others.values().stream().mapToLong(Claimed::wanted))
+            .map(it -> Math.min(it, claim.perSecond()))
+            .sum();
+    return WHOLE * Math.max(0, claim.perSecond() - wanted);
   }
 
   /** Max-min fairness: a node that wants less than an equal part leaves the rest to the others. */

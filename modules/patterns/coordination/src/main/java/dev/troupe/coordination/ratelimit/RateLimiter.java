@@ -7,6 +7,7 @@ import dev.troupe.text.Texts;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.apache.pekko.pattern.Patterns;
 import org.apiguardian.api.API;
@@ -60,9 +61,13 @@ public final class RateLimiter {
    * seconds for this node's share instead of rejecting the call.
    */
   public CompletionStage<Boolean> acquire() {
+    return Stages.cancellable(this::acquire);
+  }
+
+  private CompletionStage<Boolean> acquire(Future<?> call) {
     return buckets.tryAcquire(name, perSecond, true)
         ? CompletableFuture.completedFuture(measured(true))
-        : retryWhileWarmingUp().thenApply(this::measured);
+        : retryWhileWarmingUp(call).thenApply(this::measured);
   }
 
   /** The limiter's name is no tag, because an application may have one limiter per client. */
@@ -75,12 +80,13 @@ public final class RateLimiter {
   /**
    * Makes the call if {@link #acquire} gets a permit, or fails with {@link UnavailableException}.
    * If the call itself fails with that exception, the stage fails with {@code
-   * OutcomeUnknownException}.
+   * OutcomeUnknownException}. Cancelling the stage withdraws a call that waits for its permit.
    */
   @API(status = API.Status.EXPERIMENTAL)
   public <T> CompletionStage<T> call(Supplier<? extends CompletionStage<T>> call) {
-    return Stages.call(
-        () -> acquire().thenCompose(admitted -> admitted ? Stages.<T>work(call) : rejected()));
+    return Stages.cancellable(
+        result ->
+            acquire(result).thenCompose(admitted -> admitted ? Stages.<T>work(call) : rejected()));
   }
 
   private <T> CompletionStage<T> rejected() {
@@ -89,16 +95,16 @@ public final class RateLimiter {
             .formatted(Texts.cut(name, 100), perSecond));
   }
 
-  private CompletionStage<Boolean> retryWhileWarmingUp() {
-    if (!buckets.isWarmingUp(name)) {
+  private CompletionStage<Boolean> retryWhileWarmingUp(Future<?> call) {
+    if (call.isDone() || !buckets.isWarmingUp(name)) {
       return CompletableFuture.completedFuture(false);
     }
     return Patterns.after(
         POLL_INTERVAL,
         coordination.system(),
         () ->
-            buckets.tryAcquire(name, perSecond, false)
+            !call.isDone() && buckets.tryAcquire(name, perSecond, false)
                 ? CompletableFuture.completedFuture(true)
-                : retryWhileWarmingUp());
+                : retryWhileWarmingUp(call));
   }
 }

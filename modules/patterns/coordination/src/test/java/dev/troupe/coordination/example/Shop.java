@@ -74,12 +74,13 @@ record Shop(ActorSystem<?> system, CoordinationService coordination, Consumer<St
   }
 
   CompletionStage<Long> mailLater(String customer) {
-    var mails = coordination.jobQueue("mails", Mail.class).withMaxAttempts(5);
-    return mails.enqueue(new Mail(customer, "Welcome"));
+    var mails = coordination.jobQueue("mails", Mail.class);
+    return mails.enqueue("welcome-" + customer, new Mail(customer, "Welcome"));
   }
 
   void work() {
-    coordination.jobQueue("mails", Mail.class).process(job -> send(job.payload()));
+    var mails = coordination.jobQueue("mails", Mail.class).withTimeout(Duration.ofSeconds(5));
+    mails.withConcurrency(4).process(job -> send(job.payload()));
   }
 
   CompletionStage<String> pay() {

@@ -177,7 +177,7 @@ public final class CircuitBreaker implements Guard {
     } catch (CallNotPermittedException e) {
       releasePermission(permission);
       throw e;
-    } catch (RuntimeException | Error e) {
+    } catch (Throwable e) { // also the undeclared checked exceptions of Scala and Kotlin
       onError(permission, begun);
       throw e;
     }

@@ -81,7 +81,7 @@ public final class SetAside<M> extends BehaviorInterceptor<M, M> {
     }
     try {
       return target.apply(context, message);
-    } catch (RuntimeException | Error e) {
+    } catch (Throwable e) { // A handler may throw checked exceptions too.
       request.ifPresent(this::crashed);
       throw e;
     }

@@ -81,7 +81,7 @@ public final class RequestWaitingList<R extends Reply> {
     answer.whenComplete((reply, failure) -> alarm.cancel());
     try {
       question.accept(new RequestId(generation, number));
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       end(number, it -> it.completeExceptionally(e));
     }
     return answer;

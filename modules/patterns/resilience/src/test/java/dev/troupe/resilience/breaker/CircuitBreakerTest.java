@@ -9,6 +9,7 @@ import dev.troupe.core.settings.SettingsException;
 import dev.troupe.resilience.CallNotPermittedException;
 import dev.troupe.resilience.ResilienceSettings;
 import dev.troupe.resilience.breaker.CircuitBreaker.State;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -275,5 +276,15 @@ class CircuitBreakerTest {
         .hasMessageContaining("use count-based or time-based");
     assertThatThrownBy(() -> breaker("failure-rate = 10"))
         .hasMessageContaining("failure-rate-threshold");
+  }
+
+  @Test
+  void undeclaredCheckedExceptionsOpenTheCircuit() {
+    var failed = new scala.util.Failure<String>(new IOException("down"));
+    for (int i = 0; i < 4; i++) {
+      assertThatThrownBy(() -> breaker.executeSupplier(failed::get)).hasMessage("down");
+    }
+
+    assertThat(breaker.state()).isEqualTo(State.OPEN);
   }
 }

@@ -1,0 +1,79 @@
+package dev.troupe.coordination.jobs;
+
+import dev.troupe.consensus.replicatedlog.FeatureLevel;
+import dev.troupe.consensus.state.Ask;
+import dev.troupe.consensus.state.QueueClass;
+import dev.troupe.coordination.lease.Lease;
+import java.util.List;
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/** The protocol of a {@link Worker}. Below feature level 3 it falls back to that of {@link Job}. */
+@API(status = API.Status.INTERNAL)
+public final class Claims {
+  private Claims() {}
+
+  /**
+   * The ready jobs of a queue, by how their latest attempt ended. A worker limits what it spends on
+   * each lane. Snapshots depend on the order of the constants.
+   */
+  public enum Lane {
+    NEW,
+    FAILED,
+    TIMED_OUT,
+    UNREADABLE
+  }
+
+  /** Why a worker returns a job. The last two use up no attempt. */
+  public enum Cause {
+    FAILED,
+    TIMED_OUT,
+    REJECTED,
+    UNREADABLE,
+    SHUTDOWN
+  }
+
+  /** A command that changes jobs. */
+  public sealed interface Command<R> extends Ask.Change<R> {
+    @Override
+    default int requiredFeatureLevel() {
+      return FeatureLevel.LEVEL_3;
+    }
+
+    @Override
+    default QueueClass queueClass() {
+      return QueueClass.DRAINING;
+    }
+  }
+
+  /**
+   * Claims the next job of these lanes.
+   *
+   * @param retention the milliseconds for which the job may be a dead letter; 0 for no limit
+   */
+  public record Claim(Job.Take take, List<Lane> lanes, long retention)
+      implements Command<Claimed>, Lease.Bound {
+    @Override
+    public long lease() {
+      return take.lease();
+    }
+  }
+
+  public record Claimed(Optional<Job.Taken> job, Lane lane) {}
+
+  /** Reports that an attempt did not complete its job. */
+  public record Return(Job.Fail fail, Cause cause) implements Command<Job.Reply> {}
+
+  /** Waits until a job of these lanes is ready. */
+  public record Await(String queue, List<Lane> lanes) implements Ask.Awaited<Job.Work> {
+    @Override
+    public String topic() {
+      return Job.topic(queue);
+    }
+  }
+
+  public record GetUsage(String queue) implements Ask<Usage> {}
+
+  /** The size of one queue. Dead letters count as jobs too. */
+  public record Usage(long jobs, long bytes, long deadLetters) {}
+}

@@ -1,0 +1,59 @@
+package dev.troupe.coordination.jobs;
+
+import dev.troupe.consensus.state.Ask;
+import dev.troupe.consensus.state.Outcome;
+import dev.troupe.consensus.state.Outcome.Refused;
+import dev.troupe.coordination.Coordination;
+import dev.troupe.coordination.jobs.Claims.Cause;
+import dev.troupe.coordination.jobs.Claims.Lane;
+import dev.troupe.coordination.lease.HeldLease;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Sends a worker's requests. A group below feature level 3 rejects those of {@link Claims}, and
+ * then gets their counterparts in {@link Job}. All its jobs are in the lane {@code NEW}.
+ */
+record QueueClient(Coordination coordination, String queue, WorkerSettings settings) {
+  /** How long a claim lasts unless it is extended. */
+  static final Duration VISIBILITY_TIMEOUT = Duration.ofSeconds(30);
+
+  private static final Duration POLL_TIMEOUT = Duration.ofMinutes(10);
+
+  /** The reply is a {@link Claims.Claimed} or a {@link Job.TakeReply}. */
+  CompletionStage<Outcome<?>> claim(HeldLease lease, List<Lane> lanes) {
+    var take = new Job.Take(queue, lease.number(), VISIBILITY_TIMEOUT.toMillis());
+    var claim = new Claims.Claim(take, lanes, settings.retention().toMillis());
+    return ask(claim, lanes.contains(Lane.NEW), take, coordination.patience());
+  }
+
+  CompletionStage<Outcome<?>> await(List<Lane> lanes) {
+    return ask(
+        new Claims.Await(queue, lanes),
+        lanes.contains(Lane.NEW),
+        new Job.AwaitWork(queue),
+        POLL_TIMEOUT);
+  }
+
+  CompletionStage<Outcome<Job.Reply>> extend(Job.Taken job) {
+    return coordination.ask(new Job.Extend(job.job(), job.token(), VISIBILITY_TIMEOUT.toMillis()));
+  }
+
+  CompletionStage<Outcome<?>> giveBack(Job.Taken job, Cause cause, String reason, Duration delay) {
+    var fail = new Job.Fail(job.job(), job.token(), reason, delay.toMillis());
+    return ask(new Claims.Return(fail, cause), true, fail, coordination.patience());
+  }
+
+  private CompletionStage<Outcome<?>> ask(
+      Ask<?> request, boolean mayFallBack, Ask<?> fallback, Duration timeout) {
+    return coordination
+        .ask(request, timeout)
+        .thenCompose(
+            outcome ->
+                outcome instanceof Refused && mayFallBack
+                    ? coordination.ask(fallback, timeout).<Outcome<?>>thenApply(it -> it)
+                    : CompletableFuture.<Outcome<?>>completedStage(outcome));
+  }
+}
