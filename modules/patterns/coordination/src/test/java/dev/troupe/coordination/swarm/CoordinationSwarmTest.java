@@ -4,7 +4,6 @@ import dev.troupe.coordination.lease.Lease;
 import dev.troupe.simulation.EnvironmentFault;
 import dev.troupe.simulation.Nemesis;
 import dev.troupe.simulation.Simulation;
-import dev.troupe.simulation.SimulationFailure;
 import dev.troupe.simulation.Swarm;
 import dev.troupe.simulation.junit.SimulationTest;
 import java.time.Duration;
@@ -39,7 +38,7 @@ class CoordinationSwarmTest {
     try (var sim = cluster.simulation()) {
       try {
         run(swarm, cluster, sim);
-      } catch (SimulationFailure failure) {
+      } catch (AssertionError failure) {
         // Raft cannot survive a member that votes from an old copy of its disk. Accept that only
         // with proof: the group reports the loss, or a second vote has given one term two leaders.
         if (sim.timesReached(EnvironmentFault.OLD_DISK.name()) == 0
