@@ -92,7 +92,7 @@ final class Cluster {
                         maxEntries,
                         swarm.pick("history", 3, 10_000)))
             .settingsChanges(
-                "troupe.coordination { max-entries = 7, history = 1 }",
+                "troupe.coordination { max-entries = 90, history = 1 }",
                 "troupe.coordination.lease-ttl = 2s",
                 "troupe.replicated-log.snapshot-every-entries = 15")
             .idlePeriod(Duration.ofSeconds(15))
