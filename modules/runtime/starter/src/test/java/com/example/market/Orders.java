@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.failedStage;
 
 import com.example.market.Account.Kind;
 import com.example.market.Downstream.Site;
+import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.saga.Saga;
@@ -164,8 +165,17 @@ final class Orders extends Part<Orders.Handle<?, ?>> {
 
   /** Returns whether a rollback has left sagas that only the newer release can continue. */
   boolean needNewerRelease() {
-    return ask(it -> it.sagas.deadLetterQueue().list(100)).stream()
-        .anyMatch(it -> it.attempts() == 0);
+    var page =
+        ask(
+            it ->
+                Asks.get(it.system)
+                    .<Saga.Command, Saga.Page>ask(
+                        it.sagas.orchestrator(),
+                        replyTo ->
+                            new Saga.ListSagas(
+                                Optional.of(SagaStatus.PARKED), Optional.empty(), 100, replyTo),
+                        ofSeconds(5)));
+    return page.sagas().stream().anyMatch(it -> it.status() != SagaStatus.PARKED);
   }
 
   private void checkTotals() {
