@@ -1,6 +1,7 @@
 package dev.troupe.replication;
 
 import dev.troupe.core.Bytes;
+import dev.troupe.core.codec.Decoded;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
@@ -8,6 +9,7 @@ import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.replication.store.Level;
 import dev.troupe.replication.store.Store;
 import dev.troupe.time.version.VersionVector;
+import java.util.AbstractList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -30,6 +32,25 @@ public final class ReplicatedStore<V> {
    * @param values none if the key is absent, and several (siblings) after concurrent writes
    */
   public record Entry<V>(String key, List<V> values, VersionVector context) {}
+
+  /** Remembers the JSON, so that a write keeps the fields that only other builds know. */
+  private static final class ReadValues<V> extends AbstractList<V> {
+    final List<Decoded<V>> siblings;
+
+    ReadValues(List<Decoded<V>> siblings) {
+      this.siblings = siblings;
+    }
+
+    @Override
+    public V get(int index) {
+      return siblings.get(index).value();
+    }
+
+    @Override
+    public int size() {
+      return siblings.size();
+    }
+  }
 
   private final Replication node;
   private final String prefix;
@@ -56,7 +77,8 @@ public final class ReplicatedStore<V> {
                 throw failure(key, reply, UnavailableException::new);
               }
               var stored = found.siblings().values().stream().flatMap(it -> it.value().stream());
-              var values = stored.map(bytes -> json.read(bytes.text())).toList();
+              var values =
+                  new ReadValues<>(stored.map(bytes -> json.decode(bytes.text())).toList());
               return new Entry<>(key, values, found.siblings().context());
             });
   }
@@ -64,7 +86,12 @@ public final class ReplicatedStore<V> {
   /** Replaces the values that were read. A concurrent write is kept as a sibling. */
   public CompletionStage<Done> put(Entry<V> read, V value) {
     return CompletableFuture.completedStage(value)
-        .thenApply(it -> Bytes.of(json.write(it)))
+        .thenApply(
+            it ->
+                Bytes.of(
+                    read.values() instanceof ReadValues<V> old
+                        ? json.replace(old.siblings, it)
+                        : json.write(it)))
         .thenCompose(
             bytes ->
                 write(

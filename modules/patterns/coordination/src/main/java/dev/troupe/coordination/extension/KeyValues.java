@@ -63,8 +63,26 @@ public final class KeyValues<T> {
 
   /** Writes a key unless it has changed since it was read, and returns whether it did. */
   public CompletionStage<Boolean> compareAndSet(Versioned<T> read, T value) {
-    var unchanged = Condition.revision(read.key(), read.revision());
-    return Stages.cancellable(call -> write(call, List.of(unchanged), putting(read.key(), value)));
+    var unchanged = List.of(Condition.revision(read.key(), read.revision()));
+    if (read.value().isEmpty() || value instanceof String) {
+      return Stages.cancellable(call -> write(call, unchanged, putting(read.key(), value)));
+    }
+    // Only the stored text has the fields that this build does not know.
+    return Stages.cancellable(
+        call ->
+            service
+                .ask(new Key.Get(read.key()))
+                .thenCompose(
+                    now ->
+                        now.revision() == read.revision()
+                            ? replace(call, read.key(), now, old -> value)
+                            : CompletableFuture.completedStage(false)));
+  }
+
+  private CompletionStage<Boolean> replace(
+      Future<?> call, String key, Key.Entry read, Function<Optional<T>, T> change) {
+    var put = Operation.put(present(key), payloads.replace(read.value(), change));
+    return write(call, List.of(Condition.revision(key, read.revision())), put);
   }
 
   /**
@@ -84,15 +102,17 @@ public final class KeyValues<T> {
           "key '%s' was changed by other writers in each of %d attempts: use a lock or a state machine"
               .formatted(Texts.cut(key, 100), MAX_UPDATE_ATTEMPTS));
     }
-    return get(key)
-        .thenCompose(
-            read -> {
-              T next = change.apply(read.value());
-              var done = CompletableFuture.completedFuture(next);
-              return write(
-                      call, List.of(Condition.revision(key, read.revision())), putting(key, next))
-                  .thenCompose(written -> written ? done : update(call, key, change, attempts - 1));
+    var result = new CompletableFuture<T>();
+    Function<Optional<T>, T> recording =
+        change.andThen(
+            next -> {
+              result.complete(next);
+              return next;
             });
+    return service
+        .ask(new Key.Get(key))
+        .thenCompose(read -> replace(call, key, read, recording))
+        .thenCompose(written -> written ? result : update(call, key, change, attempts - 1));
   }
 
   /**

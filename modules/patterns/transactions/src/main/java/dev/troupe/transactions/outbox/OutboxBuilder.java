@@ -34,7 +34,7 @@ public final class OutboxBuilder<P> {
     this.settings = settings;
     this.name = name;
     this.tag = tag;
-    this.json = JsonValues.of(placement.system(), type);
+    this.json = JsonValues.plain(placement.system(), type);
     this.payload = payload;
   }
 

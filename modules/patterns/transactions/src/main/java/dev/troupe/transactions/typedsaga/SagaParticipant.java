@@ -10,6 +10,7 @@ import dev.troupe.transactions.saga.Participant;
 import dev.troupe.transactions.typedsaga.ParticipantState.Action;
 import dev.troupe.transactions.typedsaga.ParticipantState.Change;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -34,7 +35,8 @@ public final class SagaParticipant<T, S> {
     private final Placement placement;
     private final String name;
     private final JsonValues<T> data;
-    private final JsonValues<S> states;
+    private final Class<S> stateType;
+    private JsonValues<S> states;
     private final TreeMap<String, Action> actions = new TreeMap<>();
     private Function<T, String> keyOf;
     private String initial;
@@ -44,12 +46,13 @@ public final class SagaParticipant<T, S> {
       this.placement = placement;
       this.name = name;
       this.data = JsonValues.of(placement.system(), data);
-      this.states = JsonValues.of(placement.system(), state);
+      this.stateType = state;
     }
 
     /** Selects the state that a request changes, and sets the state of a new key. Required. */
     public Builder<T, S> statePer(Function<T, String> key, S initialState) {
       keyOf = key;
+      states = JsonValues.of(placement.system(), stateType, Optional.ofNullable(initialState));
       initial = states.write(initialState);
       return this;
     }
@@ -69,9 +72,9 @@ public final class SagaParticipant<T, S> {
           (facts, stored) -> {
             T request = data.readOfAnyBuild(facts.text(Sagas.DATA));
             String key = keyOf.apply(request);
-            S before =
-                states.readOfAnyBuild(Objects.requireNonNullElse(stored.apply(key), initial));
-            return new Change(key, states.write(function.apply(before, request)));
+            String before = Objects.requireNonNullElse(stored.apply(key), initial);
+            return new Change(
+                key, states.updateOfAnyBuild(before, it -> function.apply(it, request)));
           };
       actions.put(action, new Action(compensates, change));
       return this;

@@ -1,16 +1,20 @@
 package dev.troupe.core.extension;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.troupe.text.Texts;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.core.codec.Codec;
+import dev.troupe.core.codec.Codecs;
+import dev.troupe.core.codec.Decoded;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.serialization.jackson.JacksonObjectMapperProvider;
 import org.apiguardian.api.API;
 
-/** Converts the application's values to JSON and back, with Pekko's {@code jackson-json} mapper. */
+/** The {@link Codec} of the application's values, with the exceptions of the extensions. */
 @API(status = API.Status.INTERNAL)
-public record JsonValues<T>(ObjectMapper mapper, Class<T> type) {
+public record JsonValues<T>(Codec<T> codec, Class<T> type) {
 
   /** This build cannot read an item. Another may, so this must not pass for a refusal. */
   public static final class UnreadableException extends IllegalStateException {
@@ -20,33 +24,66 @@ public record JsonValues<T>(ObjectMapper mapper, Class<T> type) {
   }
 
   public static <T> JsonValues<T> of(ActorSystem<?> system, Class<T> type) {
-    var mappers = JacksonObjectMapperProvider.get(system);
-    return new JsonValues<>(mappers.getOrCreate("jackson-json", Optional.empty()), type);
+    return of(system, type, Optional.empty());
   }
 
   /**
-   * @throws RejectedException if the value cannot be written, or could not be read back
+   * @param initial supplies the top-level fields that stored values lack
+   */
+  public static <T> JsonValues<T> of(ActorSystem<?> system, Class<T> type, Optional<T> initial) {
+    var codecs = Codecs.get(system);
+    var declared = codecs.mapper().constructType(type);
+    // These stand for any JSON, so their readers would take metadata for data.
+    boolean isUntyped = type.getClassLoader() == null || JsonNode.class.isAssignableFrom(type);
+    var use = isUntyped ? Codec.Use.PLAIN : Codec.Use.COPIED;
+    return new JsonValues<>(codecs.of(codecs.mapper(), declared, use, initial), type);
+  }
+
+  /** For values that go to other systems: exactly as the application's mapper writes them. */
+  public static <T> JsonValues<T> plain(ActorSystem<?> system, Class<T> type) {
+    var codecs = Codecs.get(system);
+    var mapper = codecs.applicationMapper();
+    return new JsonValues<>(
+        codecs.of(mapper, mapper.constructType(type), Codec.Use.PLAIN, Optional.empty()), type);
+  }
+
+  /**
+   * @throws RejectedException if the value is null, cannot be written, or could not be read back
    */
   public String write(T value) {
-    try {
-      String json = Texts.whole("a string", mapper.writeValueAsString(value));
-      read(json);
-      return json;
-    } catch (JsonProcessingException | IllegalArgumentException e) {
-      throw new RejectedException("Cannot write a %s as JSON: %s".formatted(type.getName(), e));
-    }
+    return checked(() -> codec.encode(value), RejectedException::byTroupe).json();
   }
 
   /**
    * @throws RejectedException if the JSON is null or does not fit the type
    */
   public T read(String json) {
-    try {
-      return Optional.ofNullable(mapper.readValue(json, type))
-          .orElseThrow(() -> new RejectedException("A " + type.getName() + " must not be null"));
-    } catch (JsonProcessingException e) {
-      throw new RejectedException("Cannot read a %s from JSON: %s".formatted(type.getName(), e));
+    return decode(json).value();
+  }
+
+  /** Like {@link #read}, for a value that may be {@linkplain #replace replaced}. */
+  public Decoded<T> decode(String json) {
+    return checked(() -> codec.decode(json), RejectedException::byTroupe);
+  }
+
+  /**
+   * Writes the successor of the values that were read, with the fields that only other builds know.
+   *
+   * @throws RejectedException if that would lose or invent data, and as {@link #write} does
+   */
+  public String replace(List<Decoded<T>> read, T next) {
+    var results =
+        read.stream()
+            .filter(it -> it.loss().isPresent())
+            .map(it -> checked(() -> it.replaceWith(next), RejectedException::byTroupe).json())
+            .distinct()
+            .toList();
+    if (results.size() > 1) {
+      throw RejectedException.byTroupe(
+          "Concurrent values of %s differ in fields that this build does not know: merge them with a build that does"
+              .formatted(type.getName()));
     }
+    return results.isEmpty() ? write(next) : results.getFirst();
   }
 
   /**
@@ -55,10 +92,32 @@ public record JsonValues<T>(ObjectMapper mapper, Class<T> type) {
    * @throws UnreadableException if it does not fit the type
    */
   public T readOfAnyBuild(String json) {
+    return checked(() -> codec.decode(json), UnreadableException::new).value();
+  }
+
+  /**
+   * Applies a function to a value that another build may have written.
+   *
+   * @throws UnreadableException if it does not fit the type, or data would be lost or invented
+   */
+  public String updateOfAnyBuild(String json, UnaryOperator<T> change) {
+    var read = checked(() -> codec.decode(json).writable(), UnreadableException::new);
+    T next = change.apply(read.value());
+    return next == null
+        ? write(null)
+        : checked(() -> read.replaceWith(next), UnreadableException::new).json();
+  }
+
+  private Decoded<T> checked(
+      Supplier<Decoded<T>> step, Function<String, RuntimeException> onIncompatible) {
     try {
-      return read(json);
-    } catch (RejectedException e) {
-      throw new UnreadableException(e.getMessage());
+      return Optional.of(step.get())
+          .filter(it -> it.value() != null)
+          .orElseThrow(() -> onIncompatible.apply("A " + type.getName() + " must not be null"));
+    } catch (Codec.IncompatibleException e) {
+      throw onIncompatible.apply(e.getMessage());
+    } catch (IllegalArgumentException e) {
+      throw RejectedException.byTroupe(e.getMessage());
     }
   }
 }

@@ -1,0 +1,86 @@
+package dev.troupe.core.codec;
+
+import java.util.Optional;
+import org.apiguardian.api.API;
+
+/** A value with the JSON that stores it. Use {@link #replaceWith} to write its successor. */
+@API(status = API.Status.INTERNAL)
+public final class Decoded<T> {
+  private final Codec<T> codec;
+  private final String json;
+  private final int version;
+  private final T value;
+  final Optional<Mismatch> mismatch;
+
+  Decoded(Codec<T> codec, String json, int version, T value, Optional<Mismatch> mismatch) {
+    this.codec = codec;
+    this.json = json;
+    this.version = version;
+    this.value = value;
+    this.mismatch = mismatch.filter(it -> !it.unknown.isEmpty() || !it.invented.isEmpty());
+  }
+
+  public T value() {
+    return value;
+  }
+
+  public String json() {
+    return json;
+  }
+
+  /** The version of the JSON, before any migration. */
+  public int version() {
+    return version;
+  }
+
+  /** Describes what the value has lost or invented, if anything. */
+  public Optional<String> loss() {
+    return mismatch.map(
+        it ->
+            it.unknown.isEmpty()
+                ? "the data has no value for " + it.invented
+                : "this build does not know " + it.unknown);
+  }
+
+  /**
+   * Returns the value if it has exactly the stored data.
+   *
+   * @throws Codec.IncompatibleException otherwise
+   */
+  public T exactValue() {
+    if (mismatch.isPresent()) {
+      throw codec.incompatible(new IllegalArgumentException(loss().orElseThrow()));
+    }
+    return value;
+  }
+
+  /**
+   * Returns this if a change may be based on its value.
+   *
+   * @throws Codec.IncompatibleException if a field has a value that was never stored
+   */
+  public Decoded<T> writable() {
+    if (mismatch.isPresent() && !mismatch.get().invented.isEmpty()) {
+      throw codec.incompatible(
+          new IllegalArgumentException(
+              "%s would get a value that was never stored; a new field must be optional"
+                  .formatted(mismatch.get().invented)));
+    }
+    return this;
+  }
+
+  /**
+   * Encodes a value that was computed from this one, and keeps the fields of other builds.
+   *
+   * @throws IllegalArgumentException as {@link Codec#encode} does
+   * @throws Codec.IncompatibleException if that would lose or invent data
+   */
+  public Decoded<T> replaceWith(T next) {
+    var plain = codec.encode(next);
+    return writable()
+        .mismatch
+        .filter(it -> next != null)
+        .map(it -> codec.merge(it, next, plain.json))
+        .orElse(plain);
+  }
+}

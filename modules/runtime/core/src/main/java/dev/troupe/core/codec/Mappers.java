@@ -1,0 +1,111 @@
+package dev.troupe.core.codec;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.util.JsonParserDelegate;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.DeserializationConfig;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
+import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.type.CollectionType;
+import com.fasterxml.jackson.databind.type.MapType;
+import java.io.IOException;
+import java.io.Serial;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.apiguardian.api.API;
+
+/** Switches off the defaults of Jackson that change a value between writing and reading. */
+@API(status = API.Status.INTERNAL)
+public final class Mappers {
+  private Mappers() {}
+
+  /** Returns a copy that keeps the order of sets, time zones, and the scale of decimals. */
+  @SuppressWarnings("deprecation") // the builder would lose the settings of a copied factory
+  public static ObjectMapper lossless(ObjectMapper original) {
+    var collections =
+        new SimpleModule("troupe-collections")
+            .addAbstractTypeMapping(Set.class, LinkedHashSet.class)
+            .setDeserializerModifier(new Containers());
+    var copy = original.copy();
+    // Users' text is in map keys, and the table of field names rejects many collisions.
+    copy.getFactory().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES);
+    return copy.registerModule(collections)
+        .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
+        .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+        .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false);
+  }
+
+  /** Parses JSON into a tree that has each number as it was written. */
+  static JsonNode tree(ObjectMapper mapper, String json) throws IOException {
+    try (var parser =
+        new JsonParserDelegate(mapper.createParser(json)) {
+          @Override
+          public NumberTypeFP getNumberTypeFP() throws IOException {
+            boolean isDouble = Double.valueOf(getText()).toString().equals(getText());
+            return isDouble ? NumberTypeFP.DOUBLE64 : NumberTypeFP.BIG_DECIMAL;
+          }
+        }) {
+      return mapper.readValue(parser, JsonNode.class);
+    }
+  }
+
+  private static final class Containers extends BeanDeserializerModifier {
+    @Serial private static final long serialVersionUID = 1;
+
+    @Override
+    public JsonDeserializer<?> modifyCollectionDeserializer(
+        DeserializationConfig config,
+        CollectionType type,
+        BeanDescription bean,
+        JsonDeserializer<?> standard) {
+      return new Container(standard);
+    }
+
+    @Override
+    public JsonDeserializer<?> modifyMapDeserializer(
+        DeserializationConfig config,
+        MapType type,
+        BeanDescription bean,
+        JsonDeserializer<?> standard) {
+      return new Container(standard);
+    }
+  }
+
+  /** Reads an absent collection as empty, and gives a sorted one its comparator. */
+  private static final class Container extends DelegatingDeserializer {
+    @Serial private static final long serialVersionUID = 1;
+
+    Container(JsonDeserializer<?> standard) {
+      super(standard);
+    }
+
+    @Override
+    protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> standard) {
+      return new Container(standard);
+    }
+
+    @Override
+    public Object getAbsentValue(DeserializationContext context) throws JsonMappingException {
+      return getEmptyValue(context);
+    }
+
+    @Override
+    public Object deserialize(JsonParser from, DeserializationContext context) throws IOException {
+      if (context.getAttribute(TypeHints.class) instanceof TypeHints hints) {
+        var at = from.getParsingContext().pathAsPointer();
+        return hints.sorted(at, super.deserialize(from, context));
+      }
+      return super.deserialize(from, context);
+    }
+  }
+}

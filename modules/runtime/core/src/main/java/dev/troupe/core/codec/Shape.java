@@ -1,0 +1,133 @@
+package dev.troupe.core.codec;
+
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
+import java.io.IOException;
+import java.lang.reflect.Modifier;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * The JSON form of a type, as paths and what is there: {@code .lines[].count} is an {@code int},
+ * and {@code .shipping|EXPRESS} is a {@code constant}. Names of nested classes do not occur, unless
+ * they are stored.
+ */
+@API(status = API.Status.INTERNAL)
+public final class Shape {
+  public static final String REQUIRED = "required ";
+  public static final String IGNORED = "ignored";
+
+  private final ObjectMapper mapper;
+  private final Fields fields;
+  private final SortedMap<String, String> paths = new TreeMap<>();
+  private final SortedSet<String> constants = new TreeSet<>();
+  private final Set<JavaType> enclosing = new LinkedHashSet<>();
+
+  /**
+   * @throws IllegalArgumentException if Jackson rejects the definition of a class
+   */
+  public Shape(Codec<?> codec) {
+    this.mapper = codec.mapper();
+    this.fields = new Fields(mapper);
+    try {
+      describe("", codec.type());
+    } catch (IOException e) {
+      throw new IllegalArgumentException(
+          codec.type().toCanonical() + " cannot be written: " + e, e);
+    }
+    paths.put("", "version " + codec.version());
+  }
+
+  public SortedMap<String, String> paths() {
+    return Collections.unmodifiableSortedMap(paths);
+  }
+
+  /** Returns the enum constants and the names of subtypes, as JSON. */
+  public SortedSet<String> constants() {
+    return Collections.unmodifiableSortedSet(constants);
+  }
+
+  private void describe(String path, JavaType type) throws IOException {
+    if (type.isReferenceType()) {
+      describe(path, type.getReferencedType());
+    } else if (type.isContainerType()) {
+      boolean isSet = type.isTypeOrSubTypeOf(Set.class);
+      paths.put(path, type.isMapLikeType() ? "map" : isSet ? "set" : "list");
+      describe(path + "[]", type.getContentType());
+      if (type.isMapLikeType()) {
+        describe(path + "[key]", type.getKeyType());
+      }
+    } else if (type.isEnumType()) {
+      paths.put(path, "enum");
+      for (Object constant : type.getRawClass().getEnumConstants()) {
+        paths.put(variant(path, mapper.valueToTree(constant)), "constant");
+      }
+    } else if (type.getRawClass().getName().matches("\\w+|java\\..*")
+        && type.getRawClass().getClassLoader() == null) {
+      paths.put(path, type.getRawClass().getSimpleName());
+    } else {
+      paths.put(path, "object");
+      if (enclosing.add(type)) {
+        describeObject(path, type);
+        enclosing.remove(type);
+      }
+    }
+  }
+
+  private void describeObject(String path, JavaType type) throws IOException {
+    var config = mapper.getSerializationConfig();
+    var bean = config.introspect(type);
+    TypeSerializer ids = mapper.getSerializerProviderInstance().findTypeSerializer(type);
+    if (bean.findJsonValueAccessor() != null) {
+      describe(path, bean.findJsonValueAccessor().getType());
+    } else if (ids == null || ids.getTypeIdResolver() == null) {
+      describeFields(path, type);
+    } else {
+      var named =
+          mapper.getSubtypeResolver().collectAndResolveSubtypesByClass(config, bean.getClassInfo());
+      for (Class<?> subtype : named.stream().flatMap(it -> concrete(it.getType())).toList()) {
+        String id = ids.getTypeIdResolver().idFromValueAndType(null, subtype);
+        String variant = variant(path, mapper.valueToTree(id));
+        paths.put(variant, "subtype");
+        describeFields(variant, mapper.constructType(subtype));
+      }
+    }
+  }
+
+  /** Returns the class unless it is abstract, and the classes that it permits if it is sealed. */
+  public static Stream<Class<?>> concrete(Class<?> type) {
+    Stream<Class<?>> permitted =
+        type.isSealed() && !type.isEnum()
+            ? Stream.of(type.getPermittedSubclasses()).flatMap(Shape::concrete)
+            : Stream.empty();
+    return Modifier.isAbstract(type.getModifiers())
+        ? permitted
+        : Stream.concat(Stream.of(type), permitted);
+  }
+
+  private void describeFields(String path, JavaType type) throws IOException {
+    fields.of(type).ignored().forEach(name -> paths.put(path + "." + name, IGNORED));
+    for (Fields.Field field : fields.of(type).all()) {
+      for (String name : field.names()) {
+        describe(path + "." + name, field.type());
+        if (field.isRequired()) {
+          paths.compute(path + "." + name, (same, kind) -> REQUIRED + kind);
+        }
+      }
+    }
+  }
+
+  private String variant(String path, JsonNode name) {
+    constants.add(name.toString());
+    return path + "|" + name.asText();
+  }
+}

@@ -1,0 +1,165 @@
+package dev.troupe.core.extension;
+
+import dev.troupe.core.codec.Codec;
+import dev.troupe.core.codec.Codecs;
+import dev.troupe.core.codec.Shape;
+import dev.troupe.text.Texts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apiguardian.api.API;
+
+/**
+ * A test that fails if a change of your records is unsafe to deploy. It keeps the shapes of the
+ * types in a file, which you commit.
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public final class Compatibility {
+  private static final String HEADER =
+      "# The shapes of stored and sent types, from Compatibility.check. Commit this file.";
+  private static final Pattern TYPE = Pattern.compile("\\[(.+)] (version \\d{1,9})");
+  private static final Pattern FIELD = Pattern.compile("(.+) = ([^=]+)");
+  private static final String WIDENINGS =
+      "(required )?(int (required )?long|Integer Long|set list)";
+
+  private Compatibility() {}
+
+  /**
+   * Compares the types with the file. If all changes are safe, it creates or updates the file.
+   *
+   * @param system a node that has started your state machines, sagas, participants, queues, keys
+   *     and stores. Their types are checked without being listed
+   * @param more further types, such as the events, states and messages of your actors. A sealed
+   *     type stands for its subtypes
+   * @throws AssertionError naming each unsafe change and its remedy. The file is then unchanged
+   */
+  public static void check(ActorSystem<?> system, Path file, Class<?>... more) {
+    var codecs = Codecs.get(system);
+    Stream.of(more).flatMap(Shape::concrete).forEach(type -> JsonValues.of(system, type));
+    try {
+      var recorded = read(file);
+      var problems = new ArrayList<String>();
+      var lines = new ArrayList<>(List.of(HEADER));
+      boolean hasChanged = false;
+      for (Codec<?> codec : codecs.used()) {
+        String type = codec.type().toCanonical();
+        if (type.matches("(java\\.[\\w.]+[<,>]*)+")) {
+          continue;
+        }
+        var shape = new Shape(codec).paths();
+        var before = recorded.remove(type);
+        hasChanged |= !shape.equals(before);
+        if (before != null) {
+          compare(before, shape, codec).forEach(problem -> problems.add(type + problem));
+        }
+        lines.addAll(List.of("", "[%s] %s".formatted(type, shape.get(""))));
+        shape.tailMap(" ").forEach((path, kind) -> lines.add(path + " = " + kind));
+      }
+      for (String type : recorded.keySet()) {
+        problems.add(
+            type
+                + " is no longer used. If it was renamed, rename its section too; if nothing stores or sends it any more, delete its section");
+      }
+      if (!problems.isEmpty()) {
+        throw new AssertionError(
+            "These changes since %s are unsafe:\n- %s\nTo migrate a type, register a JacksonMigration with a higher version in pekko.serialization.jackson.migrations. If the recorded form was never deployed, delete its section."
+                .formatted(file, String.join("\n- ", problems)));
+      } else if (lines.size() == 1) {
+        throw new AssertionError("There are no types to check: start the application first");
+      } else if (hasChanged) {
+        Files.createDirectories(file.toAbsolutePath().getParent());
+        Files.write(file, lines);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          "Cannot use %s as a UTF-8 text file: %s".formatted(file, e), e);
+    }
+  }
+
+  private static List<String> compare(
+      SortedMap<String, String> before, SortedMap<String, String> now, Codec<?> codec) {
+    int version = Integer.parseInt(before.get("").replaceAll("\\D", ""));
+    if (version != codec.version()) {
+      return version <= codec.maxVersion()
+          ? List.of()
+          : List.of(" no longer reads version " + version + ": restore its migration");
+    }
+    var problems = new ArrayList<String>();
+    before.forEach(
+        (path, was) -> {
+          String is = now.get(path);
+          boolean isParentKept =
+              before.getOrDefault(parent(path), "").equals(now.get(parent(path)))
+                  || now.containsKey(path);
+          if (isParentKept && !was.equals(is) && !(was + " " + is).matches(WIDENINGS)) {
+            change(was, is).ifPresent(problem -> problems.add(path + problem));
+          }
+        });
+    now.forEach(
+        (path, is) -> {
+          boolean hasDefault = parent(path).isEmpty() && codec.initial().isPresent();
+          if (is.startsWith(Shape.REQUIRED)
+              && !before.containsKey(path)
+              && before.containsKey(parent(path))
+              && !hasDefault) {
+            problems.add(
+                path
+                    + " is new, and stored data has no value for it: make it an Optional, or migrate the type");
+          }
+        });
+    return problems;
+  }
+
+  private static Optional<String> change(String was, String is) {
+    if (was.equals(Shape.IGNORED)) {
+      return Optional.of(
+          " was dropped earlier, and may still be stored: keep it in @JsonIgnoreProperties, and do not reuse its name");
+    } else if (was.matches("constant|subtype")) {
+      return Optional.of(" was removed, but may be stored: keep it, or migrate the type");
+    } else if (is != null && !is.equals(Shape.IGNORED)) {
+      return Optional.of(" changed from %s to %s: migrate the type".formatted(was, is));
+    } else if (was.startsWith(Shape.REQUIRED)) {
+      return Optional.of(
+          " was removed or renamed, but the previous release needs it: keep it, or migrate the type");
+    }
+    return Optional.of(
+            " was removed or renamed: to drop its data, name it in @JsonIgnoreProperties; otherwise migrate the type")
+        .filter(problem -> is == null);
+  }
+
+  private static String parent(String path) {
+    return path.replaceFirst("[.|\\[][^.|\\[]*$", "");
+  }
+
+  private static SortedMap<String, SortedMap<String, String>> read(Path file) throws IOException {
+    var types = new TreeMap<String, SortedMap<String, String>>();
+    SortedMap<String, String> shape = null;
+    for (String raw : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+      String line = raw.replace("\uFEFF", "").strip();
+      var type = TYPE.matcher(line);
+      var field = FIELD.matcher(line);
+      if (line.isEmpty() || line.startsWith("#")) {
+        continue;
+      } else if (type.matches()) {
+        shape = types.computeIfAbsent(type.group(1), it -> new TreeMap<>());
+        shape.put("", type.group(2));
+      } else if (field.matches() && shape != null) {
+        shape.put(field.group(1), field.group(2));
+      } else {
+        throw new AssertionError(
+            "%s has the invalid line '%s': restore the file from version control"
+                .formatted(file, Texts.cut(line, 100)));
+      }
+    }
+    return types;
+  }
+}
