@@ -27,6 +27,7 @@ record Choices(long seed, Swarm swarm, Optional<Set<String>> only, Set<KnownDefe
   static Choices of(long seed) {
     var known =
         Stream.<Enum<?>[]>of(
+            Area.values(),
             Feature.values(),
             ClusterStage.values(),
             Fault.values(),
@@ -48,6 +49,39 @@ record Choices(long seed, Swarm swarm, Optional<Set<String>> only, Set<KnownDefe
   static Choices of(long seed, List<? extends Enum<?>> features, Set<KnownDefect> exposed) {
     var names = Set.copyOf(features.stream().map(Choices::nameOf).toList());
     return new Choices(seed, Swarm.of(seed), Optional.of(names), exposed);
+  }
+
+  /**
+   * Returns a run of one stage, with each of the variants in half of the seeds. Every tenth seed
+   * runs the whole market, and the others one of the areas.
+   */
+  static Choices focused(
+      long seed, Feature stage, List<? extends Enum<?>> variants, Area... areas) {
+    var swarm = Swarm.of(seed);
+    var chosen = variants.stream().filter(it -> swarm.enabled(nameOf(it), 0.5));
+    Stream<Enum<?>> fixed =
+        seed % 10 == 0 ? Stream.of(stage) : Stream.of(stage, swarm.pick("area", areas));
+    return of(seed, Stream.concat(fixed, chosen).toList(), exposedDefects());
+  }
+
+  static Choices deploys(long seed) {
+    var variants = EnumSet.range(Feature.ORDERED_SET, Feature.MANUAL_ROLLOUT);
+    variants.addAll(List.of(Feature.FAST_FAILOVER, Feature.LOW_LIMITS, Feature.THIN_CLIENT));
+    return focused(seed, Feature.DEPLOYS, List.copyOf(variants), Area.values());
+  }
+
+  static Choices failingWork(long seed) {
+    var variants = new ArrayList<Enum<?>>(List.of(Feature.LOW_LIMITS, Feature.BUSY_POISONED_KEY));
+    variants.addAll(List.of(Downstream.Poison.values()));
+    variants.addAll(List.of(Downstream.Site.values()));
+    var usual = Swarm.of(seed).pick("stage", Feature.POISON_ITEMS, Feature.DOWNSTREAM_OUTAGE);
+    return focused(
+        seed,
+        seed % 50 == 0 ? Feature.FULL_QUEUE : usual,
+        variants,
+        Area.ONLY_SAGAS,
+        Area.ONLY_OUTBOX_AND_VIEW,
+        Area.ONLY_COORDINATION);
   }
 
   private static Optional<Set<String>> names(String property, List<String> known) {

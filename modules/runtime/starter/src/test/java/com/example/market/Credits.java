@@ -53,8 +53,15 @@ final class Credits extends Part<Credits.Handle<?>> {
 
   private <L extends Record> CompletionStage<Integer> credit(
       Handle<L> handle, long id, String currency) {
-    return handle.machine.submit(
-        handle.code.credit(id, currency, run.has(Feature.ORDERED_SET), run.padding()));
+    var command = handle.code.credit(id, currency, run.has(Feature.ORDERED_SET), run.padding());
+    if (id % 4 != 0) {
+      return handle.machine.submit(command);
+    }
+    // The audit finds the credit twice if the repetition is applied.
+    return handle
+        .machine
+        .submit("c" + id, command)
+        .thenCompose(fee -> handle.machine.submit("c" + id, command).exceptionally(e -> fee));
   }
 
   @Override

@@ -42,6 +42,8 @@ enum Feature {
   NEW_VIEW_VERSION(0.5),
 
   // Variants of the stages.
+  /** A node loses power while two releases run. */
+  CRASH_DURING_DEPLOY(0.3),
   /** An operator waits for the journal's status after each node, instead of for its readiness. */
   MANUAL_ROLLOUT(0.5),
   /** Otherwise the traffic pauses for a backup. */

@@ -82,7 +82,9 @@ record Incidents(Run run) {
     }
     run.sim.runFor(ofSeconds(20));
     sendRounds();
-    run.receipts.auditWithPoison();
+    if (run.parts.contains(run.receipts)) {
+      run.receipts.auditWithPoison();
+    }
     if (run.downstream.poisonedAt(Site.VIEW).isPresent()) {
       run.reports.auditWithPoison();
     }

@@ -1,22 +1,15 @@
 package com.example.market;
 
 import static com.example.market.Feature.ACTORS_AT_STARTUP;
-import static com.example.market.Feature.ADDED_STATE_FIELD;
 import static com.example.market.Feature.BACKUP_UNDER_LOAD;
 import static com.example.market.Feature.DAMAGED_LOG;
-import static com.example.market.Feature.DEPLOYS;
 import static com.example.market.Feature.DOWNSTREAM_OUTAGE;
-import static com.example.market.Feature.FIXED_BUG;
 import static com.example.market.Feature.LOST_QUORUM;
-import static com.example.market.Feature.LOW_LIMITS;
 import static com.example.market.Feature.MISTAKE_EMPTIES_ONE_FOLDER;
 import static com.example.market.Feature.MISTAKE_OMITS_RESIZE;
 import static com.example.market.Feature.MISTAKE_RESTORES_ONLY_ON_VOTERS;
 import static com.example.market.Feature.MISTAKE_ROLLS_BACK_GROUPS;
 import static com.example.market.Feature.MORE_GROUPS;
-import static com.example.market.Feature.NEW_COMMAND;
-import static com.example.market.Feature.ORDERED_SET;
-import static com.example.market.Feature.RENAMED_FIELD;
 import static com.example.market.Feature.RESTORE;
 
 import java.util.List;
@@ -52,20 +45,6 @@ enum KnownDefect {
       RESTORE,
       DOWNSTREAM_OUTAGE),
 
-  REJECTED_COMMANDS_APPLY_AFTER_A_BUG_FIX(
-      Handling.AVOIDED, "NO_EFFECT of submit", 1, FIXED_BUG, DEPLOYS),
-  NEW_STATE_FIELD_SPLITS_THE_VOTERS(
-      Handling.AVOIDED,
-      "of (state machine|submit) in DEPLOYS",
-      1,
-      ADDED_STATE_FIELD,
-      DEPLOYS,
-      LOW_LIMITS),
-  SNAPSHOT_CHANGES_THE_STATE(
-      Handling.AVOIDED, "REPLICAS_AGREE", 1, ORDERED_SET, DEPLOYS, LOW_LIMITS),
-  NEW_COMMAND_CRASH_LOOPS_OLD_VOTERS(
-      Handling.AVOIDED, "failed.*unknown request 'Gift'", 1, NEW_COMMAND, DEPLOYS),
-  PARTICIPANT_IGNORES_MIGRATION(Handling.AVOIDED, "TOTALS_ADD_UP", 3, RENAMED_FIELD, DEPLOYS),
   EMPTIED_LOG_FOLDER_KEEPS_ITS_VOTE(
       Handling.AVOIDED, "IS_LOST of deposit", 3, MISTAKE_EMPTIES_ONE_FOLDER, DAMAGED_LOG),
   ROLLBACK_OF_GROUPS_PASSES_READINESS(

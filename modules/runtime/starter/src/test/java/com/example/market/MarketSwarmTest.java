@@ -22,4 +22,14 @@ class MarketSwarmTest {
   void promisesOfTheManualHold(long seed) {
     Run.check(Choices.of(seed));
   }
+
+  @SimulationTest(seeds = 3, mustReach = "saga")
+  void promisesHoldThroughDeploysAndRollbacks(long seed) {
+    Run.check(Choices.deploys(seed));
+  }
+
+  @SimulationTest(seeds = 3, mustReach = "saga")
+  void promisesHoldWhileWorkFails(long seed) {
+    Run.check(Choices.failingWork(seed));
+  }
 }

@@ -48,7 +48,7 @@ final class Procedures {
     int previous = 1;
     for (int number : run.swarm.pick("releases", List.of(2, 1), List.of(2, 3, 2))) {
       deploy(orchestrator, number);
-      if (number < previous && run.orders.needNewerRelease()) {
+      if (number < previous && run.parts.contains(run.orders) && run.orders.needNewerRelease()) {
         run.sim.reached("sagas wait for a newer release");
         deploy(orchestrator, previous);
       }
@@ -59,6 +59,17 @@ final class Procedures {
 
   private void deploy(Orchestrator orchestrator, int number) {
     Release release = Releases.of(number, run);
+    if (run.has(Feature.CRASH_DURING_DEPLOY) && run.swarm.pick("crash", 2, 3, 1) == number) {
+      var node = run.sim.node(run.swarm.pick("victim", "n1", "n2", "n3"));
+      run.sim.after(
+          run.swarm.between("crash after", ofSeconds(5), ofSeconds(40)),
+          () -> {
+            if (node.isUp()) {
+              node.crash();
+              node.restart();
+            }
+          });
+    }
     if (run.has(Feature.MANUAL_ROLLOUT)) {
       operator.rollOut(node -> node.deploy(release));
     } else {

@@ -27,6 +27,7 @@ final class Releases {
           new Change(Feature.NEW_ENUM_CONSTANT, 2, "Shipping"),
           new Change(Feature.ADDED_AND_REMOVED_DATA_FIELD, 2, "Order"),
           new Change(Feature.ADDED_AND_REMOVED_DATA_FIELD, 3, "Order"),
+          new Change(Feature.RENAMED_FIELD, 2, "Stock"),
           new Change(Feature.RENAMED_FIELD, 3, "Stock"));
   private static final String MIGRATION =
       "pekko.serialization.jackson.migrations { \"%1$s\" = \"%1$s$Migration\" }"
@@ -40,7 +41,7 @@ final class Releases {
         CHANGES.stream().filter(it -> it.release <= number && run.has(it.feature)).toList();
     return Release.of(number + ".0.0", BUILT.computeIfAbsent(changes, Releases::build))
         .withSettings("market.release = " + number)
-        .withSettings(number == 3 && run.has(Feature.RENAMED_FIELD) ? MIGRATION : "");
+        .withSettings(number > 1 && run.has(Feature.RENAMED_FIELD) ? MIGRATION : "");
   }
 
   private static Release build(List<Change> changes) {

@@ -68,20 +68,26 @@ public final class Run implements AutoCloseable {
     receipts = new Receipts(this);
     reports = new Reports(this);
     carts = new Carts(this);
+    var area =
+        Stream.of(Area.values())
+            .filter(it -> choices.only().isPresent() && choices.enables(it, 0))
+            .findFirst();
     parts =
-        List.of(
-            accounts,
-            orders,
-            receipts,
-            reports,
-            jobs,
-            new Credits(this),
-            new Prices(this),
-            new Locks(this),
-            new Leaders(this),
-            carts,
-            new Quotes(this),
-            new Registers(this));
+        Stream.<Part<?>>of(
+                accounts,
+                orders,
+                receipts,
+                reports,
+                jobs,
+                new Credits(this),
+                new Prices(this),
+                new Locks(this),
+                new Leaders(this),
+                carts,
+                new Quotes(this),
+                new Registers(this))
+            .filter(part -> area.isEmpty() || area.get().includes(part))
+            .toList();
   }
 
   /** Runs the market on three voters and a client. */
@@ -161,8 +167,8 @@ public final class Run implements AutoCloseable {
 
   /** Returns whether valid work has no excuse to fail in this stage. */
   boolean protectsGoodWork() {
-    return isIn(
-            Feature.CALM, Feature.DEPLOYS, Feature.POISON_ITEMS, Feature.MAINTENANCE, Feature.AGING)
+    return isIn(Feature.CALM, Feature.POISON_ITEMS, Feature.MAINTENANCE, Feature.AGING)
+        || isIn(Feature.DEPLOYS) && !has(Feature.CRASH_DURING_DEPLOY)
         || isIn(Feature.DOWNSTREAM_OUTAGE) && !has(Feature.DAY_LONG_OUTAGE);
   }
 

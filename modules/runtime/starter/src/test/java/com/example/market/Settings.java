@@ -32,7 +32,7 @@ final class Settings {
           """
           troupe.saga { max-finished = 2, finished-ttl = 20s, sessions { window = 20s, max-retry-duration = 20s } }
           troupe.coordination.history = 10
-          troupe.replicated-log.responses-per-session = 16
+          troupe.replicated-log { responses-per-session = 16, idempotency-window = 20s }
           troupe.journal { segment-size = 256KiB, checkpoint-interval = 128KiB }
           """);
     }

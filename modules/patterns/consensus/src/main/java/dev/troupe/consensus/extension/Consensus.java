@@ -1,6 +1,7 @@
 package dev.troupe.consensus.extension;
 
 import dev.troupe.consensus.state.StateGroup;
+import dev.troupe.core.codec.Codecs;
 import dev.troupe.core.extension.Troupe;
 import java.util.List;
 import java.util.Map;
@@ -73,8 +74,9 @@ public final class Consensus implements Extension {
   /**
    * Starts this node's replica of a state machine, or only a client if the node is not a voter.
    *
-   * @param initial the state before the first command; the same on all nodes and at every start
-   * @param requests all commands and queries. The log stores their simple names and their fields
+   * @param initial the state before the first command; it also supplies the top-level fields that a
+   *     stored state lacks
+   * @param requests all commands and queries. Nodes identify them by their simple names
    * @throws IllegalArgumentException if the name is in use for something else, two requests have
    *     the same simple name, or Jackson cannot write and read the state
    */
@@ -83,7 +85,8 @@ public final class Consensus implements Extension {
   public final synchronized <S extends Record> RecordMachine<S> stateMachine(
       String name, S initial, Class<? extends RecordMachine.Request<S, ?>>... requests) {
     if (!isStarted(name, initial.getClass())) {
-      var codec = new RecordCodec<>(initial, List.of(requests));
+      var codec =
+          new RecordCodec<>(new RecordTypes<>(Codecs.get(system), initial, List.of(requests)));
       var group = new RaftGroup(system, troupe.node(), name);
       var client =
           RaftGroup.start(system, new StateGroup<>(name, new RecordState<>(initial), codec));

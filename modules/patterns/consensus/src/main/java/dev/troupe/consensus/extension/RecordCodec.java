@@ -2,27 +2,36 @@ package dev.troupe.consensus.extension;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.consensus.extension.RecordMachine.Request;
+import dev.troupe.consensus.outcome.OutcomeLog;
+import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
+import dev.troupe.consensus.replicatedlog.StateMachine;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.CborRecords;
-import dev.troupe.consensus.state.StateForm;
+import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.core.Bytes;
-import dev.troupe.core.extension.OutcomeUnknownException;
+import dev.troupe.core.codec.Decoded;
+import dev.troupe.core.codec.Mappers;
+import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.node.NodeContext;
 import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /**
- * Serializes the application's records as CBOR. A request is stored under its simple name, and only
- * registered names are read. The names of the nested records here are stored too.
+ * Serializes the messages of a state machine. The nested records, whose names are stored, carry the
+ * application's records as CBOR. They are the format below {@link FeatureLevel#LEVEL_3}, at which
+ * the log holds commands, and that of clients which predate this level.
  */
-final class RecordCodec<S extends Record> implements StateForm<RecordState<S>> {
-
+final class RecordCodec<S extends Record> implements StateGroup.OwnMachine<RecordState<S>> {
   private static final ObjectMapper CBOR =
       CborRecords.mapper().disable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES).build();
-  private static final CborRecords ENVELOPES = new CborRecords(RecordCodec.class, Ask.class);
+  private static final ObjectMapper SNAPSHOTS = Mappers.lossless(CBOR);
+  static final CborRecords ENVELOPES =
+      new CborRecords(RecordCodec.class, Ask.class, RecordCalls.class, OutcomeLog.class);
 
   record Call(String name, Bytes body) {}
 
@@ -35,18 +44,20 @@ final class RecordCodec<S extends Record> implements StateForm<RecordState<S>> {
     }
   }
 
-  private final Class<?> state;
-  private final Map<String, Class<?>> requests = new TreeMap<>();
+  final RecordTypes<S> types;
 
-  RecordCodec(S initial, List<? extends Class<?>> types) {
-    state = initial.getClass();
-    for (Class<?> type : types) {
-      if (!type.isRecord() || requests.put(type.getSimpleName(), type) != null) {
-        throw new IllegalArgumentException(
-            type + " is not a record, or its simple name is listed twice");
-      }
-    }
-    decode(encode(initial), CBOR.constructType(state));
+  RecordCodec(RecordTypes<S> types) {
+    this.types = types;
+  }
+
+  @Override
+  public StateMachine machine(
+      ActorContext<?> parent,
+      NodeContext node,
+      StateGroup<RecordState<S>> group,
+      ReplicatedLogSettings settings,
+      BooleanSupplier allowsBootstrap) {
+    return RecordExecutor.withReplica(parent, node, group, this, settings, allowsBootstrap);
   }
 
   @Override
@@ -60,47 +71,68 @@ final class RecordCodec<S extends Record> implements StateForm<RecordState<S>> {
         });
   }
 
-  /** A member that cannot read a committed command must stop: skipping it would split the state. */
   @Override
   public Object message(byte[] bytes) {
     Object envelope = ENVELOPES.message(bytes);
-    if (envelope instanceof Call(String name, Bytes body)) {
-      Object request = decode(body, CBOR.constructType(registered(name)));
+    if (envelope instanceof Call call) {
+      Object request = request(call);
       return request instanceof RecordMachine.Command<?, ?> command
           ? new RecordState.Write<>(command)
           : new RecordState.Read<>((RecordMachine.Query<?, ?>) request);
     }
-    return envelope instanceof Snapshot(Bytes body)
-        ? new RecordState<Record>(decode(body, CBOR.constructType(state)))
-        : envelope;
+    return envelope instanceof Snapshot(Bytes body) ? new RecordState<>(state(body)) : envelope;
   }
 
-  <R> R decode(Request<S, R> request, Reply reply) {
+  Object request(Call call) {
+    return decode(CBOR, call.body, types.named(call.name).request().type());
+  }
+
+  /** A snapshot whose fields differ from this build's is migrated and checked like any value. */
+  private S state(Bytes body) {
+    JavaType tree = CBOR.constructType(JsonNode.class);
+    JsonNode stored = decode(SNAPSHOTS, body, tree);
+    Optional<S> plain =
+        Callbacks.call(
+            () -> Optional.of(decode(SNAPSHOTS, body, types.state.type())), e -> Optional.empty());
+    return plain
+        .filter(
+            it ->
+                types.state.version() == 1
+                    && digest(stored) == digest(decode(SNAPSHOTS, encode(it), tree)))
+        .orElseGet(() -> types.state.decode(stored.toString()).writable().value());
+  }
+
+  /** Returns a state of the former format as JSON, and if need be as its snapshot returned it. */
+  Decoded<S> document(S state) {
     try {
-      var types = CBOR.constructType(request.getClass()).findTypeParameters(Request.class);
-      return decode(reply.body(), types[1]);
+      return types.state.encode(state);
     } catch (IllegalArgumentException e) {
-      throw new OutcomeUnknownException("the request was applied, but " + e.getMessage());
+      return types.state.encode(decode(SNAPSHOTS, encode(state), types.state.type()));
     }
   }
 
-  private Call call(Request<?, ?> request) {
-    if (request == null) {
-      throw new IllegalArgumentException("the command or query is null");
-    }
-    String name = request.getClass().getSimpleName();
-    if (registered(name) != request.getClass()) {
-      throw new IllegalArgumentException(request.getClass() + " is not the registered " + name);
-    }
-    return new Call(name, encode(request));
+  /** Hashes JSON regardless of its order, which may differ between equal sets and maps. */
+  static long digest(JsonNode node) {
+    long hash =
+        node.isObject()
+            ? node.propertyStream()
+                .mapToLong(it -> mix(it.getKey().hashCode() + digest(it.getValue())))
+                .sum()
+            : node.valueStream().mapToLong(RecordCodec::digest).sum();
+    return mix(hash + node.asText().hashCode() + 1);
   }
 
-  private Class<?> registered(String name) {
-    if (!requests.containsKey(name)) {
-      throw new IllegalArgumentException(
-          "unknown request '%s': pass its class to stateMachine on all nodes".formatted(name));
-    }
-    return requests.get(name);
+  private static long mix(long value) {
+    long product = value * 0x9E3779B97F4A7C15L;
+    return product ^ product >>> 29;
+  }
+
+  Object reply(Request<S, ?> request, Reply reply) {
+    return decode(CBOR, reply.body(), types.of(request).reply().type());
+  }
+
+  private static Call call(Request<?, ?> request) {
+    return new Call(request.getClass().getSimpleName(), encode(request));
   }
 
   private static Bytes encode(Object value) {
@@ -111,9 +143,9 @@ final class RecordCodec<S extends Record> implements StateForm<RecordState<S>> {
     }
   }
 
-  private static <T> T decode(Bytes bytes, JavaType type) {
+  private static <T> T decode(ObjectMapper mapper, Bytes bytes, JavaType type) {
     try {
-      return CBOR.readValue(bytes.array(), type);
+      return mapper.readValue(bytes.array(), type);
     } catch (IOException e) {
       throw new IllegalArgumentException(type.toCanonical() + " cannot be read: " + e, e);
     }

@@ -1,10 +1,22 @@
 package dev.troupe.consensus.extension;
 
+import dev.troupe.consensus.extension.RecordCalls.Answer;
+import dev.troupe.consensus.extension.RecordCalls.Submit;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.StateClient;
+import dev.troupe.core.codec.Codec;
+import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.extension.OutcomeUnknownException;
+import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.UnavailableException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apiguardian.api.API;
 
@@ -23,8 +35,9 @@ public final class RecordMachine<S extends Record> {
   /** A change of the state. */
   public non-sealed interface Command<S, R> extends Request<S, R> {
     /**
-     * Computes the next state on every voter, and again when the log is replayed. It must be
-     * deterministic, in later builds too. An exception rejects the command and changes nothing.
+     * Computes the next state on one voter. The log stores the result, so a later build may compute
+     * it differently. It may run more than once, so it must have no side effects, and it must
+     * return within three seconds. An exception rejects the command and changes nothing.
      */
     Result<S, R> applyTo(S state);
   }
@@ -42,6 +55,8 @@ public final class RecordMachine<S extends Record> {
     }
   }
 
+  private static final int MAX_KEY_LENGTH = 200;
+
   private final RaftGroup group;
   private final ActorRef<StateClient.Message> client;
   private final RecordCodec<S> codec;
@@ -52,20 +67,102 @@ public final class RecordMachine<S extends Record> {
     this.codec = codec;
   }
 
-  /** Applies a command at most once, although it is retried across changes of leader. */
+  /**
+   * Applies a command at most once, although it is retried across changes of leader. It fails with
+   * {@link UnavailableException} while the build of some voter does not know the command.
+   */
   public <R> CompletionStage<R> submit(Command<S, R> command) {
-    return send(command, new RecordState.Write<>(command));
+    return send(
+        command,
+        (name, json) -> new Submit(name, json, Optional.empty()),
+        new RecordState.Write<>(command));
+  }
+
+  /**
+   * Applies a command unless one of its class was applied with this key, and returns the first
+   * reply. After {@link OutcomeUnknownException}, call it again with the same key, on any node.
+   *
+   * @param key 1 to 200 characters. It is kept for {@code troupe.replicated-log.idempotency-window}
+   */
+  public <R> CompletionStage<R> submit(String key, Command<S, R> command) {
+    if (key == null || key.isEmpty() || key.length() > MAX_KEY_LENGTH) {
+      return CompletableFuture.failedFuture(
+          RejectedException.byTroupe(
+              "an idempotency key needs 1 to %d characters".formatted(MAX_KEY_LENGTH)));
+    }
+    return send(command, (name, json) -> new Submit(name, json, Optional.of(key)), null);
   }
 
   /** Answers a query from a state that has every command that was acknowledged before. */
   public <R> CompletionStage<R> query(Query<S, R> query) {
-    return send(query, new RecordState.Read<>(query));
+    return send(query, RecordCalls.Query::new, new RecordState.Read<>(query));
   }
 
-  private <R> CompletionStage<R> send(Request<S, R> request, Ask<RecordCodec.Reply> ask) {
+  /**
+   * @param former the request for a group below feature level 3, or null if there is none
+   */
+  private <R> CompletionStage<R> send(
+      Request<S, R> request,
+      BiFunction<String, String, Ask<Answer>> message,
+      Ask<RecordCodec.Reply> former) {
     // Enough for one attempt that times out, and another.
     Duration timeout = group.settings().waiting().patience().multipliedBy(2);
-    return Stages.call(
-        () -> group.ask(client, ask, timeout).thenApply(it -> codec.decode(request, it)));
+    return Stages.cancellable(
+        call -> {
+          String json = encode(request);
+          return group
+              .ask(
+                  client,
+                  withdrawable(message.apply(request.getClass().getSimpleName(), json), call),
+                  timeout)
+              .<CompletionStage<R>>handle(
+                  (answer, failure) -> {
+                    if (failure == null) {
+                      return CompletableFuture.completedStage(result(request, answer));
+                    } else if (!(Callbacks.cause(failure) instanceof RejectedException)) {
+                      return CompletableFuture.failedStage(failure);
+                    } else if (former == null) {
+                      throw RejectedException.byTroupe(Callbacks.cause(failure).getMessage());
+                    }
+                    return group
+                        .ask(client, withdrawable(former, call), timeout)
+                        .thenApply(it -> decode(request, () -> codec.reply(request, it)));
+                  })
+              .thenCompose(stage -> stage);
+        });
+  }
+
+  private static <R> Ask<R> withdrawable(Ask<R> ask, Future<?> call) {
+    return ask instanceof Ask.Change<R> change ? new StateClient.Withdrawable<>(change, call) : ask;
+  }
+
+  private String encode(Request<S, ?> request) {
+    try {
+      return codec.types.of(request).request().encode(request).json();
+    } catch (IllegalArgumentException e) {
+      throw RejectedException.byTroupe(e.getMessage());
+    }
+  }
+
+  private <R> R result(Request<S, R> request, Answer answer) {
+    return switch (answer.kind()) {
+      case VALUE ->
+          decode(request, () -> codec.types.of(request).reply().decode(answer.text()).value());
+      case REFUSED -> throw new RejectedException(answer.text());
+      case INVALID -> throw RejectedException.byTroupe(answer.text());
+      case UNAVAILABLE -> throw new UnavailableException(answer.text());
+    };
+  }
+
+  @SuppressWarnings("unchecked") // it is decoded as the request's reply type
+  private <R> R decode(Request<S, R> request, Supplier<?> reply) {
+    try {
+      return (R) reply.get();
+    } catch (IllegalArgumentException | Codec.IncompatibleException e) {
+      throw request instanceof Command
+          ? new OutcomeUnknownException(
+              "the command may have been applied, but its reply is unreadable: " + e.getMessage())
+          : new UnavailableException(e.getMessage());
+    }
   }
 }

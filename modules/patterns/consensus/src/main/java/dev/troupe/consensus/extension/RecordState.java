@@ -9,7 +9,7 @@ import dev.troupe.core.extension.RejectedException;
 import dev.troupe.text.Texts;
 import java.util.Optional;
 
-/** Adapts the application's state, and turns the exceptions of its code into rejections. */
+/** Applies the commands that a log holds below feature level 3. Their meaning must not change. */
 @SuppressWarnings("unchecked") // the codec admits only the requests of this state
 record RecordState<S extends Record>(S value) implements ReplicatedState<RecordState<S>> {
 
@@ -34,7 +34,7 @@ record RecordState<S extends Record>(S value) implements ReplicatedState<RecordS
         e -> Optional.of(refusal(e)));
   }
 
-  private static Ask.Refusal refusal(Throwable cause) {
+  static Ask.Refusal refusal(Throwable cause) {
     boolean isMeant = cause instanceof RejectedException && cause.getMessage() != null;
     return new Ask.Refusal(Texts.cut(isMeant ? cause.getMessage() : cause.toString(), 1_000));
   }

@@ -1,6 +1,11 @@
 package dev.troupe.consensus.replicatedlog;
 
 import com.typesafe.config.Config;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Applied;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Refused;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Unknown;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -76,6 +81,23 @@ public record FrameLimit(long maxPayload, long maxLargePayload, List<Pattern> la
   /** Returns the reason why a reply of this size cannot reach its recipient, or empty if it can. */
   public Optional<String> checkReply(int bytes, ActorRef<?> recipient) {
     return check("reply", bytes, recipient, "request less at a time");
+  }
+
+  /** Replaces a reply that remoting would drop by one that gives the reason. */
+  public Reply deliverable(Reply reply, ActorRef<Reply> to) {
+    Optional<Reply> substitute =
+        switch (reply) {
+          case Value value ->
+              checkReply(value.result().length(), to)
+                  .map(reason -> new Refused(value.id(), reason, true));
+          case Applied applied ->
+              checkReply(applied.result().length(), to)
+                  .map(
+                      reason ->
+                          new Unknown(applied.id(), "the command was applied, but " + reason));
+          default -> Optional.empty();
+        };
+    return substitute.orElse(reply);
   }
 
   private Optional<String> check(String what, int bytes, ActorRef<?> recipient, String remedy) {

@@ -117,6 +117,7 @@ final class Machine {
       case Blank blank -> new Noted();
       case NewMembers(Members members) -> {
         follow(members);
+        user.membersAre(members);
         yield new Noted();
       }
       case NewSession session -> {
@@ -174,6 +175,10 @@ final class Machine {
   /** Returns the reason why a command must not enter the log, if there is one. */
   Optional<String> fault(Command command, int level) {
     return user.fault(command.bytes().array(), level);
+  }
+
+  boolean takesOver(ReplicatedLog.Request request, int level) {
+    return user.takesOver(request, level);
   }
 
   Bytes query(Bytes query) {
@@ -280,6 +285,7 @@ final class Machine {
       follow(snapshot.members());
       sessions.read(in, head.version() > 1);
       user.restore(in);
+      user.membersAre(snapshot.members());
       if (user.needsTime()) {
         user.timeIs(moment);
       }

@@ -64,7 +64,11 @@ final class Proposals {
             server.answer(request.replyTo(), new Applied(request.id(), index, first));
         case Taken(long index) -> server.answer(request.replyTo(), conflict(request, index));
         // Earlier entries may not be applied yet, so the sessions decide when this one is.
-        default -> append(request, command, now);
+        default -> {
+          if (!server.machine.takesOver(request, server.members().featureLevel())) {
+            append(request, command, now);
+          }
+        }
       }
     }
   }

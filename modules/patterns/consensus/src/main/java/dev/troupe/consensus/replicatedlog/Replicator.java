@@ -9,16 +9,11 @@ import dev.troupe.consensus.replicatedlog.Internal.Stored;
 import dev.troupe.consensus.replicatedlog.Internal.Unsubscribe;
 import dev.troupe.consensus.replicatedlog.Internal.Wakeup;
 import dev.troupe.consensus.replicatedlog.LogStore.Store;
-import dev.troupe.consensus.replicatedlog.ReplicatedLog.Applied;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Following;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Leadership;
-import dev.troupe.consensus.replicatedlog.ReplicatedLog.Refused;
-import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Request;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Subscribe;
-import dev.troupe.consensus.replicatedlog.ReplicatedLog.Unknown;
-import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.Peers;
 import dev.troupe.core.node.ProtocolKey;
@@ -350,27 +345,8 @@ public final class Replicator {
 
   private void answer(Effect effect) {
     if (effect instanceof Effect.Answer(var to, var reply)) {
-      to.tell(deliverable(reply, to));
+      to.tell(frame.deliverable(reply, to));
     }
-  }
-
-  /** Replaces a reply that remoting would drop by one that gives the reason. */
-  private Reply deliverable(Reply reply, ActorRef<Reply> to) {
-    Optional<Reply> substitute =
-        switch (reply) {
-          case Value value ->
-              frame
-                  .checkReply(value.result().length(), to)
-                  .map(reason -> new Refused(value.id(), reason, true));
-          case Applied applied ->
-              frame
-                  .checkReply(applied.result().length(), to)
-                  .map(
-                      reason ->
-                          new Unknown(applied.id(), "the command was applied, but " + reason));
-          default -> Optional.empty();
-        };
-    return substitute.orElse(reply);
   }
 
   private void store() {

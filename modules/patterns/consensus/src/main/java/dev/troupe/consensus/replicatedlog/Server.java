@@ -234,6 +234,9 @@ final class Server {
 
   /** Serves a read from the applied state. A query that throws fails only for its own client. */
   void answer(Read read) {
+    if (machine.takesOver(read, members().featureLevel())) {
+      return;
+    }
     Reply reply;
     try {
       reply = new Value(read.id(), machine.applied(), machine.query(read.query()));

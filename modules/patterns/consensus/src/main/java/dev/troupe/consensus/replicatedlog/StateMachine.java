@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.apiguardian.api.API;
 
 /**
  * The state that a group replicates. Each member has an instance, and applies the same commands in
@@ -77,6 +78,23 @@ public interface StateMachine {
    */
   default Optional<String> fault(byte[] command, int featureLevel) {
     return fault(command);
+  }
+
+  /** Receives each configuration when it is applied, and that of a snapshot after the restore. */
+  @API(status = API.Status.INTERNAL)
+  default void membersAre(Members members) {
+    // Most state machines do not depend on their members.
+  }
+
+  /**
+   * Offers a valid command that the leader would append, or a query that is ready to be answered.
+   *
+   * @param featureLevel as for {@link #fault(byte[], int)}
+   * @return true if the state machine will reply to it. The member then does nothing with it
+   */
+  @API(status = API.Status.INTERNAL)
+  default boolean takesOver(ReplicatedLog.Request request, int featureLevel) {
+    return false;
   }
 
   /**

@@ -17,11 +17,13 @@ import java.io.IOException;
 import java.io.Serial;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /** Deserializes PCollections' persistent sorted maps. Jackson serializes them as ordinary maps. */
-final class PersistentMaps extends SimpleModule {
+@API(status = API.Status.INTERNAL)
+public final class PersistentMaps extends SimpleModule {
 
   @Serial private static final long serialVersionUID = 1;
 

@@ -1,5 +1,6 @@
 package dev.troupe.consensus.state;
 
+import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.replicatedlog.FrameLimit;
 import dev.troupe.consensus.replicatedlog.GroupErrors;
 import dev.troupe.consensus.replicatedlog.ReadPolicy;
@@ -397,7 +398,7 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
       }
       case NotLeader redirect when pending != null && pending.skippedForwarder -> again(id);
       case ReplicatedLog.Refused refused when refused.lasting() ->
-          end(id, new Refused<>(refused.why()));
+          end(id, isInDoubt(pending) ? new Unknown<>(refused.why()) : new Refused<>(refused.why()));
       case NotLeader none when pending != null && !pending.mayBeApplied && isLastTry(pending) ->
           end(id, new NotDone<>(GroupErrors.reason(reply)));
       default -> {
@@ -410,6 +411,14 @@ public final class StateClient extends AbstractBehavior<StateClient.Message> {
         later(id, PAUSE);
       }
     }
+  }
+
+  /** A deposed leader that lacks a feature level rejects what its successor may have applied. */
+  private static boolean isInDoubt(Pending pending) {
+    return pending != null
+        && pending.mayBeApplied
+        && pending.call.ask() instanceof Change<?> change
+        && change.requiredFeatureLevel() > FeatureLevel.INITIAL;
   }
 
   /** Whether another attempt could outlast the deadline, which would leave the outcome unknown. */

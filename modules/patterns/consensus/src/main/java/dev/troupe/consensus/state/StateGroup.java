@@ -6,6 +6,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Request;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.replicatedlog.Replicator;
+import dev.troupe.consensus.replicatedlog.StateMachine;
 import dev.troupe.consensus.state.Outcome.Unknown;
 import dev.troupe.consensus.state.TypedMachine.Changed;
 import dev.troupe.core.ask.Asks;
@@ -55,6 +56,18 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
     public Hosting(Replicator.Plugins plugins, String group) {
       this(plugins, () -> true, Incarnation.first(group));
     }
+  }
+
+  /** A format that needs more than a {@link TypedMachine}, and has no waiting queries. */
+  @API(status = API.Status.INTERNAL)
+  public interface OwnMachine<S extends ReplicatedState<S>> extends StateForm<S> {
+    /** Creates the state machine of this node's member, and starts the actors that it needs. */
+    StateMachine machine(
+        ActorContext<?> parent,
+        NodeContext node,
+        StateGroup<S> group,
+        ReplicatedLogSettings settings,
+        BooleanSupplier allowsBootstrap);
   }
 
   /** Returns the key under which a node discovers its own client of the group. */
@@ -150,25 +163,36 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
 
   private ActorRef<Command> member(
       ActorContext<?> context, NodeContext node, ReplicatedLogSettings settings, Hosting hosting) {
-    var keeper = spawn(context, StateKeeper.create(node, name, empty, form), "waiting");
-    Consumer<Changed<S>> observer = changed -> keeper.tell(StateKeeper.news(changed));
+    var machine = machine(context, node, settings, hosting.allowsBootstrap());
     var limits = empty.foundingLimits();
     return spawn(
         context,
         Replicator.create(
             node,
             name,
-            () ->
-                new TypedMachine<>(this, node.trace(), observer) {
-                  @Override
-                  public boolean allowsBootstrap() {
-                    return hosting.allowsBootstrap().getAsBoolean();
-                  }
-                },
+            () -> machine,
             limits.isEmpty() ? settings : settings.withLimits(limits),
             hosting.plugins(),
             hosting.incarnation()),
         "member");
+  }
+
+  private StateMachine machine(
+      ActorContext<?> context,
+      NodeContext node,
+      ReplicatedLogSettings settings,
+      BooleanSupplier allowsBootstrap) {
+    if (form instanceof OwnMachine<S> own) {
+      return own.machine(context, node, this, settings, allowsBootstrap);
+    }
+    var keeper = spawn(context, StateKeeper.create(node, name, empty, form), "waiting");
+    Consumer<Changed<S>> observer = changed -> keeper.tell(StateKeeper.news(changed));
+    return new TypedMachine<>(this, node.trace(), observer) {
+      @Override
+      public boolean allowsBootstrap() {
+        return allowsBootstrap.getAsBoolean();
+      }
+    };
   }
 
   private ActorRef<Request> forwarder(

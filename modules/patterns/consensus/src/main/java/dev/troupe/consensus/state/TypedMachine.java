@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * Adapts a {@link ReplicatedState} to a {@link StateMachine}, and enforces the {@link SizeLimits}.
@@ -64,6 +65,11 @@ public class TypedMachine<S extends ReplicatedState<S>> implements StateMachine 
     this.trace = trace;
     this.observer = observer;
     this.state = group.empty().withImage(group.empty().image());
+  }
+
+  @API(status = API.Status.INTERNAL)
+  protected final S appliedState() {
+    return state;
   }
 
   @Override

@@ -1,0 +1,303 @@
+package dev.troupe.consensus.extension;
+
+import dev.troupe.consensus.extension.RecordCalls.Answer;
+import dev.troupe.consensus.extension.RecordCalls.Kind;
+import dev.troupe.consensus.extension.RecordCalls.Submit;
+import dev.troupe.consensus.extension.RecordReplica.View;
+import dev.troupe.consensus.outcome.OutcomeLog.Answered;
+import dev.troupe.consensus.outcome.OutcomeLog.Build;
+import dev.troupe.consensus.outcome.OutcomeLog.Edit;
+import dev.troupe.consensus.replicatedlog.SizeLimits;
+import dev.troupe.consensus.state.Ask;
+import dev.troupe.core.Bytes;
+import dev.troupe.core.codec.Codec;
+import dev.troupe.core.codec.Decoded;
+import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.extension.RejectedException;
+import java.io.Serial;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Runs the application's commands and queries on one revision of the state. It has no effect but
+ * its result, so it may be abandoned at any time. It runs outside the actors.
+ */
+final class RecordBatch<S extends Record> {
+
+  /**
+   * @param deadline on the monotonic clock
+   * @param verdict the reply, if the request must not run
+   */
+  record Item(RecordRequest request, long deadline, Optional<Answer> verdict) {
+    Item failed(Kind kind, String reason) {
+      return new Item(request, deadline, Optional.of(Answer.failure(kind, reason)));
+    }
+  }
+
+  record Cached<S>(Bytes document, Decoded<S> state) {}
+
+  /** This voter must not run the request, but another may. */
+  private static final class NotHereException extends RuntimeException {
+    @Serial private static final long serialVersionUID = 1;
+
+    NotHereException(String reason) {
+      super(reason, null, false, false);
+    }
+  }
+
+  final View<S> view;
+  final List<Item> items;
+
+  /** The item whose code is running, or null. */
+  volatile Item running;
+
+  // The result
+  final Map<Item, Answered> replies = new LinkedHashMap<>();
+  final Map<Item, String> skipped = new LinkedHashMap<>();
+  final Map<String, Throwable> defects = new TreeMap<>();
+  Optional<String> unreadable = Optional.empty();
+  Optional<Edit> edit = Optional.empty();
+  Optional<Cached<S>> cache;
+
+  private final RecordCodec<S> codec;
+  private final Optional<Bytes> document;
+  private final List<String> discovered;
+  private final Map<String, Bytes> keys = new TreeMap<>();
+  private Decoded<S> stored;
+  private S state;
+  private boolean hasChanged;
+
+  /**
+   * @param discovered the voters that seem to be running
+   * @param cache the result of an earlier batch, which saves decoding the same document again
+   */
+  RecordBatch(
+      RecordCodec<S> codec,
+      View<S> view,
+      Optional<Bytes> document,
+      List<Item> items,
+      List<String> discovered,
+      Optional<Cached<S>> cache) {
+    this.codec = codec;
+    this.view = view;
+    this.document = document;
+    this.items = items;
+    this.discovered = discovered;
+    this.cache = cache;
+  }
+
+  /** Whether this batch needs a commit. Its items are either all commands or all queries. */
+  boolean writes() {
+    return items.isEmpty() ? view.state().needsWhole() : items.getFirst().request.writes();
+  }
+
+  RecordBatch<S> run() {
+    // Encoding the state is the expensive part, so do it for each command only to find a culprit.
+    if (!Callbacks.call(() -> runAll(false), failure -> false)) {
+      cache = Optional.empty();
+      runAll(true);
+    }
+    var next = hasChanged ? Optional.of(Bytes.of(stored.json())) : document;
+    if (writes() && view.state().needsWhole()) {
+      edit = next.map(it -> Edit.between(Bytes.NONE, it));
+    } else if (!next.equals(document)) {
+      edit = next.map(it -> Edit.between(document.orElseThrow(), it));
+    }
+    // A command may have modified the state before it threw.
+    boolean isClean = stored != null && (hasChanged || !writes());
+    cache = next.filter(it -> isClean).map(it -> new Cached<>(it, stored));
+    return this;
+  }
+
+  private boolean runAll(boolean encodesEach) {
+    replies.clear();
+    skipped.clear();
+    keys.clear();
+    hasChanged = false;
+    document.ifPresent(this::load);
+    for (Item item : items) {
+      Object call =
+          Callbacks.call(() -> RecordCodec.ENVELOPES.message(item.request.bytes().array()), e -> e);
+      try {
+        replies.put(
+            item,
+            item.verdict
+                .map(it -> failure(item, call, it))
+                .orElseGet(() -> run(item, call, encodesEach)));
+      } catch (NotHereException | Codec.IncompatibleException e) {
+        skipped.put(item, e.getMessage());
+      } catch (RuntimeException | StackOverflowError e) {
+        replies.put(
+            item,
+            failure(
+                item,
+                call,
+                Kind.INVALID,
+                "nothing was changed: " + Objects.toString(e.getMessage(), e.toString())));
+      }
+    }
+    if (hasChanged && !encodesEach) {
+      store(state);
+    }
+    return true;
+  }
+
+  private void load(Bytes json) {
+    try {
+      stored =
+          cache
+              .filter(it -> it.document.equals(json))
+              .map(Cached::state)
+              .orElseGet(() -> codec.types.state.decode(json.text()).writable());
+      state = stored.value();
+    } catch (Codec.IncompatibleException e) {
+      unreadable = Optional.of(e.getMessage());
+    }
+  }
+
+  @SuppressWarnings("unchecked") // only the requests of this state are registered
+  private Answered run(Item item, Object call, boolean encodes) {
+    Optional<String> key =
+        call instanceof Submit it ? it.key().map(own -> it.name() + "/" + own) : Optional.empty();
+    var byKey = view.state().replies().byKey();
+    var first = key.flatMap(byKey::find).or(() -> key.map(keys::get));
+    if (first.isPresent()) {
+      return answered(item, Optional.empty(), first.get());
+    } else if (key.isPresent() && byKey.bytes() >= view.sizes().sessionBytes()) {
+      return failure(
+          item,
+          call,
+          Kind.UNAVAILABLE,
+          "the idempotency keys have reached %d bytes: shorten %s"
+              .formatted(byKey.bytes(), RecordExecutor.KEY_WINDOW));
+    }
+    var request = (RecordMachine.Request<S, ?>) decode(call);
+    String name = request.getClass().getSimpleName();
+    var lacking = votersWhere(build -> writes() && !build.commands().contains(name));
+    if (!lacking.isEmpty()) {
+      return failure(
+          item,
+          call,
+          Kind.UNAVAILABLE,
+          "the voters %s do not know the command '%s': retry when the deploy is complete"
+              .formatted(lacking, name));
+    } else if (stored == null) {
+      throw new NotHereException(
+          unreadable.orElse("the replica has diverged, and is being rebuilt"));
+    } else if (writes()) {
+      int version = codec.types.state.version();
+      requireReadable(
+          build -> stored.version() <= build.maxVersion() && build.maxVersion() < version);
+    }
+    running = item;
+    Object result = Callbacks.call(() -> execute(request), thrown -> thrown);
+    running = null;
+    if (result instanceof Throwable thrown) {
+      boolean isMeant = thrown instanceof RejectedException;
+      if (!isMeant) {
+        defects.put(name, thrown);
+      }
+      return failure(
+          item, call, isMeant ? Kind.REFUSED : Kind.INVALID, RecordState.refusal(thrown).why());
+    }
+    var next = (RecordMachine.Result<S, ?>) result;
+    Bytes reply = encode(call, name, next.reply());
+    if (writes()) {
+      state = encodes ? store(next.state()) : next.state();
+      hasChanged = true;
+      key.ifPresent(it -> keys.put(it, reply));
+    }
+    return answered(item, key, reply);
+  }
+
+  private Object decode(Object call) {
+    try {
+      return switch (call) {
+        case Submit it -> codec.types.named(it.name()).request().decode(it.json()).exactValue();
+        case RecordCalls.Query it ->
+            codec.types.named(it.name()).request().decode(it.json()).exactValue();
+        default -> codec.request((RecordCodec.Call) call);
+      };
+    } catch (IllegalArgumentException e) {
+      throw new NotHereException(e.getMessage());
+    }
+  }
+
+  private RecordMachine.Result<S, ?> execute(RecordMachine.Request<S, ?> request) {
+    return writes()
+        ? Objects.requireNonNull(
+            ((RecordMachine.Command<S, ?>) request).applyTo(state), "the result is null")
+        : new RecordMachine.Result<>(state, ((RecordMachine.Query<S, ?>) request).answer(state));
+  }
+
+  private Bytes encode(Object call, String name, Object value) {
+    byte[] reply =
+        codec.bytes(
+            call instanceof RecordCodec.Call
+                ? RecordCodec.Reply.of(value)
+                : new Answer(Kind.VALUE, codec.types.named(name).reply().encode(value).json()));
+    int max = writes() ? view.sizes().replyBytes() : view.sizes().readBytes();
+    if (reply.length > max) {
+      throw new IllegalArgumentException(
+          "the reply would exceed %s = %d: request less at a time"
+              .formatted(writes() ? SizeLimits.MAX_REPLY_BYTES : SizeLimits.MAX_READ_BYTES, max));
+    }
+    return new Bytes(reply);
+  }
+
+  private S store(S next) {
+    var encoded = stored.replaceWith(next);
+    requireReadable(build -> introducesConstant(encoded, build));
+    stored = encoded;
+    return encoded.value();
+  }
+
+  /**
+   * A state must not lock out a build that still runs, or that a majority has. Until the last voter
+   * is restarted, a deploy can therefore be rolled back.
+   */
+  private void requireReadable(Predicate<Build> isLockedOut) {
+    var behind = votersWhere(isLockedOut);
+    if (behind.stream().anyMatch(discovered::contains)
+        || 2 * behind.size() > view.voters().size()) {
+      throw new NotHereException(
+          "the voters %s could not read the next state: retry when the deploy is complete"
+              .formatted(behind));
+    }
+  }
+
+  private boolean introducesConstant(Decoded<S> next, Build to) {
+    return !to.constants().equals(codec.types.constants)
+        && codec.types.constants.stream()
+            .anyMatch(
+                it ->
+                    !to.constants().contains(it)
+                        && next.json().contains(it)
+                        && !stored.json().contains(it));
+  }
+
+  private List<String> votersWhere(Predicate<Build> condition) {
+    return view.state().buildsOf(view.voters()).stream()
+        .filter(condition)
+        .map(Build::voter)
+        .toList();
+  }
+
+  private Answered failure(Item item, Object call, Kind kind, String reason) {
+    return failure(item, call, Answer.failure(kind, reason));
+  }
+
+  private Answered failure(Item item, Object call, Answer answer) {
+    Object reply = call instanceof RecordCodec.Call ? new Ask.Refusal(answer.text()) : answer;
+    return answered(item, Optional.empty(), new Bytes(codec.bytes(reply)));
+  }
+
+  private static Answered answered(Item item, Optional<String> key, Bytes reply) {
+    return new Answered(item.request.session(), item.request.id(), key, reply);
+  }
+}

@@ -1,0 +1,242 @@
+package dev.troupe.consensus.extension;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import dev.troupe.consensus.outcome.OutcomeLog;
+import dev.troupe.consensus.outcome.OutcomeState;
+import dev.troupe.consensus.replicatedlog.FeatureLevel;
+import dev.troupe.consensus.replicatedlog.Members;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Read;
+import dev.troupe.consensus.replicatedlog.SizeLimits;
+import dev.troupe.consensus.state.CborRecords;
+import dev.troupe.consensus.state.StateGroup;
+import dev.troupe.consensus.state.TypedMachine;
+import dev.troupe.core.Bytes;
+import dev.troupe.core.MapEntries;
+import dev.troupe.core.extension.Callbacks;
+import dev.troupe.core.extension.FailureReporter;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.core.trace.Trace;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * A voter's replica of a state machine. It applies outcomes, and leaves all requests to the {@link
+ * RecordExecutor}. Below {@link FeatureLevel#LEVEL_3} the log holds commands instead, which the
+ * superclass applies. The state that they lead to becomes the first document.
+ */
+final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>> {
+  /** The first byte of a snapshot with outcomes. That of the former format is 1. */
+  private static final int FORMAT = 2;
+
+  /** Each commit copies the document, so its size bounds how many a restart should replay. */
+  private static final long MAX_REPLAY_BYTES = 2L << 30;
+
+  private static final ObjectMapper CBOR =
+      CborRecords.mapper()
+          .addModule(new SimpleModule().setSerializerModifier(new MapEntries.Writing()))
+          .build();
+
+  /**
+   * What the executor sees of its replica.
+   *
+   * @param seed the state to start the document with, until there is one
+   */
+  record View<S>(
+      OutcomeState state, Optional<S> seed, List<NodeId> voters, SizeLimits sizes, long index) {}
+
+  private final StateGroup<RecordState<S>> group;
+  private final Trace trace;
+  private final BooleanSupplier allowsBootstrap;
+  private final Consumer<View<S>> observer;
+  private final Consumer<RecordRequest> executor;
+
+  private OutcomeState outcomes = OutcomeState.EMPTY;
+  private List<NodeId> voters = List.of();
+  private SizeLimits sizes = SizeLimits.DEFAULT;
+  private boolean usesOutcomes;
+  private long index;
+  private long time;
+  private long replayBytes;
+
+  /** Whether this build has read all commands and snapshots of the former format. */
+  private boolean hasSeed = true;
+
+  RecordReplica(
+      StateGroup<RecordState<S>> group,
+      Trace trace,
+      BooleanSupplier allowsBootstrap,
+      Consumer<View<S>> observer,
+      Consumer<RecordRequest> executor) {
+    super(group, trace);
+    this.group = group;
+    this.trace = trace;
+    this.allowsBootstrap = allowsBootstrap;
+    this.observer = observer;
+    this.executor = executor;
+  }
+
+  @Override
+  public boolean allowsBootstrap() {
+    return allowsBootstrap.getAsBoolean();
+  }
+
+  @Override
+  public void membersAre(Members members) {
+    voters = List.copyOf(members.voters());
+    sizes = members.rules().map(it -> SizeLimits.of(it.limits())).orElse(sizes);
+    usesOutcomes = members.featureLevel() >= FeatureLevel.LEVEL_3;
+    publish();
+  }
+
+  private void publish() {
+    if (usesOutcomes) {
+      var seed =
+          Optional.of(appliedState().value()).filter(it -> hasSeed && outcomes.revision() == 0);
+      observer.accept(new View<>(outcomes, seed, voters, sizes, index));
+    }
+  }
+
+  @Override
+  public boolean needsTime() {
+    return usesOutcomes;
+  }
+
+  @Override
+  public void timeIs(long now) {
+    time = now;
+  }
+
+  @Override
+  public Optional<String> fault(byte[] command, int level) {
+    if (level < FeatureLevel.LEVEL_3) {
+      return super.fault(command, level);
+    }
+    return envelope(command).isPresent()
+        ? Optional.empty()
+        : Optional.of("not a command of this group");
+  }
+
+  private static Optional<Object> envelope(byte[] bytes) {
+    return Callbacks.call(
+        () -> Optional.of(RecordCodec.ENVELOPES.message(bytes)), e -> Optional.empty());
+  }
+
+  @Override
+  public boolean takesOver(ReplicatedLog.Request request, int level) {
+    long session = request instanceof Propose it ? it.session() : RecordRequest.QUERY;
+    Bytes bytes = request instanceof Propose it ? it.command() : ((Read) request).query();
+    if (level < FeatureLevel.LEVEL_3 && hasSeed
+        || session == Propose.NO_SESSION
+            && envelope(bytes.array()).orElseThrow() instanceof OutcomeLog.Entry) {
+      return false;
+    } else if (usesOutcomes) {
+      executor.accept(
+          new RecordRequest(
+              session, request.id(), bytes, request.replyTo(), outcomes.revision(), List.of()));
+    } else { // An earlier attempt may be among the commands that are not applied yet.
+      request
+          .replyTo()
+          .tell(new ReplicatedLog.Refused(request.id(), "the replica is not up to date"));
+    }
+    return true;
+  }
+
+  @Override
+  public byte[] apply(long at, byte[] command) {
+    if (!usesOutcomes) {
+      byte[] unknown = RecordCodec.ENVELOPES.bytes(new RecordCodec.Reply(Bytes.NONE));
+      replayBytes = MAX_REPLAY_BYTES; // Take a snapshot as soon as there is a document.
+      return hasSeed ? readFormer(() -> super.apply(at, command)).orElse(unknown) : unknown;
+    }
+    index = at;
+    var entry = (OutcomeLog.Entry) RecordCodec.ENVELOPES.message(command);
+    var next = outcomes.apply(entry, time, sizes.sessionBytes());
+    replayBytes +=
+        (next.revision() - outcomes.revision()) * next.document().map(Bytes::length).orElse(0);
+    become(next);
+    return Bytes.NONE.array();
+  }
+
+  private void become(OutcomeState next) {
+    if (next.hasDiverged() != outcomes.hasDiverged()) {
+      trace.emit(
+          next.hasDiverged() ? "replica-diverged" : "replica-rebuilt", "group", group.name());
+      replayBytes = MAX_REPLAY_BYTES; // The damage may be in the last snapshot.
+    }
+    outcomes = next;
+    publish();
+  }
+
+  /** A later entry may bring the whole document, so unreadable data does not stop the member. */
+  private <T> Optional<T> readFormer(Callable<T> read) {
+    return Callbacks.call(
+        () -> Optional.of(read.call()),
+        failure -> {
+          hasSeed = false;
+          trace.emit(
+              "state-unreadable", "group", group.name(), "reason", FailureReporter.reason(failure));
+          return Optional.empty();
+        });
+  }
+
+  @Override
+  public boolean wantsSnapshot() {
+    return replayBytes >= MAX_REPLAY_BYTES && outcomes.document().isPresent();
+  }
+
+  @Override
+  public SnapshotWriter beginSnapshot() {
+    if (!usesOutcomes && hasSeed) {
+      return super.beginSnapshot();
+    }
+    replayBytes = outcomes.document().isPresent() ? 0 : MAX_REPLAY_BYTES;
+    var image = outcomes;
+    return new SnapshotWriter() {
+      @Override
+      public void writeTo(OutputStream to) throws IOException {
+        to.write(FORMAT);
+        CBOR.writeValue(to, image);
+      }
+
+      @Override
+      public void verify(InputStream written) throws IOException {
+        if (written.read() != FORMAT || read(written).document().isEmpty()) {
+          throw new IOException("this replica does not have the group's state yet");
+        }
+      }
+    };
+  }
+
+  private static OutcomeState read(InputStream snapshot) throws IOException {
+    return CBOR.readValue(snapshot, OutcomeState.class).verified();
+  }
+
+  @Override
+  public void restore(InputStream snapshot) throws IOException {
+    var in = new BufferedInputStream(snapshot);
+    in.mark(1);
+    if (in.read() == FORMAT) {
+      become(read(in));
+      return;
+    }
+    in.reset();
+    replayBytes = MAX_REPLAY_BYTES;
+    hasSeed =
+        readFormer(
+                () -> {
+                  super.restore(in);
+                  return this;
+                })
+            .isPresent();
+  }
+}

@@ -1,0 +1,56 @@
+package dev.troupe.consensus.outcome;
+
+import dev.troupe.consensus.outcome.OutcomeLog.Answered;
+import dev.troupe.consensus.outcome.OutcomeLog.Commit;
+import dev.troupe.core.Bytes;
+import java.util.Optional;
+import org.apiguardian.api.API;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
+/**
+ * What makes a command apply at most once: the recent replies by session and sequence number, and
+ * those by the application's idempotency key. Immutable, and stored.
+ *
+ * @param evicted for the newest sessions, the highest sequence number whose reply was evicted
+ */
+@API(status = API.Status.INTERNAL)
+public record Replies(ReplyCache recent, PSortedMap<Long, Long> evicted, ReplyCache byKey) {
+  static final Replies EMPTY = new Replies(ReplyCache.EMPTY, TreePMap.empty(), ReplyCache.EMPTY);
+
+  // Members apply the log by these values, so changing one needs a new feature level.
+  private static final long RECENT_MILLIS = 60_000;
+  private static final int MAX_SESSIONS = 10_000;
+
+  public Optional<Bytes> find(long session, long sequence) {
+    return recent.find(session + "/" + sequence);
+  }
+
+  /** Whether a command may have been applied, although {@link #find} has no reply. */
+  public boolean mayBeEvicted(long session, long sequence) {
+    return sequence <= evicted.getOrDefault(session, 0L)
+        || evicted.size() >= MAX_SESSIONS && session < evicted.firstKey();
+  }
+
+  /** Evicts first, so that the replies of the last commit are always there. */
+  Replies after(Commit commit, long time, long maxBytes) {
+    var sessions = recent;
+    var marks = evicted;
+    var keys = byKey;
+    while (sessions.hasOlderThan(time - RECENT_MILLIS) || sessions.bytes() > maxBytes) {
+      String[] id = sessions.oldest().key().split("/");
+      long session = Long.parseLong(id[0]);
+      marks = marks.plus(session, Math.max(Long.parseLong(id[1]), marks.getOrDefault(session, 0L)));
+      marks = marks.size() > MAX_SESSIONS ? marks.minusFirstEntry() : marks;
+      sessions = sessions.minusOldest();
+    }
+    while (keys.hasOlderThan(time - commit.keyMillis())) {
+      keys = keys.minusOldest();
+    }
+    for (Answered it : commit.replies()) {
+      sessions = sessions.plus(it.session() + "/" + it.sequence(), it.reply(), time);
+      keys = it.key().isPresent() ? keys.plus(it.key().get(), it.reply(), time) : keys;
+    }
+    return new Replies(sessions, marks, keys);
+  }
+}
