@@ -114,16 +114,21 @@ class RandomLoadTest {
   void poisonJobsAtMostDoubleTheMedianLatency() {
     long alone = medianMillis(it -> it, Optional.empty());
     long failing = medianMillis(it -> it, Optional.of(failedStage(new AssertionError("poison"))));
-    long hanging =
+    System.out.printf("Median latency: %d ms alone, %d ms among failing jobs%n", alone, failing);
+
+    assertThat(failing).isLessThanOrEqualTo(2 * alone);
+  }
+
+  /** Not with the defaults: until its timeout, a job that hangs looks like one that is slow. */
+  @Test
+  void hangingJobsDelayNoOthersWithSparePermitsAndAShortTimeout() {
+    long median =
         medianMillis(
             it -> it.withConcurrency(4).withTimeout(ofSeconds(5)),
             Optional.of(new CompletableFuture<>()));
-    System.out.printf(
-        "Median latency: %d ms alone, %d ms among failing jobs, %d ms among hanging jobs%n",
-        alone, failing, hanging);
+    System.out.printf("Median latency: %d ms among hanging jobs%n", median);
 
-    assertThat(failing).isLessThanOrEqualTo(2 * alone);
-    assertThat(hanging).as("twice the duration of a job").isLessThanOrEqualTo(200);
+    assertThat(median).as("twice the duration of a job").isLessThanOrEqualTo(200);
   }
 
   @ParameterizedTest
