@@ -248,6 +248,10 @@ public final class LeaseHolder extends AbstractBehavior<LeaseHolder.Message> {
         subscribers.put(lease, subscriber);
         leaseOf.put(subscriber, lease);
         subscriber.tell(new Held(leases.get(lease)));
+        if (now - sentAt >= renewalInterval.toNanos()) { // It could expire before the next round.
+          renewedAt = sentAt;
+          tick(now);
+        }
         return;
       }
       revoke(lease);

@@ -3,6 +3,7 @@ package dev.troupe.coordination.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.consensus.state.Outcome.Answered;
+import dev.troupe.consensus.state.StateClient;
 import dev.troupe.coordination.Coordination;
 import dev.troupe.coordination.lease.LeaseHolder.Held;
 import dev.troupe.coordination.lease.LeaseHolder.News;
@@ -12,13 +13,16 @@ import dev.troupe.core.node.NodeId;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.junit.SimulationTest;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** A holder stops before the group releases what is attached to its lease. */
 class LeaseHolderTest {
@@ -77,6 +81,47 @@ class LeaseHolderTest {
         assertThat(ended && lease.isValid()).as("ended, and held").isFalse();
       }
       assertThat(ended).isTrue();
+    }
+  }
+
+  /** As on a node that has just started, whose first requests take seconds. */
+  @Test
+  @SuppressWarnings("unchecked") // each reply has the type of its request
+  void leaseThatIsGrantedJustAfterARenewalAndLateIsNotLost() {
+    var delays = new ArrayDeque<>(List.of(6_800L, 7_200L));
+    Behavior<StateClient.Message> group =
+        Behaviors.receive(
+            (context, message) -> {
+              var asked = (StateClient.Asked<Object>) message;
+              boolean isGrant = asked.ask() instanceof Lease.Grant;
+              long delay = isGrant && !delays.isEmpty() ? delays.remove() : 1;
+              Object reply = isGrant ? new Lease.Granted(delay) : new Lease.Renewed(List.of());
+              context.scheduleOnce(
+                  Duration.ofMillis(delay), asked.replyTo(), new Answered<>(reply));
+              return Behaviors.same();
+            });
+    Function<NodeContext, Behavior<?>> guardian =
+        node ->
+            Behaviors.<News>setup(
+                context -> {
+                  var holder =
+                      context.spawnAnonymous(
+                          LeaseHolder.create(
+                              node, context.spawnAnonymous(group), Duration.ofSeconds(10), 0.01));
+                  delays.forEach(
+                      delay -> LeaseHolder.subscribe(context, holder, (child, news) -> news));
+                  return Behaviors.receiveMessage(
+                      news -> {
+                        if (news instanceof Held(HeldLease lease)) {
+                          held.add(lease);
+                        }
+                        return Behaviors.same();
+                      });
+                });
+    try (var sim = Simulation.seeded(1).nodes(1, guardian).start()) {
+      sim.runFor(Duration.ofSeconds(30));
+
+      assertThat(held).hasSize(2).allMatch(HeldLease::isValid);
     }
   }
 }
