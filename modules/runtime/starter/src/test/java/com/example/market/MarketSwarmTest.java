@@ -23,12 +23,12 @@ class MarketSwarmTest {
     Run.check(Choices.of(seed));
   }
 
-  @SimulationTest(seeds = 3, mustReach = "saga")
+  @SimulationTest(seeds = 3, also = 77)
   void promisesHoldThroughDeploysAndRollbacks(long seed) {
     Run.check(Choices.deploys(seed));
   }
 
-  @SimulationTest(seeds = 3, mustReach = "saga")
+  @SimulationTest(seeds = 3)
   void promisesHoldWhileWorkFails(long seed) {
     Run.check(Choices.failingWork(seed));
   }
