@@ -93,7 +93,7 @@ class LeaseHolderTest {
         Behaviors.receive(
             (context, message) -> {
               var asked = (StateClient.Asked<Object>) message;
-              boolean isGrant = asked.ask() instanceof Lease.Grant;
+              boolean isGrant = Lease.Grant.class.isInstance(asked.ask());
               long delay = isGrant && !delays.isEmpty() ? delays.remove() : 1;
               Object reply = isGrant ? new Lease.Granted(delay) : new Lease.Renewed(List.of());
               context.scheduleOnce(
