@@ -30,7 +30,7 @@ public record Retry(Duration patience, int attempts, Duration first, double fact
    * @throws IllegalArgumentException if a value is out of range
    */
   public Retry {
-    refuse(patience.isNegative() || patience.isZero(), "patience", patience, "more than 0");
+    refuse(patience.isNegative() || patience.isZero(), "timeout", patience, "more than 0");
     refuse(attempts < 1, "attempts", attempts, "1 or more");
     refuse(first.isNegative() || first.isZero(), "first", first, "more than 0");
     refuse(!(factor >= 1 && factor <= 100), "factor", factor, "from 1 to 100");

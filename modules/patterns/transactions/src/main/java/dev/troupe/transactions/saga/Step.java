@@ -17,6 +17,7 @@ import org.apiguardian.api.API;
  * @param undo the compensation, if there is one
  * @param leavesNothing whether the action has no effect to compensate, such as a check or a query
  */
+@SuppressWarnings("deprecation") // Record patterns depend on the components of Action.
 public record Step(
     String name, String participant, Action action, Optional<Action> undo, boolean leavesNothing) {
 
@@ -26,48 +27,39 @@ public record Step(
    * @param what the participant's name for the action
    * @param request a pure function that builds the request's data. If it throws or returns null,
    *     the action counts as refused
-   * @param policy {@link Integer#MAX_VALUE} attempts are allowed only for an action before the
-   *     pivot of a saga with a deadline
-   * @param timeout of one attempt. A later reply still counts
+   * @param retry read it through {@link #policy} and {@link #timeout}
    */
-  public record Action(
-      String what, Function<Known, Facts> request, RetryPolicy policy, Duration timeout) {
+  public record Action(String what, Function<Known, Facts> request, Retry retry) {
     /**
-     * @throws IllegalArgumentException if {@code what} contains an unpaired surrogate, or the
-     *     timeout is not positive
+     * @throws IllegalArgumentException if {@code what} contains an unpaired surrogate
      */
     public Action {
       Texts.whole("the name of an action", what);
-      Objects.requireNonNull(policy, "policy is null: pass RetryPolicy.DEFAULT");
-      if (!timeout.isPositive()) {
-        throw new IllegalArgumentException(
-            "'%s' has the timeout %s: use more than 0".formatted(what, timeout));
-      }
+      Objects.requireNonNull(retry, "retry is null: pass a RetryPolicy and a timeout");
     }
 
-    /**
-     * @deprecated pass a {@link RetryPolicy} and a timeout
-     */
-    @Deprecated
-    public Action(String what, Function<Known, Facts> request, Retry retry) {
+    /** Takes the policy and the timeout as {@link Step#retried(RetryPolicy, Duration)} does. */
+    public Action(
+        String what, Function<Known, Facts> request, RetryPolicy policy, Duration timeout) {
       this(
           what,
           request,
-          Objects.requireNonNull(retry, "retry is null: pass Retry.USUAL").policy(),
-          retry.timeout());
+          new Retry(
+              timeout,
+              policy.maxAttempts(),
+              policy.initialDelay(),
+              policy.multiplier(),
+              policy.maxDelay()));
     }
 
-    /**
-     * @deprecated use {@link #policy} and {@link #timeout}
-     */
-    @Deprecated
-    public Retry retry() {
-      return new Retry(
-          timeout,
-          policy.maxAttempts(),
-          policy.initialDelay(),
-          policy.multiplier(),
-          policy.maxDelay());
+    /** Returns the retry policy. */
+    public RetryPolicy policy() {
+      return retry.policy();
+    }
+
+    /** Returns the timeout of one attempt. */
+    public Duration timeout() {
+      return retry.timeout();
     }
   }
 
@@ -117,7 +109,13 @@ public record Step(
     return undoneBy(compensation, Known::data);
   }
 
-  /** Returns this step with another retry policy for its action, and the timeout of one attempt. */
+  /**
+   * Returns this step with another retry policy for its action.
+   *
+   * @param policy its jitter is replaced by 0.5. {@link Integer#MAX_VALUE} attempts are allowed
+   *     only before the pivot of a saga with a deadline
+   * @param timeout of one attempt. A later reply still counts
+   */
   public Step retried(RetryPolicy policy, Duration timeout) {
     var other = new Action(action.what(), action.request(), policy, timeout);
     return new Step(name, participant, other, undo, leavesNothing);

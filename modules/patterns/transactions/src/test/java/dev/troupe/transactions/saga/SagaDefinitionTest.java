@@ -105,6 +105,13 @@ class SagaDefinitionTest {
         .withMessageContaining("attempts = 0");
   }
 
+  @Test
+  void actionMatchesTheRecordPatternOfReleasedPrograms() {
+    Object action = Step.of("post", "send").retried(ENDLESS).action();
+    assertThat(action instanceof Step.Action(var what, var request, Retry retry) ? retry : null)
+        .isEqualTo(ENDLESS);
+  }
+
   private static Duration ms(long millis) {
     return Duration.ofMillis(millis);
   }
