@@ -2,13 +2,13 @@ package dev.troupe.transactions.placement;
 
 import dev.troupe.transactions.placement.Candidate.Command;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.Done;
@@ -72,7 +72,10 @@ final class Locator {
   private final int bufferSize;
   private final AtomicReference<ActorRef<Object>> location;
   private final Map<Long, Member> others = new LinkedHashMap<>();
-  private final Deque<Object> buffer = new ArrayDeque<>();
+
+  /** A set, so that the resends of a long wait do not all arrive at once. */
+  private final SequencedSet<Object> buffer = new LinkedHashSet<>();
+
   private final Rivals rivals = new Rivals();
   private final CompletableFuture<Done> withdrawn = new CompletableFuture<>();
   private Phase phase = Phase.OBSERVING;
@@ -316,7 +319,7 @@ final class Locator {
   private void forward(Object message) {
     var actor = location.get();
     if (actor == null) {
-      buffer.addLast(message);
+      buffer.add(message);
       idlePolls = 0;
       if (!timers.isTimerActive(new Poll())) {
         search();

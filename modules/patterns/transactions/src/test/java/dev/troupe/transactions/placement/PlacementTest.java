@@ -220,7 +220,7 @@ class PlacementTest {
   }
 
   @Test
-  void requestThatIsCancelledBeforeTheActorRunsIsNotSent() {
+  void cancelledRequestsAndResendsDoNotPileUpBeforeTheActorRuns() {
     try (var sim = start(1)) {
       String client = byAge.getFirst();
       var reply = new CompletableFuture<Void>();
@@ -229,7 +229,9 @@ class PlacementTest {
               "send",
               it -> {
                 placements.get(client).request("work", "cancelled", reply);
-                placements.get(client).request("work", "awaited", new CompletableFuture<>());
+                var awaited = new CompletableFuture<Void>();
+                placements.get(client).request("work", "awaited", awaited);
+                placements.get(client).request("work", "awaited", awaited);
               });
       sim.runFor(ofSeconds(1));
       reply.cancel(false);
