@@ -29,8 +29,9 @@ final class FinishedSagas {
     this.host = host;
     this.capacity = sessions.maxClients();
     this.window = sessions.window();
+    // A participant that still remembers a saga would skip the steps of a new one with its key.
     this.ttlMillis =
-        Math.max(window.toMillis(), host.map(SagaHost::finishedTtl).orElse(window).toMillis());
+        Math.max(2 * window.toMillis(), host.map(SagaHost::finishedTtl).orElse(window).toMillis());
   }
 
   /** Returns whether this class deduplicates the id. The sessions deduplicate all others. */

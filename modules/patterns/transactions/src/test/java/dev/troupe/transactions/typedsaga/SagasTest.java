@@ -126,6 +126,19 @@ class SagasTest {
     return call(sim, it -> bank(it).state("ada"));
   }
 
+  @Test
+  void keyExpiresOnlyAfterTheParticipantsHaveEvictedItsSaga() {
+    try (var sim = start(1, "max-finished = 1, finished-ttl = 1m")) {
+      pay(sim, "p", 100);
+      for (int i = 0; !call(sim, it -> payments(it).find("p")).equals(Optional.empty()); i++) {
+        assertThat(i).isLessThan(10);
+        pay(sim.runFor(Duration.ofMinutes(8)), "refused" + i, 0);
+      }
+      assertThat(pay(sim, "p", 200)).isEqualTo(SagaStatus.COMPLETED);
+      assertThat(balance(sim)).isEqualTo(700);
+    }
+  }
+
   /** With a write per request, the bank alone would need sixty fsyncs of about a millisecond. */
   @Test
   void concurrentSagasShareTheWritesOfAParticipant() {
