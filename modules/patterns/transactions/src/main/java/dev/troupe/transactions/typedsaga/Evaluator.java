@@ -1,11 +1,11 @@
 package dev.troupe.transactions.typedsaga;
 
+import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.transactions.saga.Participant.Perform;
-import dev.troupe.transactions.typedsaga.ParticipantState.Action;
 import dev.troupe.transactions.typedsaga.ParticipantState.Change;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
@@ -23,14 +23,19 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Calls a participant's functions outside its actor, one batch at a time. If a call hangs, the rest
- * of its batch continues on another thread. The functions are pure, so a result is valid whenever
- * the state that it read is current; otherwise the request is evaluated again. Used by one actor.
+ * Calls a participant's functions or a service outside its actor, one batch at a time. If a call
+ * hangs, the rest of its batch continues on another thread. A result is valid whenever the state
+ * that it read is current; otherwise the request is evaluated again. Used by one actor.
  */
 final class Evaluator {
 
   /** What the actor passes to {@link #receive}. */
   sealed interface Message {}
+
+  /** Handles a request, and returns null if it keeps no state here. */
+  interface Code {
+    Change apply(Perform request, Function<String, String> states);
+  }
 
   private record Next() implements Message {}
 
@@ -43,9 +48,12 @@ final class Evaluator {
    */
   record Result(Perform request, Map<String, String> read, CompletableFuture<Change> change) {}
 
-  private record Batch(Queue<Perform> requests, Queue<Result> results) {}
+  private record Batch(Queue<Perform> requests, Queue<Result> results, Duration timeout) {}
 
   private static final Duration STALL_TIMEOUT = Duration.ofMillis(50);
+
+  /** For a call that has returned before. If overtaken each time, it would never be applied. */
+  private static final Duration REPEAT_TIMEOUT = Duration.ofSeconds(1);
 
   /** Java cannot stop a thread, so at this number the participant waits for a call to return. */
   private static final int MAX_THREADS = 2_000;
@@ -53,15 +61,15 @@ final class Evaluator {
   private final ActorRef<Object> self;
   private final TimerScheduler<Object> timers;
   private final Executor executor;
-  private final Map<String, Action> actions;
+  private final Code code;
   private final NavigableSet<String> pending = new TreeSet<>();
-  private final List<Perform> waiting = new ArrayList<>();
+  private final Deque<Perform> waiting = new ArrayDeque<>();
+  private Duration timeout = STALL_TIMEOUT;
   private Batch current;
   private boolean isIdle = true;
   private int threads;
 
-  Evaluator(
-      ActorContext<Object> context, TimerScheduler<Object> timers, Map<String, Action> actions) {
+  Evaluator(ActorContext<Object> context, TimerScheduler<Object> timers, Code code) {
     this.self = context.getSelf();
     this.timers = timers;
     this.executor =
@@ -69,25 +77,35 @@ final class Evaluator {
             .getSystem()
             .dispatchers()
             .lookup(DispatcherSelector.fromConfig("troupe.saga.dispatcher"));
-    this.actions = actions;
+    this.code = code;
   }
 
   /** Ignores the retries of a pending request, so that one that hangs takes only one thread. */
   void submit(Perform request) {
     if (pending.add(id(request))) {
       waiting.add(request);
-      if (isIdle) {
-        isIdle = false;
-        self.tell(new Next());
-      }
+      wake();
     }
   }
 
-  /** Returns whether the result is valid for these states. */
+  private void wake() {
+    if (isIdle) {
+      isIdle = false;
+      self.tell(new Next());
+    }
+  }
+
+  /** Returns whether the result is valid for these states. Otherwise another result follows. */
   boolean accept(Result result, Map<String, String> states) {
-    pending.remove(id(result.request()));
-    return result.read().entrySet().stream()
-        .allMatch(it -> Objects.equals(it.getValue(), states.get(it.getKey())));
+    if (result.read().entrySet().stream()
+        .allMatch(it -> Objects.equals(it.getValue(), states.get(it.getKey())))) {
+      pending.remove(id(result.request()));
+      return true;
+    }
+    waiting.addFirst(result.request());
+    timeout = REPEAT_TIMEOUT;
+    wake();
+    return false;
   }
 
   boolean hasPending(String saga) {
@@ -105,10 +123,15 @@ final class Evaluator {
     switch (message) {
       case Next() when waiting.isEmpty() -> isIdle = true;
       case Next() -> {
-        var batch = new Batch(new ConcurrentLinkedQueue<>(waiting), new ConcurrentLinkedQueue<>());
+        var batch =
+            new Batch(new ConcurrentLinkedQueue<>(), new ConcurrentLinkedQueue<>(), timeout);
+        // Bounded, because each result holds a whole state until it is persisted.
+        for (int i = 0; i < GroupCommit.MAX_EVENTS && !waiting.isEmpty(); i++) {
+          batch.requests().add(waiting.remove());
+        }
         current = batch;
+        timeout = STALL_TIMEOUT;
         threads++;
-        waiting.clear();
         inspectLater(batch);
         executor.execute(() -> evaluate(batch, states));
       }
@@ -128,7 +151,8 @@ final class Evaluator {
   }
 
   private void inspectLater(Batch batch) {
-    timers.startSingleTimer(new Next(), new Inspect(batch, batch.requests().size()), STALL_TIMEOUT);
+    timers.startSingleTimer(
+        new Next(), new Inspect(batch, batch.requests().size()), batch.timeout());
   }
 
   /** The next batch queues behind the results, so it reads the states that they leave. */
@@ -154,9 +178,10 @@ final class Evaluator {
                 return read.get(key);
               };
           var change =
-              CompletableFuture.completedFuture(actions.get(request.what()))
-                  .thenApply(it -> it.change().apply(request.facts(), reader));
-          change.thenAccept(it -> changed.put(it.key(), it.json()));
+              CompletableFuture.completedFuture(request).thenApply(it -> code.apply(it, reader));
+          if (!read.isEmpty()) {
+            change.thenAccept(it -> changed.put(it.key(), it.json()));
+          }
           batch.results().add(new Result(request, read, change));
         });
     self.tell(new Finished(batch));

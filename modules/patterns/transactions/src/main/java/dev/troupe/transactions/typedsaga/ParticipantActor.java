@@ -81,7 +81,11 @@ final class ParticipantActor extends PersistentActor<Object, Decided, Participan
     this.timers = timers;
     this.placement = placement;
     this.actions = actions;
-    this.evaluator = new Evaluator(context, timers, actions);
+    this.evaluator =
+        new Evaluator(
+            context,
+            timers,
+            (it, states) -> actions.get(it.what()).change().apply(it.facts(), states));
     this.failures = new Failures(context.getSystem(), id.entityId());
     this.window = settings.sessions().window();
     this.group = new GroupCommit<>(context, Effect(), ParticipantState::apply);
@@ -128,9 +132,7 @@ final class ParticipantActor extends PersistentActor<Object, Decided, Participan
       }
       case Evaluator.Message it -> evaluator.receive(it, state.values());
       case Evaluator.Result it -> {
-        return evaluator.accept(it, state.values())
-            ? evaluated(state, it)
-            : perform(state, it.request());
+        return evaluator.accept(it, state.values()) ? evaluated(state, it) : Effect().none();
       }
       case Get(var key, var replyTo) -> {
         return Effect()

@@ -4,7 +4,6 @@ import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.Participant;
-import dev.troupe.transactions.saga.Participant.Perform;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apiguardian.api.API;
@@ -40,13 +39,10 @@ public interface SagaService<T> {
     var calls =
         new ServiceCalls<>(JsonValues.of(system, type), service, new Failures(system, name));
     String actor = Participant.key(name).name();
-    placement.<Perform>onThisNode(
+    placement.onThisNode(
         actor,
-        Behaviors.receiveMessage(
-            request -> {
-              calls.perform(request);
-              return Behaviors.same();
-            }));
+        Behaviors.setup(
+            context -> Behaviors.withTimers(timers -> calls.behavior(context, timers))));
     placement.drainOnShutdown(actor, any -> calls.drain());
   }
 }

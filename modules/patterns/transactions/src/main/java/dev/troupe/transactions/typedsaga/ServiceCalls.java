@@ -7,9 +7,14 @@ import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Participant;
 import dev.troupe.transactions.saga.Participant.Perform;
 import dev.troupe.transactions.saga.Setback;
+import java.util.Collections;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
  * Calls a {@link SagaService}, and counts the calls in flight for a graceful shutdown. Thread-safe.
@@ -29,7 +34,27 @@ final class ServiceCalls<T> {
     this.failures = failures;
   }
 
-  void perform(Perform request) {
+  Behavior<Object> behavior(ActorContext<Object> context, TimerScheduler<Object> timers) {
+    var evaluator =
+        new Evaluator(
+            context,
+            timers,
+            (request, states) -> {
+              perform(request);
+              return null;
+            });
+    return Behaviors.receiveMessage(
+        message -> {
+          switch (message) {
+            case Evaluator.Message it -> evaluator.receive(it, Collections.emptySortedMap());
+            case Evaluator.Result it -> evaluator.accept(it, Collections.emptySortedMap());
+            default -> evaluator.submit((Perform) message);
+          }
+          return Behaviors.same();
+        });
+  }
+
+  private void perform(Perform request) {
     if (!begin()) {
       Failures.reply(request, Setback.Kind.DRAINING, "the service's node is shutting down");
       return;

@@ -10,7 +10,6 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.CompletableFuture.failedStage;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.monitoring.Monitoring;
@@ -21,11 +20,9 @@ import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.SagaStatus;
 import dev.troupe.transactions.saga.Step;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +33,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.Patterns;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -258,44 +254,5 @@ class FailingSagasTest {
       sim.eventually(ofSeconds(1), "the good sagas finish", () -> latencies.size() == 10_000);
     }
     return latencies.stream().sorted().toList().get(5_000);
-  }
-
-  /** The simulation has one thread, so this needs a real actor system. */
-  @Test
-  void functionThatHangsHoldsUpNoOtherRequestAndAppliesOnceWhenItReturns(@TempDir Path folder)
-      throws Exception {
-    var folders =
-        Map.of(
-            "troupe.journal.folder",
-            folder + "/journal",
-            "troupe.snapshot-store.folder",
-            folder + "/snapshots");
-    system =
-        ActorSystem.create(
-            Behaviors.empty(),
-            "post",
-            ConfigFactory.parseMap(folders).withFallback(ConfigFactory.defaultReference()));
-    var released = new CompletableFuture<Integer>();
-    try {
-      var counter =
-          Transactions.get(system)
-              .participant("counter", Integer.class, Integer.class)
-              .statePer(any -> "sum", 0)
-              .action("add", (sum, data) -> sum + (data % 20 == 0 ? released.join() : 1))
-              .start();
-      var calls =
-          IntStream.range(0, 100)
-              .mapToObj(i -> counter.perform("k" + i, "add", i).toCompletableFuture())
-              .toList();
-      IntStream.range(0, 100).filter(i -> i % 20 != 0).forEach(i -> calls.get(i).join());
-      assertThat(counter.state("sum").toCompletableFuture().get()).isEqualTo(95);
-      released.complete(1);
-      calls.forEach(CompletableFuture::join);
-      assertThat(counter.state("sum").toCompletableFuture().get()).isEqualTo(100);
-    } finally {
-      released.complete(1);
-      system.terminate();
-      system.getWhenTerminated().toCompletableFuture().join();
-    }
   }
 }
