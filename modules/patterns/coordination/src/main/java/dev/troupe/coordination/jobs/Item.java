@@ -39,7 +39,7 @@ public record Item(
    */
   private static final int MAX_LOST_WORKERS = 5;
 
-  static final long ORDERS_PER_LANE = 1L << 60;
+  private static final long ORDERS_PER_LANE = 1L << 60;
 
   /**
    * How the job's latest attempts ended.
@@ -150,11 +150,19 @@ public record Item(
   }
 
   /**
-   * Returns the job's sort key in its queue: by lane, then highest priority first, then FIFO. Ids
-   * and tokens share a counter, so a retry queues behind the jobs that preceded its latest attempt.
+   * Orders jobs by highest priority first, then FIFO. Ids and tokens share a counter, so a retry
+   * queues behind the jobs that preceded its latest attempt.
+   */
+  long rank(long job) {
+    return ((long) (9 - priority) << 56) + (lane() == Lane.NEW ? job : token);
+  }
+
+  /**
+   * Returns the job's sort key in its queue. Unreadable jobs take turns whatever their priority:
+   * they stay ready, so one that no worker can read would always be first.
    */
   long order(long job) {
-    return firstOrder(lane()) + ((long) (9 - priority) << 56) + (lane() == Lane.NEW ? job : token);
+    return firstOrder(lane()) + (lane() == Lane.UNREADABLE ? token : rank(job));
   }
 
   static long firstOrder(Lane lane) {

@@ -171,8 +171,8 @@ public record Jobs(
     return Stream.of(Lane.values())
         .map(lane -> here.ceilingEntry(Item.firstOrder(lane)))
         .filter(first -> first != null && lanes.contains(items.get(first.getValue()).lane()))
-        .min(Comparator.comparingLong(first -> first.getKey() % Item.ORDERS_PER_LANE))
-        .map(Map.Entry::getValue);
+        .map(Map.Entry::getValue)
+        .min(Comparator.comparingLong(job -> items.get(job).rank(job)));
   }
 
   private Step<Jobs> claim(long job, Claims.Claim claim, long moment) {

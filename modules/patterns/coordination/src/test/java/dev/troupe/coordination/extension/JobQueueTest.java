@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.Cancellable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -234,5 +235,29 @@ class JobQueueTest {
             Nodes.await(sim, "n3", it -> it.jobQueue("other", String.class).enqueue("key", "bill")))
         .isInstanceOf(Long.class);
     assertThat(seen).containsExactly("mail 1");
+  }
+
+  @Test
+  void jobThatNoWorkerCanReadDoesNotStarveUnreadableJobsOfLowerPriority() {
+    start(3, "");
+    await("n1", it -> it.withPriority(9).enqueue("garbage"));
+    enqueue("7000000000");
+    var old =
+        (Cancellable)
+            Nodes.await(
+                sim,
+                "n2",
+                it ->
+                    completedStage(
+                        it.jobQueue("q", Integer.class).process(job -> completedStage(null))));
+    sim.runFor(ofSeconds(2));
+    on("n2", it -> old.cancel());
+    Nodes.await(
+        sim,
+        "n3",
+        it ->
+            completedStage(
+                it.jobQueue("q", Long.class).process(job -> completedStage(seen.add("new")))));
+    sim.eventually(ofSeconds(20), "the new worker runs it", () -> !seen.isEmpty());
   }
 }
