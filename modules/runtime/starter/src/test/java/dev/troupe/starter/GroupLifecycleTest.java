@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.troupe.clusterjournal.JournalStatus;
 import dev.troupe.consensus.extension.Consensus;
 import dev.troupe.consensus.extension.RecordMachine;
+import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.journal.query.LogReadJournal;
@@ -145,7 +146,12 @@ class GroupLifecycleTest {
       assertThat(increment(app)).isOne();
       assertThat(hasFirstLog(app, "n3")).isFalse();
       assertThat(app.tokens).hasSizeGreaterThan(starts).isSorted().doesNotHaveDuplicates();
-      restart(app, "n1", "n2");
+      app.sim.node("n2").crash();
+      app.sim.node("n2").disk().replace();
+      app.sim.node("n2").restart();
+      app.awaitCluster();
+      app.awaitHealth();
+      app.restart("n1");
       assertThat(increment(app)).isEqualTo(2);
     }
   }
@@ -170,6 +176,39 @@ class GroupLifecycleTest {
       app.sim.node("n3").restart();
       app.sim.eventually(TIMEOUT, "the job runs", () -> app.tokens.size() > starts);
       assertThat(app.tokens).isSorted().doesNotHaveDuplicates();
+    }
+  }
+
+  @SimulationTest(seeds = 1)
+  void deletedNameCannotBeUsedWithVotersOfItsOwn(long seed) {
+    try (var app = new OperatedApplication(seed, "n1")) {
+      release(app, true);
+      app.restart("n1");
+      release(app, false);
+      app.restart("n1");
+      app.admin(it -> it.deleteGroup("counter"));
+
+      release(app, true);
+      app.stop("n1");
+      app.sim.node("n1").configure("troupe.replicated-log.groups.counter.voters = [n1]");
+      app.sim.node("n1").restart();
+      app.sim.eventually(TIMEOUT, "n1 shuts down", () -> !app.sim.node("n1").isUp());
+    }
+  }
+
+  @SimulationTest(seeds = 1)
+  void resizingWaitsForAPartlyDeployedGroupThatWouldLoseItsQuorum(long seed) {
+    try (var app = new OperatedApplication(seed, "n1", "n2", "n3")) {
+      app.hasJob = false;
+      rollOut(app, "n3");
+      assertThatThrownBy(() -> app.admin(it -> it.resize(List.of("n3"), 1, Duration.ofSeconds(10))))
+          .hasCauseInstanceOf(OutcomeUnknownException.class);
+
+      app.hasJob = true;
+      app.restart("n3");
+      assertThat(app.awaitStatus(it -> it.resizing().isEmpty()).groups())
+          .hasSize(3)
+          .allMatch(it -> it.voters().size() == 1);
     }
   }
 }

@@ -64,6 +64,7 @@ public final class MovableGroups implements Extension {
   private final Set<String> clients = new ConcurrentSkipListSet<>();
   private final CompletableFuture<Void> opened = new CompletableFuture<>();
   private final DeletedLogs deleted;
+  private final Set<String> unoperated = new TreeSet<>();
   private final Set<String> existing = new ConcurrentSkipListSet<>();
 
   /** Empty until the journal has started, which may be after a group has. */
@@ -108,9 +109,11 @@ public final class MovableGroups implements Extension {
    *
    * @param current must be stored on this node's disk, so that it is known after a restart
    */
-  public void eraseBefore(Incarnation current) {
+  public synchronized void eraseBefore(Incarnation current) {
     var running = hosted.get(current.group());
-    if (running != null && running.getNow(current).number() < current.number()) {
+    if (unoperated.contains(current.group())) {
+      rejectDeletedName(current.group());
+    } else if (running != null && running.getNow(current).number() < current.number()) {
       Troupe.get(system)
           .shutDown(
               "Group %s was deleted while this node was absent, so this node shuts down. Restart it to erase its replica"
@@ -118,6 +121,26 @@ public final class MovableGroups implements Extension {
     } else {
       deleted.eraseBefore(current);
     }
+  }
+
+  /**
+   * Returns the incarnation of a group that the journal does not operate, which is the first. If
+   * that was deleted, its log would be erased at every start, so the node shuts down instead.
+   */
+  synchronized CompletableFuture<Incarnation> hostUnoperated(String group) {
+    unoperated.add(group);
+    if (deleted.count(group) == 0) {
+      return Incarnation.first(group);
+    }
+    rejectDeletedName(group);
+    return new CompletableFuture<>();
+  }
+
+  private void rejectDeletedName(String group) {
+    Troupe.get(system)
+        .shutDown(
+            "A group named %s was deleted, and that name now works only on the cluster journal's voters, so this node shuts down. Use another name, or give the group no voters of its own and make troupe.voters equal troupe.cluster-journal.nodes"
+                .formatted(group));
   }
 
   /** Returns the ids of the incarnations whose logs this node has erased. */

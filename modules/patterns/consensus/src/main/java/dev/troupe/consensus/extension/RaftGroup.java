@@ -98,14 +98,12 @@ public final class RaftGroup {
     boolean isVoter = settings.founders().isVoter(node.id());
     var movable = MovableGroups.get(system);
     movable.addClient(name);
+    Optional<StateGroup.Hosting> hosting =
+        isVoter ? Optional.of(hosting(system, node, name)) : Optional.empty();
     var client =
         movable.includes(node, name)
-            ? state.createStandby(
-                node,
-                settings,
-                movable::candidates,
-                isVoter ? Optional.of(hosting(system, node, name)) : Optional.empty())
-            : state.create(node, settings, isVoter, PLUGINS);
+            ? state.createStandby(node, settings, movable::candidates, hosting)
+            : state.create(node, settings, hosting);
     return troupe.spawnEssential(client, "group-" + name);
   }
 
@@ -124,7 +122,7 @@ public final class RaftGroup {
   private static StateGroup.Hosting hosting(ActorSystem<?> system, NodeContext node, String name) {
     var movable = MovableGroups.get(system);
     if (!movable.includes(node, name)) {
-      return new StateGroup.Hosting(PLUGINS, name);
+      return new StateGroup.Hosting(PLUGINS, () -> true, movable.hostUnoperated(name));
     }
     var incarnation = movable.host(node, name);
     return new StateGroup.Hosting(

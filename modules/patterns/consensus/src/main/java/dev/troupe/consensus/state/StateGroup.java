@@ -84,22 +84,20 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
    */
   public Behavior<StateClient.Message> create(
       NodeContext node, ReplicatedLogSettings settings, boolean hasMember) {
-    return create(node, settings, hasMember, DEFAULT_PLUGINS);
+    return create(
+        node,
+        settings,
+        hasMember ? Optional.of(new Hosting(DEFAULT_PLUGINS, name)) : Optional.empty());
   }
 
-  /** Creates a client whose member uses these persistence plugins. */
+  /** Creates a client and, if a hosting is given, a member. */
   @API(status = API.Status.INTERNAL)
   public Behavior<StateClient.Message> create(
-      NodeContext node,
-      ReplicatedLogSettings settings,
-      boolean hasMember,
-      Replicator.Plugins plugins) {
+      NodeContext node, ReplicatedLogSettings settings, Optional<Hosting> hosting) {
     return Behaviors.setup(
         context -> {
           Optional<ActorRef<Command>> member =
-              hasMember
-                  ? Optional.of(member(context, node, settings, new Hosting(plugins, name)))
-                  : Optional.empty();
+              hosting.map(it -> member(context, node, settings, it));
           var client =
               StateClient.create(
                   node,
@@ -107,7 +105,7 @@ public record StateGroup<S extends ReplicatedState<S>>(String name, S empty, Sta
                   form,
                   forwarder(context, node, settings, member),
                   member,
-                  keepers(node, settings, hasMember),
+                  keepers(node, settings, member.isPresent()),
                   settings);
           node.discovery().announce(key(name), context.getSelf());
           return client;

@@ -71,6 +71,10 @@ public record GroupSurvey(
                     .map(names -> Members.of(names.stream().map(NodeId::new).toList())));
   }
 
+  boolean hasMajorityIn(List<String> nodes) {
+    return voterNames().stream().filter(nodes::contains).count() > voterNames().size() / 2;
+  }
+
   boolean canMoveTo(List<String> voters) {
     return leader().isPresent() && voters.stream().map(NodeId::new).allMatch(replies::containsKey);
   }

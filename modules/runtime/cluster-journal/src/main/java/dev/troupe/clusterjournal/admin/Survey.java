@@ -32,7 +32,8 @@ public record Survey(
 
   /**
    * Returns what a plan means for each group. The extensions get the voters of group 0, but one
-   * that is {@linkplain #isPartlyDeployed partly deployed} only if it can move now.
+   * that is {@linkplain #isPartlyDeployed partly deployed} only if it can move now, or would lose
+   * its quorum with the nodes that leave.
    */
   public List<Target> targets(Plan plan) {
     var own = plan.groups().stream().map(it -> new Target(group(it.group()), it.voters()));
@@ -40,7 +41,7 @@ public record Survey(
     var others =
         extensions.stream()
             .filter(GroupSurvey::exists)
-            .filter(it -> !isPartlyDeployed(it) || it.canMoveTo(first))
+            .filter(it -> !isPartlyDeployed(it) || it.canMoveTo(first) || !it.hasMajorityIn(first))
             .map(it -> new Target(it, first));
     return Stream.concat(own, others).toList();
   }
