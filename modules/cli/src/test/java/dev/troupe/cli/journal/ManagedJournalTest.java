@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.cli.Troupe;
 import dev.troupe.cli.journal.example.Management;
+import dev.troupe.consensus.extension.Consensus;
 import dev.troupe.node.Certificates;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -222,5 +223,27 @@ class ManagedJournalTest {
     awaitHealthy(fresh);
     assertThat(journal(fresh, "restore " + backup)).startsWith("0 ").contains("Restored");
     assertThat(append(systems.getLast())).isEqualTo(2);
+  }
+
+  @Test
+  void unusedGroupIsReportedAndDeleted() throws Exception {
+    int seed = freePort();
+    String url = member("a", "a", seed, seed);
+    Consensus.get(systems.getLast()).runOnLeader("reports", lease -> Behaviors.ignore());
+    awaitHealthy(url);
+    while (!journal(url, "delete-group typo").contains("reports")) {
+      TimeUnit.MILLISECONDS.sleep(200);
+    }
+    assertThat(journal(url, "delete-group reports")).startsWith("1 ").contains("still run");
+    stop(systems.getLast());
+
+    url = member("a", "a", seed, seed);
+    awaitHealthy(url);
+    assertThat(journal(url, "status")).contains("Notice: no reachable node runs the group reports");
+    assertThat(journal(url, "resize a --replication-factor 1"))
+        .startsWith("0 ")
+        .contains("Notice:", "coordination");
+    assertThat(journal(url, "delete-group reports")).startsWith("0 Deleted the group reports");
+    assertThat(journal(url, "status")).startsWith("0 ").doesNotContain("reports");
   }
 }

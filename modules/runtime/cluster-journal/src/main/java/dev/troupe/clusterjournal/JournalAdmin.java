@@ -100,6 +100,15 @@ public final class JournalAdmin implements Extension {
   }
 
   /**
+   * Describes each group of the extensions that only some voters run, or none. That is normal while
+   * and after a release adds or removes one, so the {@link #status} counts it for neither {@code
+   * problems} nor {@code toleratedFailures}. It needs no quorum, and does not fail.
+   */
+  public CompletionStage<List<String>> notices() {
+    return groups.surveyor().survey(List.of()).thenApply(StatusReport::notices);
+  }
+
+  /**
    * Returns whether this node's actors can persist now. It commits a write without effect in every
    * group, completes within 800 ms, and does not fail. It is unhealthy until the cluster has
    * formed, so the discovery of nodes must not depend on it.

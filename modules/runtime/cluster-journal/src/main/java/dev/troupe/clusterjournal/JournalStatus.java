@@ -16,9 +16,6 @@ import org.apiguardian.api.API;
  * @param resizing the resizing or replacement that is in progress
  * @param lastBackup the newest scheduled backup on a reachable node
  * @param problems what is degraded, each with its remedy; empty if the journal is healthy
- * @param notices the groups of the extensions that only some voters run, or none. That is normal
- *     while and after a release adds or removes one, so they count for neither {@code problems} nor
- *     {@code toleratedFailures}
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record JournalStatus(
@@ -28,20 +25,7 @@ public record JournalStatus(
     List<Node> nodes,
     Optional<String> resizing,
     Optional<ScheduledBackup> lastBackup,
-    List<String> problems,
-    List<String> notices) {
-
-  /** Creates a status without notices. */
-  public JournalStatus(
-      long journalId,
-      int toleratedFailures,
-      List<Group> groups,
-      List<Node> nodes,
-      Optional<String> resizing,
-      Optional<ScheduledBackup> lastBackup,
-      List<String> problems) {
-    this(journalId, toleratedFailures, groups, nodes, resizing, lastBackup, problems, List.of());
-  }
+    List<String> problems) {
 
   /**
    * A Raft group. Without a leader, its values come from the most up-to-date log that is reachable.

@@ -55,11 +55,10 @@ final class StatusReport {
         nodes,
         survey.layout().plan().filter(plan -> !plan.done()).map(this::progress),
         lastBackup(),
-        List.copyOf(problems),
-        notices());
+        List.copyOf(problems));
   }
 
-  private List<String> notices() {
+  static List<String> notices(Survey survey) {
     var partial =
         survey.extensions().stream()
             .filter(survey::isPartlyDeployed)

@@ -119,7 +119,11 @@ public final class JournalRoutes implements ManagementRouteProvider {
   }
 
   private static Route status(JournalAdmin admin) {
-    return completeWithFuture(admin.status().thenApply(status -> json(200, status)));
+    return completeWithFuture(
+        admin
+            .status()
+            .thenCombine(admin.notices(), StatusBody::new)
+            .thenApply(status -> json(200, status)));
   }
 
   private HttpResponse find(String id) {

@@ -47,8 +47,10 @@ sealed interface Request {
   /** Starts the operation. The stage's value is its result. */
   default CompletionStage<?> start(JournalAdmin admin) {
     return switch (this) {
-      case Resize(var nodes, int factor) -> admin.resize(nodes, factor, MOVE_TIMEOUT);
-      case Replace(var oldNode, var newNode) -> admin.replace(oldNode, newNode, MOVE_TIMEOUT);
+      case Resize(var nodes, int factor) ->
+          StatusBody.after(admin.resize(nodes, factor, MOVE_TIMEOUT), admin);
+      case Replace(var oldNode, var newNode) ->
+          StatusBody.after(admin.replace(oldNode, newNode, MOVE_TIMEOUT), admin);
       case Backup(var file) -> admin.backup(path(file));
       case Verify(var file) -> admin.verifyBackup(path(file));
       case Restore(var file) -> admin.restore(path(file));

@@ -125,6 +125,13 @@ final class Procedures {
     if (!(inUse instanceof RejectedException)) {
       run.broken(Promise.PROBLEMS_ARE_VISIBLE, "deleteGroup", "it was not rejected: " + inUse);
     }
+    List<String> notices = operator.admin(JournalAdmin::notices);
+    if (notices.stream().anyMatch(it -> it.contains("delete-group billing"))) {
+      run.broken(
+          Promise.PROBLEMS_ARE_VISIBLE,
+          "notices",
+          "a group in use is reported as unused: " + notices);
+    }
     run.reports.rebuild();
     run.receipts.publishAgain();
   }

@@ -5,7 +5,7 @@ import static dev.troupe.starter.OperatedApplication.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.troupe.clusterjournal.JournalStatus;
+import dev.troupe.clusterjournal.JournalAdmin;
 import dev.troupe.consensus.extension.Consensus;
 import dev.troupe.consensus.extension.RecordMachine;
 import dev.troupe.core.extension.OutcomeUnknownException;
@@ -49,13 +49,16 @@ class GroupLifecycleTest {
     app.startup = hasGroups ? GroupLifecycleTest::counter : system -> {};
   }
 
-  /** Follows the manual: the status must be healthy before the next node stops. */
-  private static JournalStatus rollOut(OperatedApplication app, String... nodes) {
+  /**
+   * Follows the manual: the status must be healthy before the next node stops. Returns the notices.
+   */
+  private static List<String> rollOut(OperatedApplication app, String... nodes) {
     for (String node : nodes) {
       app.restart(node);
       assertThat(app.awaitHealth().toleratedFailures()).isOne();
     }
-    return app.awaitHealth();
+    app.awaitHealth();
+    return app.admin(JournalAdmin::notices);
   }
 
   private static void restart(OperatedApplication app, String... nodes) {
@@ -85,11 +88,8 @@ class GroupLifecycleTest {
   void groupsAreAddedAndRemovedWithoutAStallAndARollbackFindsTheirData(long seed) {
     try (var app = new OperatedApplication(seed, "n1", "n2", "n3")) {
       release(app, true);
-      assertThat(rollOut(app, "n3").notices())
-          .singleElement()
-          .asString()
-          .contains("[n1, n2]", "counter");
-      assertThat(rollOut(app, "n2", "n1").notices()).isEmpty();
+      assertThat(rollOut(app, "n3")).singleElement().asString().contains("[n1, n2]", "counter");
+      assertThat(rollOut(app, "n2", "n1")).isEmpty();
       assertThat(increment(app)).isOne();
 
       release(app, false);
@@ -101,9 +101,7 @@ class GroupLifecycleTest {
       app.sim.node("n3").remove();
       app.sim.nodes().forEach(node -> node.configure(voters));
       app.restart("n2");
-      assertThat(rollOut(app, "n1").notices())
-          .hasSize(2)
-          .allMatch(it -> it.contains("delete-group"));
+      assertThat(rollOut(app, "n1")).hasSize(2).allMatch(it -> it.contains("delete-group"));
 
       release(app, true);
       restart(app, "n4", "n2", "n1");
@@ -136,7 +134,7 @@ class GroupLifecycleTest {
       assertThat(hasFirstLog(app, "n1")).isTrue();
       List.of("counter", "job", "job").forEach(group -> app.admin(it -> it.deleteGroup(group)));
       assertThat(hasFirstLog(app, "n1")).isFalse();
-      assertThat(app.awaitStatus(any -> true).notices()).isEmpty();
+      assertThat(app.admin(JournalAdmin::notices)).isEmpty();
 
       int starts = app.tokens.size();
       release(app, true);

@@ -150,7 +150,7 @@ final class Machine {
                       ? SizeLimits.of(rules.limits()).sessionBytes()
                       : Long.MAX_VALUE;
               sessions.limit(rules.sessions(), rules.answersEach(), maxBytes);
-              user.follow(rules.limits());
+              user.follow(rules.effectiveLimits());
             });
   }
 

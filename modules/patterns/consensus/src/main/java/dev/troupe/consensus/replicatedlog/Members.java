@@ -174,6 +174,11 @@ public record Members(
     return rules.map(written -> ruledBy(written.atFeatureLevel(level))).orElse(this);
   }
 
+  /** Returns this configuration as clients see it: without the overridden settings. */
+  Members published() {
+    return atFeatureLevel(featureLevel());
+  }
+
   Members raisedTo(int level, ReplicatedLogSettings settings) {
     return rules.map(written -> ruledBy(written.raisedTo(level, settings))).orElse(this);
   }

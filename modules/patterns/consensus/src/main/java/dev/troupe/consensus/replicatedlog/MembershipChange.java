@@ -97,7 +97,8 @@ final class MembershipChange {
       server.answer(request.replyTo(), new Refused(request.id(), obstacle.get()));
     } else if (target.equals(server.members())) {
       server.answer(
-          request.replyTo(), new MembersChanged(request.id(), server.log.membersIndex(), target));
+          request.replyTo(),
+          new MembersChanged(request.id(), server.log.membersIndex(), target.published()));
     } else if (fault.isPresent()) {
       server.answer(request.replyTo(), new Refused(request.id(), fault.get(), true));
     } else if (silence.isPresent()) {
@@ -231,7 +232,8 @@ final class MembershipChange {
       asked.ifPresent(
           request ->
               server.answer(
-                  request.replyTo(), new MembersChanged(request.id(), entry.index(), members)));
+                  request.replyTo(),
+                  new MembersChanged(request.id(), entry.index(), members.published())));
       asked = Optional.empty();
     }
   }

@@ -302,7 +302,7 @@ final class ReplicatedLogState {
         server.log.lastIndex(),
         server.disk.lastIndex(),
         server.snapshot().map(Snapshot::index).orElse(0L),
-        server.members(),
+        server.members().published(),
         leading.map(leader -> leader.figures(now)).orElse(List.of()),
         leading.map(leader -> leader.health(now)),
         server.log.lastTerm(),

@@ -22,17 +22,19 @@ import java.util.TreeMap;
  *     SizeLimits}
  * @param featureLevel see {@link FeatureLevel}. Only the leader raises it; {@link
  *     ReplicatedLog.ChangeRules} ignores it
- * @param overriddenSettings for each limit that an operator has set, the value that its setting had
- *     then. Only another value of the setting changes that limit. {@link ReplicatedLog.ChangeRules}
- *     ignores it
  */
 public record Rules(
     Optional<NamedRule> quorum,
     int sessions,
     int answersEach,
     SortedMap<String, Long> limits,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) int featureLevel,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, Long> overriddenSettings) {
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) int featureLevel) {
+
+  /**
+   * In the log, a limit that an operator has set has a second entry under this prefix: the value
+   * that its setting had then. Only another value of the setting changes that limit.
+   */
+  private static final String OVERRIDDEN = "overridden-setting:";
 
   private static final String SESSIONS = "troupe.replicated-log.max-sessions";
   private static final String RESPONSES = "troupe.replicated-log.responses-per-session";
@@ -47,20 +49,6 @@ public record Rules(
               .formatted(sessions, answersEach));
     }
     limits = Collections.unmodifiableSortedMap(new TreeMap<>(limits));
-    overriddenSettings =
-        overriddenSettings == null // absent from stored data if empty
-            ? Collections.emptySortedMap()
-            : Collections.unmodifiableSortedMap(new TreeMap<>(overriddenSettings));
-  }
-
-  /** Creates rules that override no setting. */
-  public Rules(
-      Optional<NamedRule> quorum,
-      int sessions,
-      int answersEach,
-      SortedMap<String, Long> limits,
-      int featureLevel) {
-    this(quorum, sessions, answersEach, limits, featureLevel, Collections.emptySortedMap());
   }
 
   /** Creates rules at {@link FeatureLevel#INITIAL}. */
@@ -71,7 +59,27 @@ public record Rules(
 
   /** Returns these rules at another level, and without the overridden settings. */
   Rules atFeatureLevel(int level) {
-    return new Rules(quorum, sessions, answersEach, limits, level);
+    return new Rules(quorum, sessions, answersEach, effectiveLimits(), level);
+  }
+
+  SortedMap<String, Long> effectiveLimits() {
+    var effective = new TreeMap<>(limits);
+    effective.keySet().removeIf(name -> name.startsWith(OVERRIDDEN));
+    return effective;
+  }
+
+  SortedMap<String, Long> overriddenSettings() {
+    var overridden = new TreeMap<String, Long>();
+    limits
+        .subMap(OVERRIDDEN, OVERRIDDEN + Character.MAX_VALUE)
+        .forEach((name, value) -> overridden.put(name.substring(OVERRIDDEN.length()), value));
+    return overridden;
+  }
+
+  private Rules withOverridden(SortedMap<String, Long> settings) {
+    var all = effectiveLimits();
+    settings.forEach((name, value) -> all.put(OVERRIDDEN + name, value));
+    return new Rules(quorum, sessions, answersEach, all, featureLevel);
   }
 
   /**
@@ -84,14 +92,14 @@ public record Rules(
     if (level >= FeatureLevel.LEVEL_1 && command > SizeLimits.DEFAULT.replyBytes()) {
       raised.putIfAbsent(SizeLimits.MAX_REPLY_BYTES, 2L * command);
     }
-    var next = new Rules(quorum, sessions, answersEach, raised, level, overriddenSettings);
+    var next = new Rules(quorum, sessions, answersEach, raised, level);
     // Earlier levels do not record the origin of a limit, so any difference may be an operator's.
     return featureLevel < FeatureLevel.LEVEL_3 ? next.overriding(of(settings), settings) : next;
   }
 
   /** Returns the limits by name, including those of the sessions. */
   SortedMap<String, Long> allLimits() {
-    var all = new TreeMap<>(limits);
+    var all = effectiveLimits();
     all.put(SESSIONS, (long) sessions);
     all.put(RESPONSES, (long) answersEach);
     return all;
@@ -106,15 +114,15 @@ public record Rules(
     overridden
         .keySet()
         .removeIf(name -> Objects.equals(allLimits().get(name), before.allLimits().get(name)));
-    before.overriddenSettings.forEach(overridden::putIfAbsent);
+    before.overriddenSettings().forEach(overridden::putIfAbsent);
     overridden.entrySet().removeAll(allLimits().entrySet());
-    return new Rules(quorum, sessions, answersEach, limits, featureLevel, overridden);
+    return withOverridden(overridden);
   }
 
   /** Returns the limits whose settings have changed since these rules took or overrode them. */
   SortedMap<String, Long> changedIn(ReplicatedLogSettings settings) {
     var known = allLimits();
-    known.putAll(overriddenSettings);
+    known.putAll(overriddenSettings());
     var changed = of(settings).allLimits();
     changed.entrySet().removeAll(known.entrySet());
     return changed;
@@ -126,9 +134,9 @@ public record Rules(
     all.putAll(changed);
     int maxSessions = Math.toIntExact(all.remove(SESSIONS));
     int responses = Math.toIntExact(all.remove(RESPONSES));
-    var overridden = new TreeMap<>(overriddenSettings);
+    var overridden = overriddenSettings();
     overridden.keySet().removeAll(changed.keySet());
-    return new Rules(quorum, maxSessions, responses, all, featureLevel, overridden);
+    return new Rules(quorum, maxSessions, responses, all, featureLevel).withOverridden(overridden);
   }
 
   static Rules of(ReplicatedLogSettings settings) {

@@ -90,7 +90,7 @@ class LimitAdoptionTest {
     deploy(ALL);
     maxSessions = 9;
     assertThat(deploy(ALL).sessions()).isEqualTo(9);
-    assertThat(deploy().limits()).containsEntry("max-keys", 99L);
+    assertThat(deploy().limits()).isEqualTo(Map.of("max-keys", 99L));
 
     for (long setting : List.of(99L, 10L)) {
       maxKeys = setting;
