@@ -22,12 +22,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * Runs the application's commands and queries on one revision of the state. It has no effect but
  * its result, so it may be abandoned at any time. It runs outside the actors.
  */
 final class RecordBatch<S extends Record> {
+  private static final int MAX_SUSPECTS = 16;
 
   /**
    * @param deadline on the monotonic clock
@@ -51,7 +53,7 @@ final class RecordBatch<S extends Record> {
   }
 
   final View<S> view;
-  final List<Item> items;
+  private List<Item> items;
 
   /** The item whose code is running, or null. */
   volatile Item running;
@@ -98,9 +100,13 @@ final class RecordBatch<S extends Record> {
 
   RecordBatch<S> run() {
     // Encoding the state is the expensive part, so do it for each command only to find a culprit.
-    if (!Callbacks.call(() -> runAll(false), failure -> false)) {
+    while (!Callbacks.call(() -> runAll(false), failure -> false)) {
       cache = Optional.empty();
-      runAll(true);
+      if (items.size() <= MAX_SUSPECTS) {
+        runAll(true);
+        break;
+      }
+      items = items.subList(0, items.size() / 2); // The others stay queued.
     }
     var next = hasChanged ? Optional.of(Bytes.of(stored.json())) : document;
     if (writes() && view.state().needsWhole()) {
@@ -123,23 +129,21 @@ final class RecordBatch<S extends Record> {
     for (Item item : items) {
       Object call =
           Callbacks.call(() -> RecordCodec.ENVELOPES.message(item.request.bytes().array()), e -> e);
-      try {
-        replies.put(
-            item,
-            item.verdict
-                .map(it -> failure(item, call, it))
-                .orElseGet(() -> run(item, call, encodesEach)));
-      } catch (NotHereException | Codec.IncompatibleException e) {
-        skipped.put(item, e.getMessage());
-      } catch (RuntimeException | StackOverflowError e) {
-        replies.put(
-            item,
-            failure(
-                item,
-                call,
-                Kind.INVALID,
-                "nothing was changed: " + Objects.toString(e.getMessage(), e.toString())));
-      }
+      Callbacks.<Optional<Answered>>call(
+              () ->
+                  item.verdict
+                      .map(it -> failure(item, call, it))
+                      .or(() -> Optional.of(run(item, call, encodesEach))),
+              thrown -> {
+                if (thrown instanceof NotHereException
+                    || thrown instanceof Codec.IncompatibleException) {
+                  skipped.put(item, thrown.getMessage());
+                  return Optional.empty();
+                }
+                return Optional.of(
+                    failure(item, call, Kind.INVALID, "nothing was changed: " + thrown));
+              })
+          .ifPresent(reply -> replies.put(item, reply));
     }
     if (hasChanged && !encodesEach) {
       store(state);
@@ -274,11 +278,11 @@ final class RecordBatch<S extends Record> {
   private boolean introducesConstant(Decoded<S> next, Build to) {
     return !to.constants().equals(codec.types.constants)
         && codec.types.constants.stream()
-            .anyMatch(
-                it ->
-                    !to.constants().contains(it)
-                        && next.json().contains(it)
-                        && !stored.json().contains(it));
+            .anyMatch(it -> !to.constants().contains(it) && count(it, next) > count(it, stored));
+  }
+
+  private static long count(String text, Decoded<?> in) {
+    return Pattern.compile(text, Pattern.LITERAL).matcher(in.json()).results().count();
   }
 
   private List<String> votersWhere(Predicate<Build> condition) {

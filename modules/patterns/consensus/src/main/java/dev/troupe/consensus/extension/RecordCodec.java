@@ -12,7 +12,6 @@ import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.CborRecords;
 import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.core.Bytes;
-import dev.troupe.core.codec.Decoded;
 import dev.troupe.core.codec.Mappers;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.node.NodeContext;
@@ -100,15 +99,6 @@ final class RecordCodec<S extends Record> implements StateGroup.OwnMachine<Recor
                 types.state.version() == 1
                     && digest(stored) == digest(decode(SNAPSHOTS, encode(it), tree)))
         .orElseGet(() -> types.state.decode(stored.toString()).writable().value());
-  }
-
-  /** Returns a state of the former format as JSON, and if need be as its snapshot returned it. */
-  Decoded<S> document(S state) {
-    try {
-      return types.state.encode(state);
-    } catch (IllegalArgumentException e) {
-      return types.state.encode(decode(SNAPSHOTS, encode(state), types.state.type()));
-    }
   }
 
   /** Hashes JSON regardless of its order, which may differ between equal sets and maps. */

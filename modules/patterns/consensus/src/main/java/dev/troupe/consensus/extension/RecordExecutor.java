@@ -134,7 +134,8 @@ final class RecordExecutor<S extends Record> {
             executor.tell(Signal.CHANGED);
           }
         };
-    return new RecordReplica<>(group, node.trace(), allowsBootstrap, observer, executor::tell);
+    return new RecordReplica<>(
+        group, codec.types.state, node.trace(), allowsBootstrap, observer, executor::tell);
   }
 
   private RecordExecutor(

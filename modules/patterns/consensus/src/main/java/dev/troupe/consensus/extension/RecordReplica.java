@@ -15,6 +15,7 @@ import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.consensus.state.TypedMachine;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.MapEntries;
+import dev.troupe.core.codec.Codec;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.node.NodeId;
@@ -55,6 +56,7 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
       OutcomeState state, Optional<S> seed, List<NodeId> voters, SizeLimits sizes, long index) {}
 
   private final StateGroup<RecordState<S>> group;
+  private final Codec<S> states;
   private final Trace trace;
   private final BooleanSupplier allowsBootstrap;
   private final Consumer<View<S>> observer;
@@ -71,14 +73,18 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
   /** Whether this build has read all commands and snapshots of the former format. */
   private boolean hasSeed = true;
 
+  private boolean holdsLevel;
+
   RecordReplica(
       StateGroup<RecordState<S>> group,
+      Codec<S> states,
       Trace trace,
       BooleanSupplier allowsBootstrap,
       Consumer<View<S>> observer,
       Consumer<RecordRequest> executor) {
     super(group, trace);
     this.group = group;
+    this.states = states;
     this.trace = trace;
     this.allowsBootstrap = allowsBootstrap;
     this.observer = observer;
@@ -96,6 +102,25 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
     sizes = members.rules().map(it -> SizeLimits.of(it.limits())).orElse(sizes);
     usesOutcomes = members.featureLevel() >= FeatureLevel.LEVEL_3;
     publish();
+  }
+
+  /**
+   * A state that cannot become a document stays in the former format, so a rollback still works.
+   */
+  @Override
+  public boolean allowsFeatureLevel(int level) {
+    if (usesOutcomes || level < FeatureLevel.LEVEL_3) {
+      return true;
+    }
+    return hasSeed
+        && !holdsLevel
+        && Callbacks.call(
+            () -> states.encode(appliedState().value()) != null,
+            failure -> {
+              holdsLevel = true;
+              trace.emit("state-unstorable", "group", group.name(), "reason", failure.toString());
+              return false;
+            });
   }
 
   private void publish() {

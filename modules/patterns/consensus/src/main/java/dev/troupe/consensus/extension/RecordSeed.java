@@ -45,7 +45,7 @@ final class RecordSeed<S extends Record> {
 
   private void encode(S state) {
     try {
-      String json = codec.document(state).json();
+      String json = codec.types.state.encode(state).json();
       digest = Optional.of(RecordCodec.digest(codec.types.state.mapper().readTree(json)));
       own = Optional.of(Bytes.of(json));
     } catch (IOException | IllegalArgumentException e) {

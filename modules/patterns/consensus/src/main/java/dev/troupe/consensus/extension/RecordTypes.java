@@ -28,7 +28,7 @@ final class RecordTypes<S extends Record> {
   RecordTypes(Codecs codecs, S initial, List<? extends Class<?>> types) {
     var mapper =
         codecs
-            .mapper()
+            .mapper(initial.getClass())
             .copy()
             .registerModule(new PersistentMaps().setSerializerModifier(new StableOrder()));
     state =

@@ -181,6 +181,10 @@ final class Machine {
     return user.takesOver(request, level);
   }
 
+  boolean allowsFeatureLevel(int level) {
+    return user.allowsFeatureLevel(level);
+  }
+
   Bytes query(Bytes query) {
     return new Bytes(user.query(query.array()));
   }

@@ -126,7 +126,9 @@ final class MembershipChange {
   /** Raises the feature level if all members support a higher one. */
   void raiseFeatureLevel(long now) {
     int common = replication.commonLevel(now);
-    if (common > server.members().featureLevel() && !isInProgress()) {
+    if (common > server.members().featureLevel()
+        && !isInProgress()
+        && server.machine.allowsFeatureLevel(common)) {
       append(server.members().raisedTo(common, server.settings));
       server.report("feature-level-raised", "level", common);
       LimitAdoption.ignored(server).forEach(server::warn);

@@ -80,6 +80,12 @@ public interface StateMachine {
     return fault(command);
   }
 
+  /** Returns whether the leader may raise the group to this level, given the applied state. */
+  @API(status = API.Status.INTERNAL)
+  default boolean allowsFeatureLevel(int level) {
+    return true;
+  }
+
   /** Receives each configuration when it is applied, and that of a snapshot after the restore. */
   @API(status = API.Status.INTERNAL)
   default void membersAre(Members members) {

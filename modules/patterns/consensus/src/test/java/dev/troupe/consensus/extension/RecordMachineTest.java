@@ -21,14 +21,17 @@ import dev.troupe.simulation.Simulation;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -347,5 +350,45 @@ class RecordMachineTest {
     allVotersHave(names);
     assertThat(sim.log()).filteredOn(line -> line.contains("state differs")).hasSize(3);
     assertThat(sim.log()).filteredOn(line -> line.contains("state was rebuilt")).hasSize(3);
+  }
+
+  record Flags(Optional<BitSet> bits) {}
+
+  record Raise() implements Command<Flags, Void> {
+    @Override
+    public Result<Flags, Void> applyTo(Flags flags) {
+      return new Result<>(new Flags(Optional.of(BitSet.valueOf(new long[] {5}))), null);
+    }
+  }
+
+  @Test
+  void stateThatCannotBeStoredExactlyHoldsTheLevelOfAnOldGroupAndIsRejectedInANewOne() {
+    var outcomes = new ArrayList<CompletableFuture<Void>>();
+    var release = Release.of("1.0.0", node -> Behaviors.empty());
+    Consumer<String> raise =
+        group -> {
+          sim.nodes()
+              .forEach(
+                  node ->
+                      node.call(
+                          "raise",
+                          system ->
+                              outcomes.add(
+                                  Consensus.get(system)
+                                      .stateMachine(group, new Flags(Optional.empty()), Raise.class)
+                                      .submit(new Raise())
+                                      .toCompletableFuture())));
+          sim.runFor(ofSeconds(5));
+        };
+    start(release.withSettings("troupe.replicated-log.max-feature-level = 2"));
+    raise.accept("old");
+    VOTERS.forEach(node -> deploy(node, release));
+    List.of("old", "old", "new").forEach(raise);
+
+    assertThat(outcomes.subList(0, 9)).allSatisfy(it -> assertThat(it).isCompleted());
+    assertThat(outcomes.getLast().exceptionNow())
+        .isInstanceOf(RejectedException.class)
+        .hasMessageContaining("Flags");
+    assertThat(sim.log()).anyMatch(line -> line.contains("old stays below feature level 3"));
   }
 }

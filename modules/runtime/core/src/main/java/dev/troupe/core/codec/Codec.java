@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.text.Texts;
 import java.io.IOException;
 import java.io.Serial;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -74,7 +75,7 @@ public record Codec<T>(
       if (use == Use.PLAIN) {
         return new Decoded<>(this, json, version(), copy, Optional.empty());
       }
-      var trip = new RoundTrip(mapper, value, copy);
+      var trip = new RoundTrip(this, value, copy);
       if (version() > 1 || !trip.hints.isEmpty() || json.contains(METADATA)) {
         var metadata = mapper.createObjectNode().put("version", version());
         trip.hints.forEach((at, hint) -> metadata.withObjectProperty("types").put(at, hint));
@@ -82,7 +83,7 @@ public record Codec<T>(
       }
       if (!trip.hints.isEmpty()) {
         copy = read(json).value();
-        trip = new RoundTrip(mapper, value, copy);
+        trip = new RoundTrip(this, value, copy);
       }
       if (use == Use.EXACT && trip.difference.isPresent()) {
         throw new IllegalArgumentException(trip.difference.get());
@@ -117,7 +118,7 @@ public record Codec<T>(
       tree = metadata.has("value") ? metadata.get("value") : ((ObjectNode) tree).without(METADATA);
     }
     var hints = new TypeHints();
-    tree = hints.apply(mapper, tree, metadata.path("types"));
+    tree = hints.attach(tree, metadata.path("types"));
     int stored = metadata.path("version").asInt(1);
     if (stored > maxVersion()) {
       throw new IllegalArgumentException(
@@ -141,10 +142,36 @@ public record Codec<T>(
     } catch (IOException | RuntimeException olderForm) {
       return false;
     }
+    JsonNode migrated;
     try {
-      return countValues(migration.orElseThrow().transform(1, tree.deepCopy())) < countValues(tree);
+      migrated = migration.orElseThrow().transform(1, tree.deepCopy());
     } catch (RuntimeException notItsInput) {
       return true;
+    }
+    JsonNode rest = tree.deepCopy();
+    removeChanged(rest, migrated);
+    try { // A result that does not depend on the values that it replaces has defaults for new
+          // fields.
+      return countValues(migrated) < countValues(tree)
+          || !rest.equals(tree) && migration.orElseThrow().transform(1, rest).equals(migrated);
+    } catch (RuntimeException needsThem) {
+      return false;
+    }
+  }
+
+  private static void removeChanged(JsonNode before, JsonNode after) {
+    for (int i = 0; before.isArray() && i < before.size(); i++) {
+      removeChanged(before.get(i), after.path(i));
+    }
+    for (var field : List.copyOf(before.properties())) {
+      JsonNode value = field.getValue();
+      JsonNode next = after.path(field.getKey());
+      if (value.isContainerNode()) {
+        removeChanged(value, next);
+      } else if (!value.asText().equals(next.asText())
+          && !value.asText().matches("|0|0\\.0|false|null")) {
+        ((ObjectNode) before).remove(field.getKey());
+      }
     }
   }
 
@@ -156,7 +183,8 @@ public record Codec<T>(
       throws IOException {
     T value;
     try {
-      value = hints.read(mapper, tree, type);
+      boolean isAsWritten = version() == 1 && !json.contains(METADATA);
+      value = isAsWritten ? mapper.readValue(json, type) : hints.read(mapper, tree, type);
     } catch (JsonProcessingException e) { // The constructor may reject null for a new field.
       value = hints.read(mapper, withInitial(tree, name -> true), type);
     }

@@ -31,11 +31,13 @@ public final class Codecs implements Extension {
 
   private final ActorSystem<?> system;
   private final ObjectMapper mapper;
+  private final ObjectMapper forScala;
   private final Map<String, Codec<?>> used = new ConcurrentSkipListMap<>();
 
   private Codecs(ActorSystem<?> system) {
     this.system = system;
     this.mapper = Mappers.lossless(applicationMapper());
+    this.forScala = Mappers.forScala(applicationMapper());
   }
 
   public static Codecs get(ActorSystem<?> system) {
@@ -48,8 +50,8 @@ public final class Codecs implements Extension {
   }
 
   /** Returns that mapper without the defaults that change values. Copy it to modify it. */
-  public ObjectMapper mapper() {
-    return mapper;
+  public ObjectMapper mapper(Class<?> type) {
+    return scala.Product.class.isAssignableFrom(type) ? forScala : mapper;
   }
 
   /**

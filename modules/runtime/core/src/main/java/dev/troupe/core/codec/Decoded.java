@@ -17,7 +17,7 @@ public final class Decoded<T> {
     this.json = json;
     this.version = version;
     this.value = value;
-    this.mismatch = mismatch.filter(it -> !it.unknown.isEmpty() || !it.invented.isEmpty());
+    this.mismatch = mismatch.filter(it -> it.isLossy() || !it.emptied.isEmpty());
   }
 
   public T value() {
@@ -35,11 +35,13 @@ public final class Decoded<T> {
 
   /** Describes what the value has lost or invented, if anything. */
   public Optional<String> loss() {
-    return mismatch.map(
-        it ->
-            it.unknown.isEmpty()
-                ? "the data has no value for " + it.invented
-                : "this build does not know " + it.unknown);
+    return mismatch
+        .filter(Mismatch::isLossy)
+        .map(
+            it ->
+                it.unknown.isEmpty()
+                    ? "the data has no value for " + it.invented
+                    : "this build does not know " + it.unknown);
   }
 
   /**
@@ -48,7 +50,7 @@ public final class Decoded<T> {
    * @throws Codec.IncompatibleException otherwise
    */
   public T exactValue() {
-    if (mismatch.isPresent()) {
+    if (loss().isPresent()) {
       throw codec.incompatible(new IllegalArgumentException(loss().orElseThrow()));
     }
     return value;

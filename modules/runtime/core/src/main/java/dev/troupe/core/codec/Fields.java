@@ -1,5 +1,7 @@
 package dev.troupe.core.codec;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -20,8 +22,16 @@ final class Fields {
   /**
    * @param names the name in JSON, then its aliases
    * @param isRequired whether Jackson would invent a value if it is absent, or fail
+   * @param mayBeOmitted whether it is left out if it is null or empty
+   * @param format its {@code JsonFormat}, or an empty string
    */
-  record Field(String member, List<String> names, JavaType type, boolean isRequired) {
+  record Field(
+      String member,
+      List<String> names,
+      JavaType type,
+      boolean isRequired,
+      boolean mayBeOmitted,
+      String format) {
     String name() {
       return names.getFirst();
     }
@@ -58,22 +68,28 @@ final class Fields {
   private OfClass introspect(JavaType type) {
     var config = mapper.getDeserializationConfig();
     var bean = config.introspect(type);
+    var inclusion =
+        bean.findPropertyInclusion(config.getDefaultPropertyInclusion(type.getRawClass()));
     var properties = bean.findProperties();
     var ignored = new TreeSet<>(bean.getIgnoredPropertyNames());
     Optional.ofNullable(config.getDefaultPropertyIgnorals(type.getRawClass(), bean.getClassInfo()))
         .ifPresent(it -> ignored.addAll(it.getIgnored()));
     var read =
         properties.stream().filter(it -> it.couldDeserialize() && !ignored.contains(it.getName()));
-    return new OfClass(read.map(Fields::field).toList(), ignored);
+    return new OfClass(read.map(it -> field(it, inclusion)).toList(), ignored);
   }
 
-  private static Field field(BeanPropertyDefinition property) {
+  private static Field field(BeanPropertyDefinition property, JsonInclude.Value defaults) {
+    var inclusion = defaults.withOverrides(property.findInclusion()).getValueInclusion();
+    var format = property.getPrimaryMember().getAnnotation(JsonFormat.class);
     var aliases = property.findAliases().stream().map(PropertyName::getSimpleName);
     boolean hasDefault = property.getMetadata().getValueNulls() == Nulls.AS_EMPTY;
     return new Field(
         property.getInternalName(),
         Stream.concat(Stream.of(property.getName()), aliases).toList(),
         property.getPrimaryType(),
-        property.isRequired() || property.getPrimaryType().isPrimitive() && !hasDefault);
+        property.isRequired() || property.getPrimaryType().isPrimitive() && !hasDefault,
+        inclusion != JsonInclude.Include.ALWAYS && inclusion != JsonInclude.Include.USE_DEFAULTS,
+        format == null ? "" : (" as " + format.shape() + " " + format.pattern()).stripTrailing());
   }
 }

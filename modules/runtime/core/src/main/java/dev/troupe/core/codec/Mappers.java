@@ -30,17 +30,30 @@ public final class Mappers {
   private Mappers() {}
 
   /** Returns a copy that keeps the order of sets, time zones, and the scale of decimals. */
-  @SuppressWarnings("deprecation") // the builder would lose the settings of a copied factory
   public static ObjectMapper lossless(ObjectMapper original) {
     var collections =
         new SimpleModule("troupe-collections")
             .addAbstractTypeMapping(Set.class, LinkedHashSet.class)
             .setDeserializerModifier(new Containers());
+    return forScala(original).registerModule(collections);
+  }
+
+  /**
+   * Without the module above, collections that are declared as {@code Object} are read as Scala's.
+   */
+  @SuppressWarnings("deprecation") // the builder would lose the settings of a copied factory
+  static ObjectMapper forScala(ObjectMapper original) {
     var copy = original.copy();
     // Users' text is in map keys, and the table of field names rejects many collisions.
     copy.getFactory().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES);
-    return copy.registerModule(collections)
-        .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
+    copy.getFactory()
+        .setStreamReadConstraints(
+            copy.getFactory()
+                .streamReadConstraints()
+                .rebuild()
+                .maxNameLength(Integer.MAX_VALUE)
+                .build());
+    return copy.enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
         .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
         .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false);
   }

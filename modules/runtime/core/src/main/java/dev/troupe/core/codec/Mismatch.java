@@ -1,6 +1,7 @@
 package dev.troupe.core.codec;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.text.Texts;
 import java.io.IOException;
@@ -29,6 +30,9 @@ final class Mismatch {
   /** The top-level fields that the JSON lacks. */
   final List<String> absent = new ArrayList<>();
 
+  /** The unknown top-level fields without a value. If dropped, they would get their initial one. */
+  final ObjectNode emptied = JsonNodeFactory.instance.objectNode();
+
   /** The unknown fields of each object that was read. */
   private final Map<Object, ObjectNode> extras = new IdentityHashMap<>();
 
@@ -46,6 +50,10 @@ final class Mismatch {
     compare("the value", stored, read.root);
   }
 
+  boolean isLossy() {
+    return !unknown.isEmpty() || !invented.isEmpty();
+  }
+
   private void compare(String field, JsonNode stored, JsonNode seen) {
     if (stored.isObject() && seen.isObject()) {
       var bean = read.beanAt(seen);
@@ -60,7 +68,7 @@ final class Mismatch {
         && !stored.canConvertToExactIntegral()) {
       throw new IllegalArgumentException(
           "%s would change from %s to %s".formatted(field, stored, seen));
-    } else if (!isEmpty(stored) && seen.isNull()) {
+    } else if (!isEmpty(stored) && seen.isNull() || losesPrecision(stored, seen)) {
       unknown.add(field);
       invented.add(field);
     }
@@ -68,12 +76,17 @@ final class Mismatch {
 
   private void compareFields(Object bean, JsonNode stored, JsonNode seen) {
     var known = fields.of(codec.mapper().constructType(bean.getClass()));
+    boolean hasDefaults = seen == read.root && codec.initial().isPresent();
     var extra = extras.computeIfAbsent(bean, it -> codec.mapper().createObjectNode());
     stored.forEachEntry(
         (name, value) -> {
-          if (!seen.has(name) && !known.knows(name) && !isEmpty(value)) {
-            extra.set(name, value);
-            unknown.add(label(bean, name));
+          if (!seen.has(name) && !known.knows(name)) {
+            if (!isEmpty(value)) {
+              extra.set(name, value);
+              unknown.add(label(bean, name));
+            } else if (hasDefaults) {
+              emptied.set(name, value);
+            }
           }
         });
     for (Fields.Field field : known.all()) {
@@ -83,7 +96,10 @@ final class Mismatch {
         throw new IllegalArgumentException(
             "%s is not stored, and the stored field '%s' is unknown. If it was renamed, migrate it; if it was removed, name it in @JsonIgnoreProperties"
                 .formatted(label(bean, field.name()), Texts.cut(extra.fieldNames().next(), 100)));
-      } else if (isAbsent && isWritten && seen == read.root && codec.initial().isPresent()) {
+      } else if (isAbsent
+          && isWritten
+          && hasDefaults
+          && (field.type().isPrimitive() || !field.mayBeOmitted())) {
         absent.add(field.name());
       } else if (isWritten
           && field.isRequired()
@@ -157,7 +173,16 @@ final class Mismatch {
                 .formatted(label(bean.value(), extra.fieldNames().next())));
       }
     }
+    emptied.forEachEntry((name, value) -> ((ObjectNode) written.root).putIfAbsent(name, value));
     return written.root;
+  }
+
+  /** A larger difference comes from the application's own constructor. */
+  private static boolean losesPrecision(JsonNode stored, JsonNode seen) {
+    return stored.isNumber()
+        && seen.isDouble()
+        && stored.floatValue() == seen.floatValue()
+        && stored.decimalValue().compareTo(seen.decimalValue()) != 0;
   }
 
   private static boolean isEmpty(JsonNode value) {

@@ -2,7 +2,6 @@ package dev.troupe.core.codec;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayDeque;
@@ -42,14 +41,18 @@ final class RoundTrip {
 
   private final Fields fields;
 
+  /** Whether a loss counts even if the application has configured it. */
+  private final boolean isExact;
+
   /** The accessors, keys and indexes that lead to the current value. */
   private final Deque<Object> path = new ArrayDeque<>();
 
   /**
    * @throws IllegalArgumentException if a sorted collection would change its order
    */
-  RoundTrip(ObjectMapper mapper, Object written, Object read) throws ReflectiveOperationException {
-    this.fields = new Fields(mapper);
+  RoundTrip(Codec<?> codec, Object written, Object read) throws ReflectiveOperationException {
+    this.fields = new Fields(codec.mapper());
+    this.isExact = codec.use() == Codec.Use.EXACT;
     compare(written, read);
   }
 
@@ -62,7 +65,9 @@ final class RoundTrip {
 
   private void compare(Object written, Object read) throws ReflectiveOperationException {
     if (written == null || read == null) {
-      return; // Only the application's own annotations turn one into the other.
+      if (isExact && written != null) {
+        differs("reads back as null");
+      }
     } else if (written instanceof Record && written.getClass() == read.getClass()) {
       for (Method accessor : ACCESSORS.get(written.getClass())) {
         compare(accessor, accessor.invoke(written), accessor.invoke(read));
@@ -90,7 +95,15 @@ final class RoundTrip {
       compareElements(one, other);
     } else if (written.getClass() != read.getClass() && !written.equals(read)) {
       changesClass(written, read);
+    } else if (isExact && !written.equals(read) && isJdkValue(written.getClass())) {
+      differs(
+          "has a %s that reads back with another value".formatted(written.getClass().getName()));
     }
+  }
+
+  private static boolean isJdkValue(Class<?> type) throws NoSuchMethodException {
+    return type.getClassLoader() == null
+        && type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
   }
 
   private void compareElements(Collection<?> written, Collection<?> read)

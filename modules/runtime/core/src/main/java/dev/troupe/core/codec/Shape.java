@@ -26,6 +26,13 @@ public final class Shape {
   public static final String REQUIRED = "required ";
   public static final String IGNORED = "ignored";
 
+  public static final String ALIAS = "alias";
+
+  /**
+   * Beyond this, each type is described once: types that refer to each other have too many paths.
+   */
+  private static final int MAX_REPEATED_PATHS = 5_000;
+
   private final ObjectMapper mapper;
   private final Fields fields;
   private final SortedMap<String, String> paths = new TreeMap<>();
@@ -78,7 +85,9 @@ public final class Shape {
       paths.put(path, "object");
       if (enclosing.add(type)) {
         describeObject(path, type);
-        enclosing.remove(type);
+        if (paths.size() < MAX_REPEATED_PATHS) {
+          enclosing.remove(type);
+        }
       }
     }
   }
@@ -92,6 +101,7 @@ public final class Shape {
     } else if (ids == null || ids.getTypeIdResolver() == null) {
       describeFields(path, type);
     } else {
+      paths.put(path, "subtypes by %s %s".formatted(ids.getTypeInclusion(), ids.getPropertyName()));
       var named =
           mapper.getSubtypeResolver().collectAndResolveSubtypesByClass(config, bean.getClassInfo());
       for (Class<?> subtype : named.stream().flatMap(it -> concrete(it.getType())).toList()) {
@@ -115,14 +125,16 @@ public final class Shape {
   }
 
   private void describeFields(String path, JavaType type) throws IOException {
+    for (var written : mapper.getSerializationConfig().introspect(type).findProperties()) {
+      paths.put(path + "." + written.getName(), "derived");
+    }
     fields.of(type).ignored().forEach(name -> paths.put(path + "." + name, IGNORED));
     for (Fields.Field field : fields.of(type).all()) {
-      for (String name : field.names()) {
-        describe(path + "." + name, field.type());
-        if (field.isRequired()) {
-          paths.compute(path + "." + name, (same, kind) -> REQUIRED + kind);
-        }
-      }
+      field.names().forEach(name -> paths.put(path + "." + name, ALIAS));
+      describe(path + "." + field.name(), field.type());
+      paths.compute(
+          path + "." + field.name(),
+          (same, kind) -> (field.isRequired() ? REQUIRED : "") + kind + field.format());
     }
   }
 

@@ -5,8 +5,10 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.POJONode;
+import com.fasterxml.jackson.databind.node.IntNode;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -39,6 +41,7 @@ final class TypeHints {
   /** By node, because a migration may move them. */
   private final Map<JsonNode, Comparator<?>> orders = new IdentityHashMap<>();
 
+  private final Map<JsonNode, Class<?>> classes = new IdentityHashMap<>();
   private JsonNode read;
 
   static Optional<String> ofClass(Object value) {
@@ -50,25 +53,26 @@ final class TypeHints {
     return ORDERS.keySet().stream().filter(name -> ORDERS.get(name) == order).findFirst();
   }
 
-  /** Returns the tree with the hinted values in place of their JSON. */
-  JsonNode apply(ObjectMapper mapper, JsonNode tree, JsonNode hints)
-      throws IOException, ClassNotFoundException {
+  /** Attaches the hints to the nodes of a tree, and returns it. */
+  JsonNode attach(JsonNode tree, JsonNode hints) throws ClassNotFoundException {
     for (var hint : hints.properties()) {
       var at = JsonPointer.compile(hint.getKey());
       String name = hint.getValue().asText();
+      JsonNode node = tree.at(at);
       if (ORDERS.containsKey(name)) {
-        orders.put(tree.at(at), ORDERS.get(name));
+        orders.put(node, ORDERS.get(name));
       } else if (!CLASSES.matcher(name).matches()) {
         throw new ClassNotFoundException(name);
-      } else if (!tree.at(at).isMissingNode()) {
-        var value = new POJONode(mapper.treeToValue(tree.at(at), Class.forName(name)));
-        if (at.matches()) {
-          return value;
-        } else if (tree.at(at.head()) instanceof ArrayNode list) {
-          list.set(at.last().getMatchingIndex(), value);
+      } else if (node.isInt() && !at.matches()) { // Small integers share their nodes.
+        var own = new IntNode(node.intValue());
+        classes.put(own, Class.forName(name));
+        if (tree.at(at.head()) instanceof ArrayNode list) {
+          list.set(at.last().getMatchingIndex(), own);
         } else {
-          tree.withObject(at.head()).set(at.last().getMatchingProperty(), value);
+          tree.withObject(at.head()).set(at.last().getMatchingProperty(), own);
         }
+      } else {
+        classes.put(node, Class.forName(name));
       }
     }
     return tree;
@@ -78,7 +82,37 @@ final class TypeHints {
     read = tree;
     var reader = mapper.readerFor(type);
     return (orders.isEmpty() ? reader : reader.withAttribute(TypeHints.class, this))
-        .readValue(tree);
+        .readValue(classes.isEmpty() ? tree : typed(mapper, tree));
+  }
+
+  /** Returns a copy with the hinted values in place of their JSON. */
+  private JsonNode typed(ObjectMapper mapper, JsonNode node) throws IOException {
+    JsonNode copy = node;
+    if (node.isArray()) {
+      var list = mapper.createArrayNode();
+      for (JsonNode element : node) {
+        list.add(typed(mapper, element));
+      }
+      copy = list;
+    } else if (node.isObject()) {
+      var fields = mapper.createObjectNode();
+      for (var field : node.properties()) {
+        fields.set(field.getKey(), typed(mapper, field.getValue()));
+      }
+      copy = fields;
+    }
+    if (!classes.containsKey(node)) {
+      return copy;
+    }
+    var nodes = mapper.getNodeFactory();
+    Object value = mapper.treeToValue(copy, classes.get(node));
+    return switch (value) { // A field of type Number takes only numeric nodes.
+      case Long it -> nodes.numberNode(it);
+      case Float it -> nodes.numberNode(it);
+      case BigDecimal it -> nodes.numberNode(it);
+      case BigInteger it -> nodes.numberNode(it);
+      default -> nodes.pojoNode(value);
+    };
   }
 
   /** Returns the collection that was read at this position, with its comparator if it had one. */

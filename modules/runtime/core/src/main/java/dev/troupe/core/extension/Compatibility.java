@@ -104,8 +104,19 @@ public final class Compatibility {
             change(was, is).ifPresent(problem -> problems.add(path + problem));
           }
         });
+    var dropping =
+        before.keySet().stream()
+            .filter(
+                it -> Shape.IGNORED.equals(now.get(it)) && !Shape.IGNORED.equals(before.get(it)))
+            .map(Compatibility::parent)
+            .toList();
     now.forEach(
         (path, is) -> {
+          if (path.contains(".") && !before.containsKey(path) && dropping.contains(parent(path))) {
+            problems.add(
+                path
+                    + " is new beside a dropped field, which looks like a renaming: add it in the next release");
+          }
           boolean hasDefault = parent(path).isEmpty() && codec.initial().isPresent();
           if (is.startsWith(Shape.REQUIRED)
               && !before.containsKey(path)
@@ -125,6 +136,9 @@ public final class Compatibility {
           " was dropped earlier, and may still be stored: keep it in @JsonIgnoreProperties, and do not reuse its name");
     } else if (was.matches("constant|subtype")) {
       return Optional.of(" was removed, but may be stored: keep it, or migrate the type");
+    } else if (Shape.ALIAS.equals(is)) {
+      return Optional.of(
+          " was renamed, and the previous release cannot read its new name: migrate the type");
     } else if (is != null && !is.equals(Shape.IGNORED)) {
       return Optional.of(" changed from %s to %s: migrate the type".formatted(was, is));
     } else if (was.startsWith(Shape.REQUIRED)) {

@@ -32,11 +32,11 @@ public record JsonValues<T>(Codec<T> codec, Class<T> type) {
    */
   public static <T> JsonValues<T> of(ActorSystem<?> system, Class<T> type, Optional<T> initial) {
     var codecs = Codecs.get(system);
-    var declared = codecs.mapper().constructType(type);
+    var declared = codecs.mapper(type).constructType(type);
     // These stand for any JSON, so their readers would take metadata for data.
     boolean isUntyped = type.getClassLoader() == null || JsonNode.class.isAssignableFrom(type);
     var use = isUntyped ? Codec.Use.PLAIN : Codec.Use.COPIED;
-    return new JsonValues<>(codecs.of(codecs.mapper(), declared, use, initial), type);
+    return new JsonValues<>(codecs.of(codecs.mapper(type), declared, use, initial), type);
   }
 
   /** For values that go to other systems: exactly as the application's mapper writes them. */

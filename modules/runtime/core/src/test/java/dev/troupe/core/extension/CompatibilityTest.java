@@ -79,6 +79,8 @@ class CompatibilityTest {
     ".coupon, .voucher, Order.voucher was removed or renamed",
     ".lines[].count = required int, '', Order.lines[].count is new",
     "required int, required long, count changed from required long to required int",
+    "@type, kind, Order.payment changed",
+    "'.coupon = String\n.fax = ignored', .fax = String, add it in the next release",
     "EXPRESS, FAST, Order.shipping|FAST was removed",
     "|Card, |Cash, Order.payment|Cash was removed",
     ".coupon = String, .coupon = ignored, do not reuse its name",

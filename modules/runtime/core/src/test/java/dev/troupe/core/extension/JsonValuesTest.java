@@ -59,8 +59,12 @@ class JsonValuesTest {
   private static final ActorTestKit KIT =
       ActorTestKit.create(
           ConfigFactory.parseString(
-              "pekko.serialization.jackson.migrations { \"%s\" = \"%s\" }"
-                  .formatted(Migrated.class.getName(), Rename.class.getName())));
+              "pekko.serialization.jackson.migrations { \"%s\" = \"%s\", \"%s\" = \"%s\" }"
+                  .formatted(
+                      Migrated.class.getName(),
+                      Rename.class.getName(),
+                      Price.class.getName(),
+                      AddCurrency.class.getName())));
 
   @AfterAll
   static void stop() {
@@ -237,5 +241,52 @@ class JsonValuesTest {
     assertThat(rejected).isBetween(1, 1_999);
     assertThatThrownBy(() -> of(Untyped.class).read(valid.replace("lang.Long", "net.URL")))
         .hasMessageContaining("java.net.URL");
+  }
+
+  @Test
+  void initialValueNeverReplacesAnEmptiedField() {
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Access(List<String> admins) {}
+    var access =
+        JsonValues.of(KIT.system(), Access.class, Optional.of(new Access(List.of("root"))));
+    var stocks = JsonValues.of(KIT.system(), Stock.class, Optional.of(new Stock(0)));
+    String emptied = json("{'available':1,'vouchers':[]}");
+
+    assertThat(access.read(access.write(new Access(null))).admins).isEmpty();
+    assertThat(stocks.updateOfAnyBuild(emptied, it -> it)).isEqualTo(emptied);
+  }
+
+  record Price(Number amount, String currency) {}
+
+  public static final class AddCurrency extends JacksonMigration {
+    @Override
+    public int currentVersion() {
+      return 2;
+    }
+
+    @Override
+    public JsonNode transform(int fromVersion, JsonNode json) {
+      return ((ObjectNode) json).put("currency", json.get("amount").longValue() > 0 ? "EUR" : "");
+    }
+  }
+
+  @Test
+  void migrationSeesOrdinaryNodesAndOverwritesNoCurrentValue() {
+    record Former(Number amount) {}
+
+    assertThat(of(Price.class).read(of(Former.class).write(new Former(5L))))
+        .isEqualTo(new Price(5L, "EUR"));
+    assertThat(of(Price.class).read(json("{'amount':5,'currency':'USD'}")).currency)
+        .isEqualTo("USD");
+  }
+
+  @Test
+  void numbersOfOtherWritersKeepTheirTypeAndPrecision() {
+    record Total(double sum) {}
+
+    assertThat(of(Untyped.class).read(json("{'values':{'a':19.90}}")).values).containsValue(19.9);
+    assertThatThrownBy(
+            () -> of(Total.class).updateOfAnyBuild(json("{'sum':9007199254740993}"), it -> it))
+        .hasMessageContaining("Total.sum");
   }
 }
