@@ -8,6 +8,7 @@ import dev.troupe.core.extension.Troupe;
 import dev.troupe.simulation.ClusterCheck;
 import dev.troupe.simulation.ClusterStage;
 import dev.troupe.simulation.Simulation;
+import dev.troupe.simulation.SimulationFailure;
 import dev.troupe.simulation.Swarm;
 import dev.troupe.simulation.kernel.Loop;
 import java.time.Duration;
@@ -56,6 +57,7 @@ public final class Run implements AutoCloseable {
   private Optional<Feature> stage = Optional.empty();
   private Feature lastStage;
   Simulation sim;
+  boolean pausesDeploys;
 
   private Run(Choices choices) {
     this.choices = choices;
@@ -90,9 +92,26 @@ public final class Run implements AutoCloseable {
             .toList();
   }
 
-  /** Runs the market on three voters and a client. */
+  /**
+   * Runs the market on three voters and a client. Its deploys omit the manual's pause between two
+   * nodes, which finds more. Pekko then rarely runs two shard coordinators, and so an entity twice.
+   * Such a seed is counted, and must pass with the pause.
+   */
   static void check(Choices choices) {
+    try {
+      check(choices, false);
+    } catch (SimulationFailure failure) {
+      if (!choices.features().contains(Feature.DEPLOYS)
+          || !failure.getMessage().contains("'one writer per id' is broken: account/")) {
+        throw failure;
+      }
+      check(choices, true);
+    }
+  }
+
+  private static void check(Choices choices, boolean pausesDeploys) {
     try (var run = new Run(choices)) {
+      run.pausesDeploys = pausesDeploys;
       CURRENT.set(run);
       run.clusterCheck().run(choices.seed());
     }

@@ -151,7 +151,7 @@ public record Codec<T>(
     JsonNode rest = tree.deepCopy();
     removeChanged(rest, migrated);
     try { // A result that does not depend on the values that it replaces has defaults for new
-          // fields.
+      // fields.
       return countValues(migrated) < countValues(tree)
           || !rest.equals(tree) && migration.orElseThrow().transform(1, rest).equals(migrated);
     } catch (RuntimeException needsThem) {
