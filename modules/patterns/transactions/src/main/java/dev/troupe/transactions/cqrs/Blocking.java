@@ -4,7 +4,6 @@ import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.TroupeException;
 import dev.troupe.core.settings.Keys;
-import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -26,6 +25,12 @@ record Blocking(
         system.dispatchers().lookup(DispatcherSelector.fromConfig("troupe.cqrs.dispatcher")),
         keys.duration("troupe.cqrs.query-timeout", Duration.ofMillis(1)),
         keys.duration("troupe.cqrs.apply-timeout", Duration.ofMillis(1)));
+  }
+
+  /** Returns a copy with any number of threads. */
+  Blocking withSpareThreads() {
+    var spare = DispatcherSelector.fromConfig("troupe.cqrs.spare-dispatcher");
+    return new Blocking(system, system.dispatchers().lookup(spare), queryTimeout, applyTimeout);
   }
 
   <T> CompletionStage<T> call(Callable<T> work) {
@@ -70,8 +75,7 @@ record Blocking(
             case null -> result.complete(value);
             case SQLFeatureNotSupportedException e ->
                 result.completeExceptionally(failure(view, e, RejectedException::byTroupe));
-            case SQLException e -> result.completeExceptionally(failure(view, e, onOutage));
-            case Throwable other -> result.completeExceptionally(other);
+            case Throwable e -> result.completeExceptionally(failure(view, e, onOutage));
           }
         });
     return result;
@@ -79,6 +83,9 @@ record Blocking(
 
   static TroupeException failure(
       String view, Throwable cause, Function<String, TroupeException> type) {
+    if (cause instanceof TroupeException own) {
+      return own;
+    }
     var failure = type.apply("A request to the view '%s' failed: %s".formatted(view, cause));
     failure.initCause(cause);
     return failure;

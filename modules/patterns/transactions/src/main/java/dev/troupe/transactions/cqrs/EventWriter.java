@@ -17,7 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -90,8 +91,14 @@ final class EventWriter {
 
   /** Applies or stores each event, and advances the cursor. */
   CompletionStage<Generation> write(Generation before, List<EventEnvelope> batch) {
+    return start(() -> writeAll(before, batch));
+  }
+
+  /** Events that hang take at most one of the threads that all views and queries share. */
+  private CompletionStage<Generation> start(Callable<Generation> work) {
     call = new CompletableFuture<>();
-    return view.blocking().complete(call, () -> writeAll(before, batch));
+    return (hanging.isEmpty() ? view.blocking() : view.blocking().withSpareThreads())
+        .complete(call, work);
   }
 
   /**
@@ -160,7 +167,7 @@ final class EventWriter {
             apply(connection, it);
           }
         };
-    return database.apply(handler, before, events);
+    return database.apply(handler, before, events, hasWaiting);
   }
 
   private void apply(Connection connection, Stored it) throws EventFailure {
@@ -195,6 +202,9 @@ final class EventWriter {
       Throwable failure = attempt(watchdog.connection(), it);
       if (!watchdog.hasExpired()) {
         return failure;
+      }
+      if (current.isDone()) {
+        throw new CancellationException("another thread has taken over from this abandoned one");
       }
       var timeout = timeout();
       Optional.ofNullable(failure).ifPresent(timeout::addSuppressed);
@@ -235,17 +245,10 @@ final class EventWriter {
     if (!hasWaiting || nanos() < retryNotBefore) {
       return CompletableFuture.completedStage(progress);
     }
-    call = new CompletableFuture<>();
-    return view.blocking()
-        .complete(
-            call,
-            () -> {
-              retryDue();
-              return progress;
-            });
+    return start(() -> retryDue(progress));
   }
 
-  private void retryDue() throws SQLException {
+  private Generation retryDue(Generation progress) throws SQLException {
     long interval = view.settings().pause().toNanos();
     long start = nanos();
     long failing = 0;
@@ -253,7 +256,9 @@ final class EventWriter {
     for (boolean hasApplied = true;
         nanos() - start < interval / 2 && failing * TIME_PER_FAILURE < interval; ) {
       if (due.isEmpty() && hasApplied) {
-        due.addAll(database.transact((connection, views) -> expireAndListDue(failed(connection))));
+        due.addAll(
+            database.transact(
+                (connection, views) -> expireAndListDue(connection, views, progress)));
         hasApplied = false;
       }
       if (due.isEmpty()) {
@@ -267,9 +272,12 @@ final class EventWriter {
       }
     }
     retryNotBefore = start + failing * TIME_PER_FAILURE;
+    return progress;
   }
 
-  private List<Head> expireAndListDue(FailedEvents failed) throws SQLException {
+  private List<Head> expireAndListDue(Connection connection, String views, Generation progress)
+      throws SQLException {
+    var failed = failed(connection);
     Instant now = view.node().wall().now();
     var retention = view.projection().deadLetterRetention().map(TimeUnit.MILLISECONDS::convert);
     if (retention.isPresent()) {
@@ -279,6 +287,9 @@ final class EventWriter {
       }
     }
     hasWaiting = failed.waiting() > 0;
+    if (!hasWaiting) {
+      Generations.clearWaiting(connection, views, progress);
+    }
     return failed.due(now, view.settings().batch());
   }
 
@@ -320,19 +331,21 @@ final class EventWriter {
     if (serving == null || serving.source().equals("reset")) {
       return;
     }
-    var missing =
+    Head missing =
         database.transact(
             (connection, views) -> {
-              var ordinals = new TreeSet<>(failed(connection).ordinals());
-              if (FailedEvents.exist(connection, views, serving)) {
-                new FailedEvents(connection, serving).ordinals().forEach(ordinals::remove);
+              boolean hasFailed = FailedEvents.exist(connection, views, serving);
+              for (Head head : failed(connection).headsUpTo(serving.events())) {
+                if (!hasFailed || !new FailedEvents(connection, serving).contains(head)) {
+                  return head;
+                }
               }
-              return ordinals.headSet(serving.events(), true);
+              return null;
             });
-    if (!missing.isEmpty()) {
+    if (missing != null) {
       throw new IllegalStateException(
           "Generation %d does not take over: it fails for the event with id %s, and the serving one does not. Fix the projection, or drop that id"
-              .formatted(generation.number(), FailedEvents.id(generation, missing.first())));
+              .formatted(generation.number(), FailedEvents.id(generation, missing.ordinal())));
     }
   }
 

@@ -178,8 +178,18 @@ record FailedEvents(Connection connection, Generation generation) {
     return numbers("SELECT COUNT(*) FROM $.troupe_failed WHERE dead").getFirst();
   }
 
-  List<Long> ordinals() throws SQLException {
-    return numbers("SELECT ordinal FROM $.troupe_failed ORDER BY ordinal");
+  List<Head> headsUpTo(long ordinal) throws SQLException {
+    return heads("ordinal <= ? ORDER BY ordinal", ordinal, Integer.MAX_VALUE);
+  }
+
+  /** Returns whether an event has failed, or waits behind one that has. */
+  boolean contains(Head head) throws SQLException {
+    return !select(
+            row -> true,
+            "SELECT 1 FROM $.troupe_waiting WHERE entity = ? AND ordinal = ?",
+            head.entity(),
+            head.ordinal())
+        .isEmpty();
   }
 
   /** Returns the timestamp of the first event that is still retried, if there is one. */

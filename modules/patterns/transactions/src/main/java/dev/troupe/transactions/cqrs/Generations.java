@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
@@ -42,6 +43,12 @@ final class Generations {
       CREATE TABLE IF NOT EXISTS %s (name VARCHAR(40) NOT NULL, number INTEGER NOT NULL, \
       version INTEGER NOT NULL, state VARCHAR(20) NOT NULL, source VARCHAR(1000) NOT NULL, \
       events BIGINT NOT NULL, seen_to VARCHAR(100), PRIMARY KEY (name, number))""";
+
+  /**
+   * Ends {@code seen_to} while events wait, and {@code version} is then stored inverted. A release
+   * that would lose those events finds another version, so it rebuilds the view instead.
+   */
+  private static final String WAITING = "|waiting";
 
   private final DataSource database;
   private final Projection projection;
@@ -159,9 +166,11 @@ final class Generations {
    * Applies events and advances the cursor, in one transaction.
    *
    * @param before the expected progress. The call fails if another process has changed it
+   * @param hasWaiting whether the generation may have {@link FailedEvents}
    * @return the new progress, or a {@code REPLACED} generation if another one has taken over
    */
-  Generation apply(Handler handler, Generation before, List<EventEnvelope> events)
+  Generation apply(
+      Handler handler, Generation before, List<EventEnvelope> events, boolean hasWaiting)
       throws SQLException {
     var after = before.with(events.size(), events.getLast().offset());
     return transact(
@@ -177,11 +186,13 @@ final class Generations {
               run(
                   connection,
                   """
-                  UPDATE %s SET events = ?, seen_to = ? WHERE name = ? AND number = ? AND events = ? \
+                  UPDATE %s SET version = ?, events = ?, seen_to = ? WHERE name = ? AND number = ? AND events = ? \
                   AND state <> 'REPLACED'"""
                       .formatted(views),
+                  hasWaiting ? ~before.version() : before.version(),
                   after.events(),
-                  cursor(connection, views, before).after(events).text(),
+                  cursor(connection, views, before).after(events).text()
+                      + (hasWaiting ? WAITING : ""),
                   before.view(),
                   before.number(),
                   before.events());
@@ -195,6 +206,18 @@ final class Generations {
           throw new SQLException(
               before + " was advanced by another process: this batch was rolled back");
         });
+  }
+
+  /** Records that no events wait, unless the generation has advanced. */
+  static void clearWaiting(Connection connection, String views, Generation it) throws SQLException {
+    run(
+        connection,
+        "UPDATE %s SET version = ?, seen_to = REPLACE(seen_to, '%s', '') WHERE name = ? AND number = ? AND events = ?"
+            .formatted(views, WAITING),
+        it.version(),
+        it.view(),
+        it.number(),
+        it.events());
   }
 
   /**
@@ -288,8 +311,17 @@ final class Generations {
 
   /** Runs a query on a snapshot of the serving generation. */
   <T> T read(ReadModel.Query<T> query) throws SQLException {
+    return read(query, all -> {});
+  }
+
+  /**
+   * @param check receives all generations before the query, and may throw
+   */
+  <T> T read(ReadModel.Query<T> query, Consumer<List<Generation>> check) throws SQLException {
     while (true) {
-      var serving = serving();
+      var all = all();
+      var serving = serving(all);
+      check.accept(all);
       try {
         T found =
             transact(
@@ -308,11 +340,11 @@ final class Generations {
                   connection.rollback(); // discard any writes of the query
                   return rows;
                 });
-        if (serving().number() == serving.number()) {
+        if (serving(all()).number() == serving.number()) {
           return found;
         }
       } catch (SQLException | RuntimeException failure) {
-        if (serving().number() == serving.number()) {
+        if (serving(all()).number() == serving.number()) {
           throw failure;
         }
       }
@@ -320,8 +352,7 @@ final class Generations {
     }
   }
 
-  private Generation serving() throws SQLException {
-    var all = all();
+  private Generation serving(List<Generation> all) {
     return all.stream()
         .filter(Generations::serves)
         .findFirst()
@@ -344,7 +375,9 @@ final class Generations {
               new Generation(
                   projection.name(),
                   rows.getInt(1),
-                  rows.getInt(2),
+                  String.valueOf(rows.getString(6)).endsWith(WAITING)
+                      ? ~rows.getInt(2)
+                      : rows.getInt(2),
                   State.valueOf(rows.getString(3)),
                   rows.getString(4),
                   rows.getLong(5),
@@ -380,7 +413,12 @@ final class Generations {
       boolean autoCommit = connection.getAutoCommit();
       connection.setAutoCommit(true);
       var dialect = Dialect.of(connection);
-      try {
+      Sql.Cleanup restore =
+          () -> {
+            dialect.end();
+            connection.setAutoCommit(autoCommit);
+          };
+      try (restore) {
         dialect.begin(isolation);
         String defaultSchema = connection.getSchema();
         if (defaultSchema == null) {
@@ -393,9 +431,6 @@ final class Generations {
         T done = work.in(connection, Sql.quoted(connection, defaultSchema) + ".troupe_views");
         connection.commit();
         return done;
-      } finally {
-        dialect.end();
-        connection.setAutoCommit(autoCommit);
       }
     }
   }

@@ -3,7 +3,7 @@ package dev.troupe.transactions.cqrs;
 import dev.troupe.core.extension.UnavailableException;
 import java.util.List;
 
-/** Thrown for a query on a view whose first generation is still being built. */
+/** Thrown for a query on a view that is being built for the first time, or after a rollback. */
 public final class NotBuiltException extends UnavailableException {
 
   NotBuiltException(String view, List<Generation> generations) {

@@ -137,24 +137,35 @@ public final class ReadModel {
    * Runs a query on the serving generation. Cancelling the stage withdraws a query that has not
    * begun.
    *
-   * @return fails with {@link NotBuiltException} until the first generation is built, with another
-   *     {@link UnavailableException} if the database is down or {@code troupe.cqrs.query-timeout}
-   *     passes, and with {@link RejectedException} if the database rejects a statement. The cause
-   *     is the {@link SQLException}. Other exceptions of the query are passed on unchanged
+   * @return fails with {@link NotBuiltException} until the view is built, or rebuilt after a
+   *     rollback, with another {@link UnavailableException} if the database is down or {@code
+   *     troupe.cqrs.query-timeout} passes, and with {@link RejectedException} if the database
+   *     rejects a statement or the query throws. The cause is the original exception
    */
   public <T> CompletionStage<T> query(Query<T> query) {
-    return request(() -> view.database().read(view.isOfExtension() ? guarded(query) : query));
+    return request(
+        () ->
+            view.isOfExtension()
+                ? view.database().read(guarded(query), view::requireNotRolledBack)
+                : view.database().read(query));
   }
 
   private <T> Query<T> guarded(Query<T> query) {
     return (connection, generation) -> {
       try (var watchdog =
           new Watchdog(view.system(), connection, view.blocking().queryTimeout(), () -> {})) {
-        return query.read(watchdog.connection(), generation);
-      } catch (SQLException e) {
-        boolean isOutage = Sql.isOutage(e) || QUERY_CANCELED.equals(e.getSQLState());
-        throw Blocking.failure(
-            view.name(), e, isOutage ? UnavailableException::new : RejectedException::byTroupe);
+        return Callbacks.call(
+            () -> query.read(watchdog.connection(), generation),
+            e -> {
+              boolean isOutage =
+                  Sql.isOutage(e)
+                      || watchdog.hasExpired()
+                      || e instanceof SQLException sql && QUERY_CANCELED.equals(sql.getSQLState());
+              throw Blocking.failure(
+                  view.name(),
+                  e,
+                  isOutage ? UnavailableException::new : RejectedException::byTroupe);
+            });
       }
     };
   }

@@ -25,6 +25,12 @@ final class Sql {
     void run() throws SQLException;
   }
 
+  /** Unlike a {@code finally} block, it does not hide an earlier failure if it fails. */
+  interface Cleanup extends AutoCloseable {
+    @Override
+    void close() throws SQLException;
+  }
+
   /** Reads the current row. */
   interface Row<T> {
     T read(ResultSet row) throws SQLException;

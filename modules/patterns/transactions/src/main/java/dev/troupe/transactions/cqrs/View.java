@@ -78,6 +78,16 @@ record View(
     return blocking.system();
   }
 
+  /** Fails after a rollback to a build that lacks the serving version, whose rows are stale. */
+  void requireNotRolledBack(List<Generation> all) {
+    if (all.getLast().version() == projection.version()
+        && all.stream()
+            .filter(Generations::serves)
+            .anyMatch(it -> it.version() > versions.lastKey())) {
+      throw new NotBuiltException(name(), all);
+    }
+  }
+
   FailureReporter failures() {
     return FailureReporter.of(system(), FailureReporter.Kind.VIEW, name());
   }

@@ -212,7 +212,8 @@ public final class Outbox {
 
     var events = new TaggedEvents(system, node.trace(), name, tag, settings.readJournal(), false);
     var mapper = new MessageMapper(NO_LANES, payload, SerializationExtension.get(system));
-    var behavior = OutboxActor.create(node, settings, name, events, mapper, sink);
+    Sink guarded = sink instanceof UpgradeAwareSink ? sink : new GuardedSink(system, sink);
+    var behavior = OutboxActor.create(node, settings, name, events, mapper, guarded);
     return new Outbox(
             system,
             name,

@@ -88,8 +88,9 @@ public final class OutboxBuilder<P> {
   }
 
   /**
-   * Starts the outbox, which calls the handler at least once per message. The handler must not
-   * block. A {@link RejectedException} dead-letters the message; other failures are retried.
+   * Starts the outbox, which calls the handler at least once per message. The handler should not
+   * block: after 500 ms, it is called for other keys in parallel. A {@link RejectedException}
+   * dead-letters the message; other failures are retried.
    */
   public Outbox forEach(BiFunction<Message, P, CompletionStage<?>> handler) {
     return to(

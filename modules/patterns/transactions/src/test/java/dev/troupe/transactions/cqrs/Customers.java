@@ -77,7 +77,8 @@ record Customers(DataSource database, List<String> statements) implements Projec
         .apply(
             this::apply,
             to,
-            List.of(new EventEnvelope(Offset.sequence(next), "till", next, customer, 0L)));
+            List.of(new EventEnvelope(Offset.sequence(next), "till", next, customer, 0L)),
+            false);
   }
 
   List<String> rows() throws SQLException {

@@ -36,14 +36,21 @@ class PostgresFailuresTest {
 
   private final ActorTestKit kit =
       ActorTestKit.create(
-          ConfigFactory.parseString("troupe.cqrs { apply-timeout = 1s, query-timeout = 2s }"));
+          ConfigFactory.parseString(
+              "troupe.cqrs { apply-timeout = 1s, query-timeout = 2s, dispatcher.thread-pool-executor.fixed-pool-size = 2 }"));
   private final Semaphore hang = new Semaphore(0);
 
   /** Inserts a row for each event, and then fails as the event says. */
   private final class Failing implements Projection {
+    private final String name;
+
+    Failing(String name) {
+      this.name = name;
+    }
+
     @Override
     public String name() {
-      return "sales";
+      return name;
     }
 
     @Override
@@ -71,6 +78,8 @@ class PostgresFailuresTest {
       Sql.run(connection, "INSERT INTO sales VALUES (?)", event.event());
       switch ((String) event.event()) {
         case "slow statement" -> Sql.select(connection, "SELECT pg_sleep(600)");
+        case "disconnect" ->
+            Sql.select(connection, "SELECT pg_terminate_backend(pg_backend_pid())");
         case "swallowed" -> Callbacks.call(() -> Sql.run(connection, "typo"), e -> 0);
         case "interruptible" ->
             Callbacks.call(() -> hang.tryAcquire(1, TimeUnit.HOURS), e -> false);
@@ -101,18 +110,48 @@ class PostgresFailuresTest {
     return events;
   }
 
-  @Test
-  void eachKindOfFailureCostsOnlyItsEvent() throws Exception {
+  private View view(String name) {
     var database = new PGSimpleDataSource();
     database.setURL(POSTGRES.url() + "&sslmode=disable");
-    var view =
-        View.of(
-            kit.system(),
-            Troupe.get(kit.system()).node(),
-            kit.system().settings().config(),
-            true,
-            database,
-            new Failing());
+    return View.of(
+        kit.system(),
+        Troupe.get(kit.system()).node(),
+        kit.system().settings().config(),
+        true,
+        database,
+        new Failing(name));
+  }
+
+  @Test
+  void eventThatLosesItsConnectionCostsOnlyItself() throws Exception {
+    var view = view("lost");
+    var empty = view.database().prepare(false).getFirst();
+    var written =
+        await(new EventWriter(view, empty).write(empty, events(empty, "a:disconnect", "b:tea")));
+    view.database().takeOver(written, Optional.empty());
+    assertThat(
+            view.database()
+                .<List<String>>read((connection, it) -> Sql.select(connection, "TABLE sales")))
+        .containsExactly("tea");
+  }
+
+  @Test
+  void abandonedThreadsDoNotExhaustTheDispatcher() throws Exception {
+    var view = view("abandoned");
+    var empty = view.database().prepare(false).getFirst();
+    var writer = new EventWriter(view, empty);
+    var first = events(empty, "a:uninterruptible");
+    assertThatThrownBy(() -> await(writer.write(empty, first)))
+        .hasRootCauseInstanceOf(TimeoutException.class);
+    var now = await(writer.write(empty, first));
+    assertThatThrownBy(() -> await(writer.write(now, events(now, "b:uninterruptible"))))
+        .hasRootCauseInstanceOf(TimeoutException.class);
+    assertThat(await(new ViewDeadLetters(view).list(10))).hasSize(1);
+  }
+
+  @Test
+  void eachKindOfFailureCostsOnlyItsEvent() throws Exception {
+    var view = view("sales");
     var empty =
         view.database().takeOver(view.database().prepare(false).getFirst(), Optional.empty());
     var writer = new EventWriter(view, empty);

@@ -48,7 +48,7 @@ final class Application<T> implements AutoCloseable {
     }
   }
 
-  private static final class Customer extends EventSourcedBehavior<List<String>, Sale, Integer> {
+  static final class Customer extends EventSourcedBehavior<List<String>, Sale, Integer> {
     Customer(String name) {
       super(PersistenceId.ofUniqueId(name));
     }

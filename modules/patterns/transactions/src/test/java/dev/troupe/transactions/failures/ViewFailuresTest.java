@@ -4,6 +4,7 @@ import static java.time.Duration.ofSeconds;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.RejectedException;
@@ -11,6 +12,7 @@ import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.cqrs.Generation;
+import dev.troupe.transactions.cqrs.NotBuiltException;
 import dev.troupe.transactions.cqrs.ReadModel;
 import dev.troupe.transactions.cqrs.ViewBuilder;
 import dev.troupe.transactions.failures.Application.Sale;
@@ -125,6 +127,62 @@ class ViewFailuresTest {
     assertThat(rows()).containsExactly("a1", "e1", "a2", "error", "b1", "b2", "long", "a3");
     assertThat(app.ask(ReadModel::status))
         .isEqualTo(new ReadModel.Status(Duration.ZERO, 0, 0, Optional.empty()));
+  }
+
+  @Test
+  void rollbackFailsQueriesUntilItsVersionIsRebuilt() {
+    app = new Application<>(1, it -> view(it, item -> item + "!").version(2).start(database));
+    app.sell("ada", "error");
+    app.deploy(it -> view(it, this::row).start(database));
+    app.sell("bob", "tea");
+    assertThatThrownBy(this::rows).hasCauseInstanceOf(NotBuiltException.class);
+
+    isFixed = true;
+    app.sim.runFor(ofSeconds(20));
+    assertThat(rows()).containsExactly("tea", "error");
+  }
+
+  @Test
+  void versionThatFixesTheFirstOfTwoFailuresTakesOver() {
+    app = new Application<>(1, it -> view(it, this::row).start(database));
+    app.sell("ada", "bad", "error");
+    app.deploy(it -> view(it, item -> row(item.replace("bad", "good"))).version(2).start(database));
+    assertThat(rows()).containsExactly("good");
+  }
+
+  @Test
+  void earlierReleaseFindsAnotherVersionOnlyWhileEventsWait() throws SQLException {
+    app = new Application<>(1, it -> view(it, this::row).start(database));
+    app.sell("ada", "bad");
+    app.sell("bob", "tea");
+    assertThat(storedVersion()).isNotEqualTo(1);
+    assertThat(app.ask(ReadModel::generations)).extracting(Generation::version).containsExactly(1);
+
+    app.ask(it -> it.deadLetterQueue().drop("1-1"));
+    app.sim.runFor(ofSeconds(2));
+    assertThat(storedVersion()).isOne();
+    assertThat(app.ask(ReadModel::generations)).extracting(Generation::version).containsExactly(1);
+  }
+
+  private int storedVersion() throws SQLException {
+    try (var rows = keepAlive.createStatement().executeQuery("SELECT version FROM troupe_views")) {
+      rows.next();
+      return rows.getInt(1);
+    }
+  }
+
+  @Test
+  void queryFailsWithTroupesExceptionsWhateverItThrows() {
+    app = new Application<>(1, it -> view(it, this::row).start(database));
+    Function<String, Throwable> failure =
+        item ->
+            catchThrowable(() -> app.ask(it -> it.query((connection, generation) -> row(item))))
+                .getCause();
+    assertThat(failure.apply("deadlock")).isInstanceOf(UnavailableException.class);
+    assertThat(failure.apply("error"))
+        .isInstanceOf(RejectedException.class)
+        .hasCauseInstanceOf(NoClassDefFoundError.class);
+    assertThat(failure.apply("bad")).matches(RetryPolicy::isFinal);
   }
 
   @Test
