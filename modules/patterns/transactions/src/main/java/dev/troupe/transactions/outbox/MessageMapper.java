@@ -1,6 +1,7 @@
 package dev.troupe.transactions.outbox;
 
 import dev.troupe.core.extension.Callbacks;
+import dev.troupe.journal.EventCodec;
 import dev.troupe.text.Texts;
 import dev.troupe.transactions.offsets.Offsets;
 import dev.troupe.transactions.offsets.UnreadableEvents;
@@ -91,6 +92,23 @@ record MessageMapper(
     }
     String offset = Offsets.text(event.offset());
     return new Unmapped(placeholder, event.persistenceId(), offset, serializerId, manifest, bytes);
+  }
+
+  /** Deserializes an unreadable event again, because a serializer may depend on a service. */
+  EventEnvelope reread(EventEnvelope it) {
+    if (!(it.event() instanceof EventCodec.Unreadable unreadable)) {
+      return it;
+    }
+    var read =
+        new EventCodec(serialization.system())
+            .decodeOfAnyBuild(it.persistenceId(), it.sequenceNr(), unreadable.encoded());
+    return new EventEnvelope(
+        it.offset(),
+        it.persistenceId(),
+        it.sequenceNr(),
+        read.payload(),
+        it.timestamp(),
+        read.metadata());
   }
 
   /** Maps a stored copy of an event again. */

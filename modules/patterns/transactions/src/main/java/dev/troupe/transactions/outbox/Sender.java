@@ -78,6 +78,7 @@ final class Sender {
    */
   CompletionStage<Outcome> attempt(Item item, OutboxState state) {
     item.attempts++;
+    item.unmapped = item.unmapped.map(mapper::reread);
     Duration backoff = settings.retries().delay(item.attempts, jitter);
     boolean isLast = item.attempts >= settings.retries().maxAttempts();
     // An event that could not be mapped is in the item if it was read from the journal, and in the

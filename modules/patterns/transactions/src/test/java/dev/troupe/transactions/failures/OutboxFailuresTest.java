@@ -144,6 +144,16 @@ class OutboxFailuresTest {
   }
 
   @Test
+  void eventIsSentWithoutARestartOnceItsSerializerRecovers() {
+    app = new Application<>(1, it -> outbox(it).forEach(this::mail));
+    Application.isOldBuild = true;
+    app.sell("ada", "new", "tea");
+    Application.isOldBuild = false;
+    app.sim.runFor(ofMinutes(2));
+    assertThat(sent).containsExactly("new", "tea");
+  }
+
+  @Test
   void unreadablePayloadCostsNoAttempt() {
     app =
         new Application<>(
