@@ -11,14 +11,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the tables of logs and metrics against the manual, the code and the alert rules. */
+/**
+ * Checks the tables of logs and metrics against the code, and the alert rules against the manual.
+ */
 class MonitoringPageTest {
 
   private static final Path MODULES = Path.of("..");
@@ -50,42 +51,8 @@ class MonitoringPageTest {
     return Pattern.compile(regex).matcher(text).results().map(found -> found.group(1)).toList();
   }
 
-  private static List<String> rowsOf(String heading) {
-    return find("(?m)^(\\| `.*)$", PAGE.split("## " + heading + "\n")[1].split("\n## ")[0]);
-  }
-
   private static String prometheusName(String[] metric) {
     return metric[0].replace('.', '_') + (metric[1].equals("counter") ? "_total" : "");
-  }
-
-  @Test
-  void pageListsExactlyTheLogLines() {
-    var placeholder = Pattern.compile(PLACEHOLDER);
-    assertThat(rowsOf("Log events"))
-        .containsExactlyElementsOf(
-            LOGS.stream()
-                .map(
-                    row ->
-                        "| `%s` | %s | %s |"
-                            .formatted(
-                                row[0],
-                                row[1],
-                                placeholder
-                                    .matcher(row[3])
-                                    .replaceAll(it -> it.group(1).toUpperCase(Locale.ROOT))))
-                .toList());
-  }
-
-  @Test
-  void pageListsExactlyTheMetrics() {
-    assertThat(rowsOf("Metrics"))
-        .containsExactlyElementsOf(
-            METRICS.stream()
-                .map(
-                    row ->
-                        "| `%s` | %s | %s |"
-                            .formatted(prometheusName(row), row[2].replace(" ", ", "), row[4]))
-                .toList());
   }
 
   @Test

@@ -5,7 +5,6 @@
  *
  * <p>Two tables in this package's resources define what an event means to an operator: {@code
  * logs.txt} gives its level and sentence, and {@code metrics.txt} the metrics that it updates. To
- * log or count something new, emit an event and add a row there and to {@code
- * modules/docs/operate/monitoring.md}.
+ * log or count something new, emit an event and add a row there.
  */
 package dev.troupe.core.monitoring;
