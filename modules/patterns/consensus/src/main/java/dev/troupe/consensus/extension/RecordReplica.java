@@ -139,6 +139,14 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
   @Override
   public void timeIs(long now) {
     time = now;
+    if (nextDue() <= now) {
+      become(outcomes.at(now));
+    }
+  }
+
+  @Override
+  public long nextDue() {
+    return outcomes.replies().nextDue();
   }
 
   @Override

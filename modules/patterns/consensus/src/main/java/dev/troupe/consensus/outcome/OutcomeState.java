@@ -63,6 +63,18 @@ public record OutcomeState(
     };
   }
 
+  /** Returns this state without the replies that have expired. */
+  public OutcomeState at(long time) {
+    return new OutcomeState(
+        revision,
+        document,
+        checksum,
+        needsWhole,
+        replies.evict(time, Long.MAX_VALUE),
+        builds,
+        uploads);
+  }
+
   private OutcomeState receive(Part part, long time, long maxBytes) {
     var parts = new ArrayList<>(uploads.getOrDefault(part.upload(), List.of()));
     if (part.revision() != revision || part.number() != parts.size()) {
@@ -91,7 +103,7 @@ public record OutcomeState(
                 .or(() -> document),
             commit.edit().map(Edit::checksum).orElse(checksum),
             needsWhole && commit.edit().filter(Edit::isWhole).isEmpty(),
-            replies.after(commit, time, maxBytes),
+            replies.evict(time, maxBytes).plus(commit, time), // never evicts the new replies
             builds,
             TreePMap.empty())
         .verified();

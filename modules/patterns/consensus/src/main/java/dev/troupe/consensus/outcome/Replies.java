@@ -19,7 +19,8 @@ public record Replies(ReplyCache recent, PSortedMap<Long, Long> evicted, ReplyCa
   static final Replies EMPTY = new Replies(ReplyCache.EMPTY, TreePMap.empty(), ReplyCache.EMPTY);
 
   // Members apply the log by these values, so changing one needs a new feature level.
-  private static final long RECENT_MILLIS = 60_000;
+  private static final long RECENT_MILLIS = 30_000;
+  private static final long EXPIRY_STEP_MILLIS = 5_000; // An expiry needs a log entry.
   private static final int MAX_SESSIONS = 10_000;
 
   public Optional<Bytes> find(long session, long sequence) {
@@ -32,25 +33,40 @@ public record Replies(ReplyCache recent, PSortedMap<Long, Long> evicted, ReplyCa
         || evicted.size() >= MAX_SESSIONS && session < evicted.firstKey();
   }
 
-  /** Evicts first, so that the replies of the last commit are always there. */
-  Replies after(Commit commit, long time, long maxBytes) {
+  /** Returns the group time of the next expiry. */
+  public long nextDue() {
+    return Math.min(recent.nextDue(), byKey.nextDue());
+  }
+
+  Replies evict(long time, long maxBytes) {
     var sessions = recent;
     var marks = evicted;
     var keys = byKey;
-    while (sessions.hasOlderThan(time - RECENT_MILLIS) || sessions.bytes() > maxBytes) {
+    while (sessions.nextDue() <= time || sessions.bytes() > maxBytes) {
       String[] id = sessions.oldest().key().split("/");
       long session = Long.parseLong(id[0]);
       marks = marks.plus(session, Math.max(Long.parseLong(id[1]), marks.getOrDefault(session, 0L)));
       marks = marks.size() > MAX_SESSIONS ? marks.minusFirstEntry() : marks;
       sessions = sessions.minusOldest();
     }
-    while (keys.hasOlderThan(time - commit.keyMillis())) {
+    while (keys.nextDue() <= time) {
       keys = keys.minusOldest();
     }
-    for (Answered it : commit.replies()) {
-      sessions = sessions.plus(it.session() + "/" + it.sequence(), it.reply(), time);
-      keys = it.key().isPresent() ? keys.plus(it.key().get(), it.reply(), time) : keys;
-    }
     return new Replies(sessions, marks, keys);
+  }
+
+  Replies plus(Commit commit, long time) {
+    long start = Math.ceilDiv(time, EXPIRY_STEP_MILLIS) * EXPIRY_STEP_MILLIS;
+    var sessions = recent;
+    var keys = byKey;
+    for (Answered it : commit.replies()) {
+      sessions =
+          sessions.plus(it.session() + "/" + it.sequence(), it.reply(), start + RECENT_MILLIS);
+      keys =
+          it.key().isPresent()
+              ? keys.plus(it.key().get(), it.reply(), start + commit.keyMillis())
+              : keys;
+    }
+    return new Replies(sessions, evicted, keys);
   }
 }

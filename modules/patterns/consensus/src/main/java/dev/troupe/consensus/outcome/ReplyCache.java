@@ -18,7 +18,7 @@ public record ReplyCache(
   private static final int ENTRY_BYTES = 200;
 
   /**
-   * @param time the group time in milliseconds
+   * @param time when it expires, as the group time in milliseconds
    */
   public record Arrival(String key, long time) {}
 
@@ -35,8 +35,8 @@ public record ReplyCache(
             bytes + ENTRY_BYTES + key.length() + reply.length());
   }
 
-  boolean hasOlderThan(long time) {
-    return !order.isEmpty() && oldest().time < time;
+  long nextDue() {
+    return order.isEmpty() ? Long.MAX_VALUE : oldest().time;
   }
 
   Arrival oldest() {

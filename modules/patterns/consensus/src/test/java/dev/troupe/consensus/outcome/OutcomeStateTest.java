@@ -54,7 +54,7 @@ class OutcomeStateTest {
     assertThat(state.replies().mayBeEvicted(5, 3)).isTrue();
     assertThat(state.replies().mayBeEvicted(5, 5)).isFalse();
     assertThat(state.replies().byKey().find("key")).contains(FIRST);
-    commit(2, 100_001, null);
+    state = state.at(state.replies().nextDue());
     assertThat(state.replies().byKey()).isEqualTo(ReplyCache.EMPTY);
   }
 
