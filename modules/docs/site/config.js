@@ -10,7 +10,7 @@ function sidebar() {
     text: section.split('\n')[0],
     collapsed: false,
     items: section.split('\n- ').slice(1).map(item => {
-      const [first, ...items] = [...item.matchAll(/\[(.*?)\]\((.*?)\)/g)].map(([, text, link]) => ({ text, link: `/${link}` }));
+      const [first, ...items] = [...item.matchAll(/\[(.*?)\]\((.*?)\)/g)].map(([, text, link]) => ({ text, link }));
       return items.length ? { ...first, items, collapsed: true } : first;
     }),
   }));
