@@ -82,8 +82,8 @@ groups:
       - alert: TroupeEventNeedsAttention
         # A counter appears with its first event, which increase() cannot see.
         expr: >-
-          increase(troupe_events_total{what=~"saga-parked|replica-damaged|replica-diverged|state-unreadable|outbox-cut-off|clock-refused|two-leaders-in-one-term|two-values-chosen"}[1h]) > 0
-          or (troupe_events_total{what=~"saga-parked|replica-damaged|replica-diverged|state-unreadable|outbox-cut-off|clock-refused|two-leaders-in-one-term|two-values-chosen"}
+          increase(troupe_events_total{what=~"saga-parked|replica-damaged|replica-diverged|state-unreadable|state-unstorable|outbox-cut-off|clock-refused|two-leaders-in-one-term|two-values-chosen"}[1h]) > 0
+          or (troupe_events_total{what=~"saga-parked|replica-damaged|replica-diverged|state-unreadable|state-unstorable|outbox-cut-off|clock-refused|two-leaders-in-one-term|two-values-chosen"}
           unless troupe_events_total offset 1h)
         labels: {severity: warning}
         annotations:

@@ -28,7 +28,9 @@ class MarketSwarmTest {
     Run.check(Choices.deploys(seed));
   }
 
-  @SimulationTest(seeds = 3)
+  @SimulationTest(
+      seeds = 3,
+      also = {20_090, 20_100})
   void promisesHoldWhileWorkFails(long seed) {
     Run.check(Choices.failingWork(seed));
   }

@@ -32,22 +32,27 @@ final class LimitAdoption {
   /** The leader must have committed in its term. */
   void advance(long now) {
     Members members = server.members();
-    if (now < pollAt || members.featureLevel() < FeatureLevel.LEVEL_3 || change.isInProgress()) {
+    if (now < pollAt && replies.isEmpty()
+        || members.featureLevel() < FeatureLevel.LEVEL_3
+        || change.isInProgress()) {
       return;
     }
-    pollAt = now + server.settings.timing().longest().toNanos();
+    boolean polls = now >= pollAt;
     Rules rules = members.rules().orElseThrow();
     var changed = rules.changedIn(server.settings);
     var agreed = new TreeMap<>(changed);
     for (NodeId voter : members.voters()) {
       if (!changed.isEmpty() && !voter.equals(server.self)) {
         agreed.entrySet().retainAll(replies.getOrDefault(voter, new TreeMap<>()).entrySet());
-        if (replication.of(voter).supportedLevel() >= FeatureLevel.LEVEL_3) {
+        if (polls && replication.of(voter).supportedLevel() >= FeatureLevel.LEVEL_3) {
           server.send(voter, new Letter.AskLimits());
         }
       }
     }
-    replies.clear();
+    if (polls) {
+      pollAt = now + server.settings.timing().shortest().toNanos();
+      replies.clear();
+    }
     if (!agreed.isEmpty()) {
       change.append(members.ruledBy(rules.adopting(agreed)));
       server.report("limits-adopted", "limits", agreed.toString());

@@ -48,7 +48,10 @@ final class Bucket {
     return now - activatedAt < WARM_UP;
   }
 
-  void countCall() {
+  void countCall(long now) {
+    if (idleClaims > IDLE_CLAIMS) { // The share is returned a claim before the bucket becomes idle.
+      activate(now);
+    }
     calls++;
   }
 

@@ -86,7 +86,7 @@ final class Buckets {
       return false;
     }
     if (isNewCall) {
-      bucket.countCall();
+      bucket.countCall(clock.nanos());
     }
     return bucket.tryAcquire(clock.nanos());
   }
