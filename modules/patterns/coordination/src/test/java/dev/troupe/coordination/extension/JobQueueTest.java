@@ -260,4 +260,21 @@ class JobQueueTest {
                 it.jobQueue("q", Long.class).process(job -> completedStage(seen.add("new")))));
     sim.eventually(ofSeconds(20), "the new worker runs it", () -> !seen.isEmpty());
   }
+
+  @Test
+  void fiveAttemptsOutlastAnOutageOfTenSeconds() {
+    start(3, "");
+    IntStream.range(0, 50).forEach(i -> await("n1", it -> it.withMaxAttempts(5).enqueue("mail")));
+    var end = sim.time().plusSeconds(10);
+    on(
+        "n2",
+        it ->
+            it.process(
+                (job, claim) ->
+                    sim.time().compareTo(end) < 0
+                        ? failedStage(new IOException("down"))
+                        : work(job, claim)));
+
+    assertThat(sim.runUntil(ofMinutes(1), () -> seen.size() == 50)).isTrue();
+  }
 }
