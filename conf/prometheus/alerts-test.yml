@@ -2,6 +2,17 @@
 # Each test lists all alerts that fire, so the series that it does not list must stay quiet. Samples are a minute apart.
 rule_files: [alerts.yml]
 tests:
+  - name: repeated downing fires, a single one does not
+    interval: 1m
+    input_series:
+      - {series: 'troupe_events_total{what="member-downed",job="loop"}', values: _x20 1x2 2x2 3x5}
+      - {series: 'troupe_events_total{what="member-downed",job="crash"}', values: 4x20 5x10}
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="TroupeRepeatedDowning",job="loop"}', value: 1}
+
   - name: a lost quorum fires, a short election and an unused group do not
     interval: 1m
     input_series:

@@ -33,6 +33,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Group {{ $labels.group }} keeps changing its leader. Check GC pauses, disks and the network."
+      - alert: TroupeRepeatedDowning
+        # The survivors count, because a node's own counters are lost when it exits.
+        expr: max by (job) (increase(troupe_events_total{what=~"member-downed"}[30m])) >= 2
+        labels: {severity: warning}
+        annotations:
+          summary: "Members keep being downed. The log lines that start with Downing name the nodes and links."
       - alert: TroupeJournalDiskFull
         expr: troupe_journal_disk_full == 1
         labels: {severity: critical}

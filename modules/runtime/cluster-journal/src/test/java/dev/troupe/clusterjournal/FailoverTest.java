@@ -15,8 +15,17 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.PoisonPill;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sharded carts with {@code troupe-failover.conf}. No supervisor restarts a node that exits. */
 @Tag("slow")
@@ -96,6 +105,8 @@ class FailoverTest {
       sim.runFor(ofSeconds(20));
       pause(sim, List.of(sim.node("n2")), ofSeconds(8));
       sim.runFor(ofSeconds(5));
+      sim.after(ofSeconds(6), sim.network().blackhole(ids("n2"), ids("n1", "n3"))::heal);
+      sim.runFor(ofSeconds(30));
       assertThat(sim.cluster().isWhole()).isTrue();
       sim.node("n2").kill();
       assertThat(carts.timeUntilAllAccept(sim, sim.node("n1"))).isLessThan(ofSeconds(12));
@@ -282,6 +293,116 @@ class FailoverTest {
       assertThat(latencies).hasSize(300);
       System.out.printf("The slowest write took %d ms%n", Collections.max(latencies).toMillis());
       assertThat(Collections.max(latencies)).isLessThan(ofMillis(200));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 25})
+  void nodeWhoseLinksAreRepairedLastIsNotDowned(int outageSeconds) {
+    try (var sim = start(outageSeconds, 3)) {
+      var early = sim.network().partition(ids("n2"), ids("n3"));
+      var late = sim.network().partition(ids("n1"), ids("n2", "n3"));
+      sim.runFor(ofSeconds(outageSeconds));
+      early.heal();
+      sim.runFor(ofSeconds(5));
+      late.heal();
+      assertThat(carts.timeUntilAllAccept(sim, sim.node("n2"))).isLessThan(ofSeconds(5));
+      sim.runFor(ofSeconds(10));
+      assertThat(exited).isEmpty();
+    }
+  }
+
+  @SimulationTest(seeds = 1)
+  void toleratedPacketLossAndPauseDownNobody(long seed) {
+    try (var sim = start(seed, 3)) {
+      for (var node : sim.nodes()) {
+        var rest = others(sim, node).stream().map(SimulatedNode::id).toList();
+        sim.after(ofSeconds(1), sim.network().blackhole(List.of(node.id()), rest)::heal);
+        sim.runFor(ofSeconds(5));
+        pause(sim, List.of(node), ofMillis(1700));
+        sim.runFor(ofSeconds(11));
+      }
+      assertThat(sim.cluster().isWhole()).isTrue();
+    }
+  }
+
+  @SimulationTest(seeds = 1)
+  void memberThatRespondsOnlyToRaftIsNotDownedForAMinute(long seed) {
+    try (var sim = start(seed, 3)) {
+      var follower = others(sim, leader(sim)).getLast();
+      follower.call(
+          "stop heartbeats",
+          system ->
+              Adapter.toClassic(system)
+                  .actorSelection("/system/cluster/heartbeatReceiver")
+                  .tell(PoisonPill.getInstance(), null));
+      sim.runFor(ofSeconds(55));
+      assertThat(exited).isEmpty();
+      sim.runFor(ofSeconds(15));
+      assertThat(exited).containsExactly(follower.id().name());
+    }
+  }
+
+  @SimulationTest(seeds = 2)
+  void brokenLinkRestartsANodeOnceAndIsNamedInTheLog(long seed) {
+    try (var sim = start(seed, 3 + (int) (seed % 2))) {
+      var leader = leader(sim);
+      var other = others(sim, leader).getLast();
+      var cut = sim.network().cut(other.id(), leader.id());
+      sim.eventually(ofSeconds(10), "it exits", () -> !other.isUp());
+      sim.after(ofSeconds(2), other::restart);
+      sim.runFor(ofSeconds(30));
+      assertThat(exited).containsExactly(other.id().name());
+      assertThat(carts.timeUntilAllAccept(sim, leader)).isLessThan(ofSeconds(1));
+      assertThat(sim.log())
+          .anyMatch(
+              it ->
+                  it.matches(".*Downing .*%s:\\d+ cannot reach \\S*%s:.*".formatted(leader, other)))
+          .anyMatch(it -> it.contains("This member was downed: this node exits"))
+          .anyMatch(it -> it.matches(".*gets no reply from \\S*%s:.*".formatted(leader)));
+      cut.heal();
+      sim.eventually(ofSeconds(5), "the cluster is whole", sim.cluster()::isWhole);
+    }
+  }
+
+  @Test
+  void shardsMoveOnlyAfterAConfiguredRemovalMargin() {
+    var nodes = carts.withFailover(1, 3, 3).config("pekko.cluster.down-removal-margin = 20s");
+    assertThat(failoverTime(nodes, 0)).isBetween(ofSeconds(20), ofSeconds(25));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"troupe-failover.conf", "troupe-failover-slow.conf"})
+  void crashStopsNoRememberedEntityOnOtherNodes(String profile) {
+    var key = EntityTypeKey.create(String.class, "session");
+    var stopped = new ArrayList<String>();
+    var session =
+        Entity.of(
+            key,
+            entity ->
+                Behaviors.receive(String.class)
+                    .onSignal(
+                        PostStop.class,
+                        any -> {
+                          stopped.add(entity.getEntityId());
+                          return Behaviors.same();
+                        })
+                    .build());
+    var nodes =
+        carts
+            .withFailover(1, 3, 3)
+            .config("include required(classpath(\"%s\"))".formatted(profile))
+            .config("pekko.cluster.sharding { number-of-shards = 6, remember-entities = on }");
+    try (var sim = start(nodes)) {
+      sim.nodes().forEach(node -> node.call("init", it -> ClusterSharding.get(it).init(session)));
+      sim.runFor(ofSeconds(2));
+      sim.after(ofSeconds(3), sim.node("n1")::kill);
+      for (int i = 0; i < 150; i++) {
+        String id = "s" + i;
+        sim.node("n2").call("start", it -> ClusterSharding.get(it).entityRefFor(key, id).tell(""));
+        sim.runFor(ofMillis(100));
+      }
+      assertThat(stopped).isEmpty();
     }
   }
 }

@@ -30,6 +30,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -40,6 +42,7 @@ import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.Reachability;
+import org.apache.pekko.cluster.UniqueAddress;
 import org.apache.pekko.remote.artery.ThisActorSystemQuarantinedEvent;
 import scala.jdk.javaapi.CollectionConverters;
 
@@ -123,11 +126,9 @@ final class Downer {
     switch (message) {
       case Tick.OBSERVE -> {
         observe();
-        if (state.isDue()) {
-          peers.tell(node.id(), new GetStatus(0, replies));
-        }
+        peers.tell(node.id(), new GetStatus(0, replies));
         return exitReason()
-            .map(reason -> Exit.<Message>because(context.getSystem(), reason))
+            .map(reason -> Exit.<Message>because(context.getSystem(), node.trace(), reason))
             .orElseGet(Behaviors::same);
       }
       case Tick.READ -> read();
@@ -136,7 +137,7 @@ final class Downer {
         result.ifPresent(this::committed);
       }
       case QuarantinedBy(long member) -> quarantinedBy = Optional.of(member);
-      case Replied(Status status) when status.role() == Role.LEADER -> propose(status);
+      case Replied(Status status) when !status.members().all().isEmpty() -> decide(status);
       case Replied(Applied applied) -> {
         var answers = (Answers) Journal.CODEC.message(applied.result().array());
         committed((Downed) Journal.CODEC.message(answers.all().getFirst()));
@@ -148,7 +149,7 @@ final class Downer {
                   "No member can be downed: {}. Upgrade all journal nodes, and check troupe.replicated-log.max-feature-level",
                   no.reason());
       case Replied other -> {
-        // This node is not the leader, or the outcome is unknown and a read will show it.
+        // The group has not started here, or the outcome is unknown and a read will show it.
       }
     }
     return Behaviors.same();
@@ -160,14 +161,30 @@ final class Downer {
             .filter(it -> it.status() != MemberStatus.down() && !isDowned(it))
             .sorted(Member.ageOrdering())
             .toList();
-    // Pekko's public API says who is unreachable, but not from where.
     var suspicions =
-        CollectionConverters.asJava(cluster.readView().reachability().records()).stream()
-            .filter(it -> it.status() != Reachability.Reachable$.MODULE$)
+        brokenLinks()
             .map(it -> new Suspicion(it.observer().longUid(), it.subject().longUid()))
             .toList();
     var up = live.stream().filter(it -> it.status() == MemberStatus.up()).toList();
     state.observe(new DowningState.View(uids(live), uids(up), suspicions), now());
+  }
+
+  /** Pekko's public API says who is unreachable, but not from where. */
+  private Stream<Reachability.Record> brokenLinks() {
+    return CollectionConverters.asJava(cluster.readView().reachability().records()).stream()
+        .filter(it -> it.status() != Reachability.Reachable$.MODULE$);
+  }
+
+  private String brokenLinksOf(UniqueAddress member) {
+    return brokenLinks()
+        .filter(it -> it.observer().equals(member) || it.subject().equals(member))
+        .map(
+            it ->
+                it.observer().address().hostPort()
+                    + " cannot reach "
+                    + it.subject().address().hostPort())
+        .reduce((all, next) -> all + ", " + next)
+        .orElse("it was unreachable from another member");
   }
 
   private void read() {
@@ -179,12 +196,7 @@ final class Downer {
     }
   }
 
-  /** The proposal goes only to the local member: another leader would not share this view. */
-  private void propose(Status status) {
-    observe();
-    if (now().compareTo(nextProposalAt) < 0 || downed.members().contains(self)) {
-      return;
-    }
+  private void decide(Status status) {
     var voters = new TreeMap<Long, NodeId>();
     for (NodeId voter : status.members().all()) {
       boolean hasVote = status.missing().stream().noneMatch(it -> it.node().equals(voter));
@@ -193,14 +205,29 @@ final class Downer {
       }
     }
     var quorum = status.members().committing(QuorumRule.MAJORITY);
-    List<Long> victims =
-        state.decide(
-            voters.keySet(),
-            kept ->
-                quorum.isMetBy(
-                    new TreeSet<>(
-                        kept.stream().filter(voters::containsKey).map(voters::get).toList())));
-    if (!victims.isEmpty()) {
+    Predicate<List<Long>> isQuorum =
+        kept ->
+            quorum.isMetBy(
+                new TreeSet<>(kept.stream().filter(voters::containsKey).map(voters::get).toList()));
+    if (state.isDue()) {
+      observe(); // This node may have been paused since it requested the status.
+    }
+    state.observeGroup(status.leader().isPresent(), isQuorum);
+    if (status.role() == Role.LEADER && state.isDue()) {
+      var responding =
+          status.followers().stream()
+              .filter(it -> it.roundTrip().isPresent())
+              .flatMap(it -> memberOf(it.node()).stream())
+              .toList();
+      propose(state.decide(voters.keySet(), isQuorum, uids(responding)));
+    }
+  }
+
+  /** The proposal goes only to the local member: another leader would not share this view. */
+  private void propose(List<Long> victims) {
+    if (!victims.isEmpty()
+        && now().compareTo(nextProposalAt) >= 0
+        && !downed.members().contains(self)) {
       nextProposalAt = now().plus(READ_INTERVAL);
       byte[] decision = Journal.CODEC.bytes(new Down(downed.revision(), victims));
       var command = new Bytes(Journal.CODEC.bytes(new Changes(List.of(decision))));
@@ -225,11 +252,13 @@ final class Downer {
     downed = decisions; // even with a lower revision, which a forced new cluster can have
     for (Member member : members()) {
       if (isDowned(member) && member.status() != MemberStatus.down()) {
-        context
-            .getLog()
-            .warn(
-                "Downing {}: it was unreachable, and the journal's majority has decided to continue without it",
-                member.address());
+        node.trace()
+            .emit(
+                "member-downed",
+                "member",
+                member.address(),
+                "links",
+                brokenLinksOf(member.uniqueAddress()));
         cluster.down(member.address());
       }
     }
@@ -251,7 +280,7 @@ final class Downer {
       return Optional.empty();
     }
     if (quarantinedBy.filter(uids(members)::contains).isPresent()) {
-      return Optional.of("Another member has removed this node, and the journal is unreachable");
+      return Optional.of("Another member has removed this node from the cluster");
     }
     return Optional.of("The journal has no majority, and this cluster cannot admit restarted nodes")
         .filter(any -> isBlocked);

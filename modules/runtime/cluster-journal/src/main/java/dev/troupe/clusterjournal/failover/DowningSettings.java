@@ -8,7 +8,11 @@ import java.time.Duration;
  * The settings under {@code troupe.cluster-journal.downing}; {@code reference.conf} explains them.
  */
 record DowningSettings(
-    Duration stableAfter, Duration cautiousStableAfter, Duration cautiousFor, Duration exitAfter) {
+    Duration stableAfter,
+    Duration cautiousStableAfter,
+    Duration cautiousFor,
+    Duration reconnectTimeout,
+    Duration exitAfter) {
 
   private static final String PATH = "troupe.cluster-journal.downing.";
 
@@ -20,6 +24,7 @@ record DowningSettings(
         stableAfter,
         cautious,
         keys.duration(PATH + "cautious-for", Duration.ZERO),
+        keys.duration(PATH + "reconnect-timeout", Duration.ZERO),
         keys.duration(PATH + "exit-after", Downer.READ_INTERVAL.multipliedBy(3)));
   }
 }

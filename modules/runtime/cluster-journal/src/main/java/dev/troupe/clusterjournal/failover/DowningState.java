@@ -1,5 +1,6 @@
 package dev.troupe.clusterjournal.failover;
 
+import dev.troupe.core.cluster.Lasting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,6 +23,12 @@ final class DowningState {
   /** In a large cluster this node monitors only some members, and relies on this many others. */
   private static final int WITNESSES = 3;
 
+  /** A group that has no leader for longer than this has lost its majority. */
+  private static final Duration ELECTION = Duration.ofSeconds(2);
+
+  /** An unreachable member blocks all joins and removals, even if it responds to Raft. */
+  private static final Duration MAX_UNREACHABLE = Duration.ofMinutes(1);
+
   /** The observer's failure detector reports the subject as unreachable. */
   record Suspicion(long observer, long subject) {
 
@@ -43,15 +50,18 @@ final class DowningState {
   private final Map<Suspicion, Duration> suspicions = new LinkedHashMap<>();
   private final Map<Long, Duration> failed = new LinkedHashMap<>();
 
+  private final Lasting leaderless = new Lasting();
   private List<Long> members = List.of();
   private Duration now;
   private Duration cautiousUntil;
+  private Duration suspendedUntil;
 
   DowningState(long self, DowningSettings settings, Duration now) {
     this.self = self;
     this.settings = settings;
     this.now = now;
     this.cautiousUntil = now;
+    this.suspendedUntil = now;
   }
 
   /** Call this several times per second. */
@@ -76,6 +86,14 @@ final class DowningState {
     track(failed, view.up().stream().filter(this::hasFailed).toList());
   }
 
+  /** Suspends decisions during and after an outage, because links never return all at once. */
+  void observeGroup(boolean hasLeader, Predicate<List<Long>> isQuorum) {
+    var reachable = members.stream().filter(it -> !isSuspectedHere(it)).toList();
+    if (leaderless.lasts(!hasLeader, ELECTION, now) || !isQuorum.test(reachable)) {
+      suspendedUntil = now.plus(settings.reconnectTimeout());
+    }
+  }
+
   private <K> void track(Map<K, Duration> since, List<K> current) {
     since.keySet().retainAll(current);
     current.forEach(it -> since.putIfAbsent(it, now));
@@ -92,9 +110,10 @@ final class DowningState {
     return suspicions.containsKey(new Suspicion(self, member));
   }
 
-  /** Returns whether {@link #decide} would consider any member. */
+  /** Returns whether it is time to {@link #decide}. */
   boolean isDue() {
-    return !clearlyFailed().isEmpty() || !lastingSuspicions().isEmpty();
+    return now.compareTo(suspendedUntil) >= 0
+        && !(clearlyFailed().isEmpty() && lastingSuspicions().isEmpty());
   }
 
   /** Waits for the most recent failure too, so that one decision covers a whole partition. */
@@ -120,8 +139,10 @@ final class DowningState {
    *
    * @param voters the members that are voters of the deciding group
    * @param isQuorum whether these members include a quorum of that group
+   * @param responding the members that respond to this leader's Raft messages
    */
-  List<Long> decide(Collection<Long> voters, Predicate<List<Long>> isQuorum) {
+  List<Long> decide(
+      Collection<Long> voters, Predicate<List<Long>> isQuorum, Collection<Long> responding) {
     Comparator<Long> votersFirst = Comparator.comparing(it -> !voters.contains(it));
     Comparator<Long> bestConnectedFirst =
         Comparator.comparingLong(
@@ -131,8 +152,20 @@ final class DowningState {
             survivors(votersFirst.thenComparing(bestConnectedFirst), List.of()))
         .filter(kept -> isQuorum.test(kept.stream().filter(it -> !isSuspectedHere(it)).toList()))
         .findFirst()
-        .map(kept -> members.stream().filter(it -> !kept.contains(it)).toList())
+        .map(
+            kept ->
+                members.stream()
+                    .filter(it -> !kept.contains(it))
+                    .filter(it -> !(responding.contains(it) && hasRecentSuspicionWithSelf(it)))
+                    .toList())
         .orElse(List.of());
+  }
+
+  /** Responses refute such a suspicion, but say nothing about a link between two other members. */
+  private boolean hasRecentSuspicionWithSelf(long member) {
+    return Stream.of(new Suspicion(self, member), new Suspicion(member, self))
+        .map(suspicions::get)
+        .anyMatch(since -> since != null && !hasLasted(since, MAX_UNREACHABLE));
   }
 
   /** Keeps each member in turn, unless it has a lasting suspicion with one that is kept. */

@@ -5,6 +5,7 @@ import dev.troupe.core.settings.Keys;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Props;
+import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.DowningProvider;
 import org.apiguardian.api.API;
 import scala.Option;
@@ -20,12 +21,15 @@ public final class JournalDowning extends DowningProvider {
   /** Lets Distributed Data see a removal before the shard coordinator writes to all members. */
   private static final FiniteDuration MARGIN = FiniteDuration.create(100, TimeUnit.MILLISECONDS);
 
+  private final ActorSystem system;
+
   /**
    * Called by Pekko.
    *
    * @throws dev.troupe.core.settings.SettingsException if the cluster journal is not configured
    */
   public JournalDowning(ActorSystem system) {
+    this.system = system;
     var keys = new Keys(system.settings().config());
     String nodes = ClusterJournalSettings.PATH + ".nodes";
     if (keys.texts(nodes).isEmpty()) {
@@ -36,7 +40,8 @@ public final class JournalDowning extends DowningProvider {
 
   @Override
   public FiniteDuration downRemovalMargin() {
-    return MARGIN;
+    FiniteDuration configured = Cluster.get(system).settings().DownRemovalMargin();
+    return configured.max(MARGIN);
   }
 
   /** The journal starts the actor, because Pekko Cluster starts before the journal can. */

@@ -11,7 +11,9 @@ class ProfileTest {
   void daemonProcessesMoveAsFastAsEntities() {
     var cluster = ConfigFactory.parseResources("troupe-failover.conf").getConfig("pekko.cluster");
 
+    // Pekko reads the settings of Distributed Data only from the main section.
     assertThat(cluster.getConfig("sharded-daemon-process.sharding").root().unwrapped())
-        .isEqualTo(cluster.getConfig("sharding").root().unwrapped());
+        .isEqualTo(
+            cluster.getConfig("sharding").withoutPath("distributed-data").root().unwrapped());
   }
 }

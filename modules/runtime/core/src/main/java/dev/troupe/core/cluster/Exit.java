@@ -1,5 +1,6 @@
 package dev.troupe.core.cluster;
 
+import dev.troupe.core.trace.Trace;
 import java.time.Duration;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -18,10 +19,13 @@ public final class Exit {
   private Exit() {}
 
   /** Downs this member and shuts down, with exit code 255. */
-  public static <T> Behavior<T> because(ActorSystem<?> system, String reason) {
+  public static <T> Behavior<T> because(ActorSystem<?> system, Trace trace, String reason) {
     var shutdown = CoordinatedShutdown.get(system);
-    if (shutdown.getShutdownReason().isEmpty()) {
-      system.log().warn("{}: this node exits, and rejoins when it is restarted", reason);
+    var running = shutdown.getShutdownReason();
+    if (running.stream().allMatch(CoordinatedShutdown.clusterDowningReason()::equals)) {
+      trace.emit("node-exiting", "reason", reason);
+    }
+    if (running.isEmpty()) {
       var cluster = Cluster.get(system);
       cluster.down(cluster.selfAddress());
       system

@@ -49,8 +49,10 @@ public final class Formation {
   private final LoggingAdapter log;
   private final List<String> contacts;
   private final FormationState state;
+  private final JoinCheck joinCheck;
   private final NodeContext node;
   private final Duration begun;
+  private final Lasting delayed = new Lasting();
   private int rounds;
   private boolean told;
 
@@ -62,6 +64,11 @@ public final class Formation {
     this.cluster = Cluster.get(context.getSystem());
     this.log = Logging.getLogger(Adapter.toClassic(context.getSystem()), Formation.class);
     this.contacts = contacts;
+    this.joinCheck =
+        new JoinCheck(
+            cluster.selfMember().address().toString(),
+            contacts,
+            begun.plus(keys.duration("troupe.cluster.max-join-delay", Duration.ZERO)));
     this.state =
         new FormationState(
             contacts,
@@ -90,6 +97,9 @@ public final class Formation {
     switch (message) {
       case Greeting greeting -> {
         state.hear(greeting, now());
+        if (self.members().isEmpty()) {
+          joinCheck.received(greeting, now());
+        }
         if (greeting.answer()) {
           greet(greeting.address(), greeting(false));
         }
@@ -97,12 +107,23 @@ public final class Formation {
       case Round next -> {
         preventSelfJoin(self);
         others(self).stream()
-            .filter(contact -> !reachable().contains(contact))
+            .filter(contact -> !self.reachable().contains(contact))
             .forEach(contact -> greet(contact, self));
       }
       default -> {
         return Behaviors.unhandled();
       }
+    }
+    List<String> awaited = self.members().isEmpty() ? joinCheck.awaited(now()) : List.of();
+    if (delayed.lasts(!awaited.isEmpty(), USUAL, now())) {
+      node.trace().emit("join-delayed", "members", awaited);
+      delayed.reset();
+    }
+    if (!awaited.isEmpty()) {
+      if (message == Round.NEXT) {
+        awaited.stream().filter(it -> !contacts.contains(it)).forEach(it -> greet(it, self));
+      }
+      return Behaviors.same();
     }
     return switch (state.step(self, reachable(), now())) {
       case NOTHING -> {
@@ -120,7 +141,9 @@ public final class Formation {
       }
       case END ->
           Exit.because(
-              context.getSystem(), "More of %s are in another cluster".formatted(contacts));
+              context.getSystem(),
+              node.trace(),
+              "More of %s are in another cluster".formatted(contacts));
     };
   }
 
@@ -172,7 +195,8 @@ public final class Formation {
         self.uniqueAddress().longUid(),
         members,
         state.founder(),
-        answer);
+        answer,
+        List.copyOf(reachable()));
   }
 
   private Set<String> reachable() {

@@ -24,7 +24,7 @@ final class FormationState {
    * How long a greeting is valid; many are late on a busy machine. A node that changes its vote
    * abstains for this long first, so that it is never counted for two candidates.
    */
-  private static final Duration HEARD = Duration.ofSeconds(5);
+  static final Duration HEARD = Duration.ofSeconds(5);
 
   private record Heard(Greeting greeting, Duration at) {}
 

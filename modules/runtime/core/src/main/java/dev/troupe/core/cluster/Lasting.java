@@ -13,4 +13,8 @@ public final class Lasting {
     since = !holds ? null : since == null ? now : since;
     return holds && now.minus(since).compareTo(time) >= 0;
   }
+
+  void reset() {
+    since = null;
+  }
 }

@@ -10,6 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.FSM;
 import org.apache.pekko.actor.Identify;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -28,15 +29,14 @@ import scala.jdk.javaapi.CollectionConverters;
 import scala.jdk.javaapi.DurationConverters;
 
 /**
- * Shuts down a member that would never serve again although no node is unreachable, so that no
- * downing provider acts. The package documentation lists these states.
+ * Shuts down a member that would never serve again, and that no downing provider removes. The
+ * package documentation lists these states. It only warns of a state that may still end.
  */
 @API(status = API.Status.INTERNAL)
 public final class Watchdog {
 
   private static final int CHECKS_PER_TIMEOUT = 5;
-  private static final String COORDINATORS = "/system/sharding/*Coordinator";
-  private static final String SHARDING_ROLE = "pekko.cluster.sharding.role";
+  private static final String SHARDING = "pekko.cluster.sharding.";
 
   private sealed interface Message {}
 
@@ -46,13 +46,23 @@ public final class Watchdog {
 
   private record Identified(ActorIdentity identity) implements Message {}
 
+  /** The state of a coordinator's singleton manager. */
+  private record ManagerState(String name, String state) implements Message {}
+
+  /** A coordinator that loses its lease first stops the local region, which never restarts. */
+  private record CoordinatorStopped(String type) implements Message {}
+
   private final ActorContext<Message> context;
   private final NodeContext node;
   private final Cluster cluster;
   private final Duration timeout;
   private final int quorum;
   private final String role;
+  private final String guardian;
+  private final boolean usesLease;
   private final org.apache.pekko.actor.ActorRef identities;
+  private final org.apache.pekko.actor.ActorRef states;
+  private final Lasting stranded = new Lasting();
   private final Lasting tooFew = new Lasting();
   private final Lasting uncoordinated = new Lasting();
 
@@ -72,15 +82,27 @@ public final class Watchdog {
     this.timeout =
         timeout.plus(DurationConverters.toJava(cluster.downingProvider().downRemovalMargin()));
     this.quorum = checksSize ? cluster.settings().MinNrOfMembers() : 0;
-    this.role = config.hasPath(SHARDING_ROLE) ? config.getString(SHARDING_ROLE) : "";
+    this.role = sharding(config, "role", "");
+    this.guardian = "/system/" + sharding(config, "guardian-name", "sharding") + "/";
+    this.usesLease = !sharding(config, "coordinator-singleton.use-lease", "").isEmpty();
+    this.states =
+        Adapter.toClassic(
+            context.messageAdapter(
+                FSM.CurrentState.class,
+                it -> new ManagerState(it.fsmRef().path().name(), it.state().toString())));
     this.identities =
         Adapter.toClassic(context.messageAdapter(ActorIdentity.class, Identified::new));
+  }
+
+  /** Cluster Sharding is an optional dependency. */
+  private static String sharding(Config config, String key, String fallback) {
+    return config.hasPath(SHARDING + key) ? config.getString(SHARDING + key) : fallback;
   }
 
   /**
    * Starts the watchdog of this node.
    *
-   * @param checksSize whether the member exits if fewer than {@code min-nr-of-members} are up
+   * @param checksSize whether to check that members come up
    */
   public static void start(ActorSystem<?> system, NodeContext node, boolean checksSize) {
     Duration timeout =
@@ -100,20 +122,46 @@ public final class Watchdog {
   }
 
   private Behavior<Message> behavior() {
-    context.watch(Adapter.toTyped(DistributedData.get(context.getSystem()).replicator()));
+    var data = DistributedData.get(context.getSystem());
+    // A node without the role of Distributed Data has no replicator.
+    if (!data.isTerminated()) {
+      context.watch(Adapter.toTyped(data.replicator()));
+    }
     return Behaviors.receive(Message.class)
         .onAnyMessage(this::receive)
-        .onSignal(
-            Terminated.class,
-            any -> exit("no-data", "This member was downed, or its Distributed Data has stopped"))
+        .onSignal(Terminated.class, any -> replicatorStopped())
         .build();
+  }
+
+  private Behavior<Message> replicatorStopped() {
+    if (!cluster.isTerminated()) {
+      return exit("no-data", "This member's Distributed Data replicator has stopped");
+    }
+    return cluster.settings().RunCoordinatedShutdownWhenDown()
+        ? Exit.because(context.getSystem(), node.trace(), "This member was downed")
+        : Behaviors.stopped();
   }
 
   private Behavior<Message> receive(Message message) {
     return switch (message) {
       case Check now -> check();
+      case ManagerState(var name, var state) -> coordinatorMissing(name, state);
+      case CoordinatorStopped stopped -> {
+        Adapter.toClassic(context)
+            .actorSelection(guardian + stopped.type())
+            .tell(new Identify(stopped), identities);
+        yield Behaviors.same();
+      }
+      case Identified(var region)
+          when region.correlationId() instanceof CoordinatorStopped(var type) ->
+          region.getActorRef().isEmpty() && cluster.selfMember().status() == MemberStatus.up()
+              ? exit(
+                  "no-region",
+                  "The shard region '%s' has stopped with its coordinator, as after a lost lease"
+                      .formatted(type))
+              : Behaviors.same();
       case Identified(var identity) -> {
-        identity.getActorRef().map(it -> it.path()).ifPresent(this::identified);
+        identity.getActorRef().ifPresent(this::identified);
         yield Behaviors.same();
       }
     };
@@ -122,41 +170,81 @@ public final class Watchdog {
   private Behavior<Message> check() {
     var now = Duration.ofNanos(node.monotonic().nanos());
     List<Member> members = CollectionConverters.asJava(cluster.state().members().toList());
-    long up = members.stream().filter(it -> it.status() == MemberStatus.up()).count();
-    if (tooFew.lasts(!members.isEmpty() && up < quorum, timeout, now)) {
+    var up = members.stream().filter(Watchdog::hasComeUp).toList();
+    Set<Member> unreachable = cluster.state().getUnreachable();
+    if (stranded.lasts(
+        quorum > 0
+            && !unreachable.isEmpty()
+            && unreachable.containsAll(up)
+            && !hasComeUp(cluster.selfMember()),
+        timeout,
+        now)) {
       return exit(
           "no-quorum",
-          "Only %d members have been up for %d s, but pekko.cluster.min-nr-of-members is %d"
-              .formatted(up, timeout.toSeconds(), quorum));
+          "This member cannot come up: some members are unreachable, and none of the others is up");
+    }
+    if (tooFew.lasts(!members.isEmpty() && up.size() < quorum, timeout, now)) {
+      node.trace().emit("too-few-members", "up", up.size(), "required", quorum);
     }
     boolean isOldest = isOldest(members);
-    if (uncoordinated.lasts(isOldest && lacksCoordinator(named, coordinating), timeout, now)) {
-      return exit(
-          "no-coordinator",
-          "The oldest member has had no shard coordinator for %d s".formatted(timeout.toSeconds()));
+    List<String> idle = idleManagers(named, coordinating);
+    if (uncoordinated.lasts(isOldest && !idle.isEmpty(), timeout, now)) {
+      idle.forEach(this::requestState);
     }
     named.clear();
     coordinating.clear();
     if (isOldest) {
       var classic = Adapter.toClassic(context);
-      classic.actorSelection(COORDINATORS).tell(new Identify(""), identities);
-      classic.actorSelection(COORDINATORS + "/singleton").tell(new Identify(""), identities);
+      classic.actorSelection(guardian + "*Coordinator").tell(new Identify(""), identities);
+      classic
+          .actorSelection(guardian + "*Coordinator/singleton")
+          .tell(new Identify(""), identities);
     }
     return Behaviors.same();
   }
 
-  private void identified(ActorPath path) {
+  /** Members that prepare for a shutdown or are leaving count too. */
+  private static boolean hasComeUp(Member member) {
+    return !List.of(MemberStatus.joining(), MemberStatus.weaklyUp(), MemberStatus.down())
+        .contains(member.status());
+  }
+
+  private void requestState(String name) {
+    var manager = Adapter.toClassic(context).actorSelection(guardian + name);
+    manager.tell(new FSM.SubscribeTransitionCallBack(states), states);
+    manager.tell(new FSM.UnsubscribeTransitionCallBack(states), states);
+  }
+
+  /** A manager never leaves the state End, nor Younger once no member of any role is older. */
+  private Behavior<Message> coordinatorMissing(String name, String state) {
+    if (state.equals("End") || state.equals("Younger") && role.isEmpty()) {
+      return exit(
+          "no-coordinator",
+          "The oldest member has handed over %s, and cannot start it again".formatted(name));
+    }
+    node.trace().emit("coordinator-missing", "name", name, "state", state);
+    return Behaviors.same();
+  }
+
+  private void identified(org.apache.pekko.actor.ActorRef actor) {
+    ActorPath path = actor.path();
     if (path.name().equals("singleton")) {
       coordinating.add(path.parent().name());
+      if (usesLease) {
+        context.watchWith(
+            Adapter.toTyped(actor),
+            new CoordinatorStopped(path.parent().name().replaceFirst("Coordinator$", "")));
+      }
     } else {
       named.add(path.name());
     }
   }
 
   /** The region of an entity type such as {@code SagaCoordinator} only looks like a manager. */
-  static boolean lacksCoordinator(Set<String> named, Set<String> coordinating) {
+  static List<String> idleManagers(Set<String> named, Set<String> coordinating) {
     return named.stream()
-        .anyMatch(it -> !coordinating.contains(it) && !named.contains(it + "Coordinator"));
+        .filter(it -> !coordinating.contains(it) && !named.contains(it + "Coordinator"))
+        .toList();
   }
 
   private boolean isOldest(List<Member> members) {
@@ -170,6 +258,6 @@ public final class Watchdog {
 
   private Behavior<Message> exit(String event, String reason) {
     node.trace().emit(event);
-    return Exit.because(context.getSystem(), reason);
+    return Exit.because(context.getSystem(), node.trace(), reason);
   }
 }

@@ -13,11 +13,11 @@
  * crashes, pauses and partitions, a majority of the list that is running and connected soon forms
  * one cluster.
  *
- * <p><b>The watchdog</b> makes a member exit in three states that Pekko never leaves:
+ * <p><b>The watchdog</b> makes a member exit in four states that Pekko never leaves:
  *
  * <ul>
- *   <li>Fewer members are up than {@code pekko.cluster.min-nr-of-members}, because the others were
- *       removed or never came up.
+ *   <li>It has joined, but cannot come up, because the other members have failed.
+ *   <li>Its shard region has stopped, because its coordinator has lost its lease.
  *   <li>Its Distributed Data replicator has stopped, after mistaking the removal of the node's
  *       previous incarnation for its own.
  *   <li>It is the oldest member and has no shard coordinator, which it has handed over to a member

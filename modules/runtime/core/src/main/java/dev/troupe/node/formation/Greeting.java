@@ -1,6 +1,7 @@
 package dev.troupe.node.formation;
 
 import dev.troupe.core.Wire;
+import java.util.List;
 import java.util.SortedSet;
 import org.apiguardian.api.API;
 
@@ -13,11 +14,21 @@ import org.apiguardian.api.API;
  * @param founder the address of the contact that the sender votes for to form the cluster; empty
  *     while it abstains
  * @param answer whether the receiver should reply with its own greeting
+ * @param reachable the addresses of the reachable members of its cluster; older releases send none
  */
 @API(status = API.Status.INTERNAL)
 public record Greeting(
-    String address, long uid, SortedSet<Long> members, String founder, boolean answer)
+    String address,
+    long uid,
+    SortedSet<Long> members,
+    String founder,
+    boolean answer,
+    List<String> reachable)
     implements Wire {
+
+  public Greeting {
+    reachable = reachable == null ? List.of() : List.copyOf(reachable);
+  }
 
   /** Returns whether at least one of the two nodes lists the other as a member of its cluster. */
   public boolean isKnownToEither(Greeting other) {

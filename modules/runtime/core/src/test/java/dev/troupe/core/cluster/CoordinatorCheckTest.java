@@ -9,14 +9,16 @@ class CoordinatorCheckTest {
 
   @Test
   void managerWithoutASingletonLacksItsCoordinator() {
-    assertThat(Watchdog.lacksCoordinator(Set.of("CartCoordinator"), Set.of())).isTrue();
+    assertThat(Watchdog.idleManagers(Set.of("CartCoordinator"), Set.of()))
+        .containsExactly("CartCoordinator");
   }
 
   @Test
   void regionOfATypeWhoseNameEndsInCoordinatorIsNoManager() {
     var named = Set.of("SagaCoordinator", "SagaCoordinatorCoordinator");
 
-    assertThat(Watchdog.lacksCoordinator(named, Set.of("SagaCoordinatorCoordinator"))).isFalse();
-    assertThat(Watchdog.lacksCoordinator(named, Set.of())).isTrue();
+    assertThat(Watchdog.idleManagers(named, Set.of("SagaCoordinatorCoordinator"))).isEmpty();
+    assertThat(Watchdog.idleManagers(named, Set.of()))
+        .containsExactly("SagaCoordinatorCoordinator");
   }
 }

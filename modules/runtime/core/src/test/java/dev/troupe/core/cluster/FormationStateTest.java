@@ -33,12 +33,12 @@ class FormationStateTest {
     for (String member : members) {
       uids.add(uid(member));
     }
-    return new Greeting(who.substring(0, 1), uid(who), uids, "", false);
+    return new Greeting(who.substring(0, 1), uid(who), uids, "", false, List.of());
   }
 
   /** Returns the greeting of a node that is in no cluster and votes for this founder. */
   private static Greeting names(String who, String founder) {
-    return new Greeting(who.substring(0, 1), uid(who), new TreeSet<>(), founder, false);
+    return new Greeting(who.substring(0, 1), uid(who), new TreeSet<>(), founder, false, List.of());
   }
 
   private static long uid(String life) {
