@@ -70,6 +70,22 @@ record Choices(long seed, Swarm swarm, Optional<Set<String>> only, Set<KnownDefe
     return focused(seed, Feature.DEPLOYS, List.copyOf(variants), Area.values());
   }
 
+  /** Every fourth seed has no fault, and every hundredth runs the whole market. */
+  static Choices repairs(long seed) {
+    var features = new ArrayList<>(List.of(Feature.PEKKO_OPTIONS, Feature.NO_EXITS));
+    var swarm = Swarm.of(seed);
+    if (swarm.enabled("failover", 0.75)) {
+      features.add(swarm.pick("profile", Feature.FAST_FAILOVER, Feature.SLOW_FAILOVER));
+    }
+    if (seed % 4 != 3) {
+      features.add(Feature.UNEVEN_REPAIR);
+    }
+    if (seed % 100 != 0) {
+      features.add(Feature.ONLY_ENTITIES);
+    }
+    return of(seed, features, exposedDefects());
+  }
+
   static Choices failingWork(long seed) {
     var variants = new ArrayList<Enum<?>>(List.of(Feature.LOW_LIMITS, Feature.BUSY_POISONED_KEY));
     variants.addAll(List.of(Downstream.Poison.values()));

@@ -17,9 +17,17 @@ enum Feature {
   RESTORE(0.15),
   /** Shortens every retention, which is unsafe with faults. So it runs alone. */
   AGING(0),
+  /** All links fail, and return at different times. No node may exit, so it runs alone. */
+  UNEVEN_REPAIR(0),
 
   // The application and its settings.
   FAST_FAILOVER(0.3),
+  SLOW_FAILOVER(0),
+  /** The seed chooses among {@link PekkoOptions}. */
+  PEKKO_OPTIONS(0),
+  ONLY_ENTITIES(0),
+  /** Any exit of a node fails the run. */
+  NO_EXITS(0),
   /** Lowers the thresholds for snapshots and backlogs, which production reaches within days. */
   LOW_LIMITS(0.5),
   /** Only the voters start sagas, outboxes and views. */

@@ -29,17 +29,35 @@ record Incidents(Run run) {
 
   Map<Feature, Runnable> stages() {
     return Map.of(
-        Feature.CALM, () -> run.sim.runFor(ofSeconds(15)),
-        Feature.DOWNSTREAM_OUTAGE, this::downstreamOutage,
-        Feature.POISON_ITEMS, this::poisonItems,
-        Feature.FULL_QUEUE, this::fullQueue,
-        Feature.ENVIRONMENT_FAULTS, this::environmentFaults);
+        Feature.CALM,
+        () -> run.sim.runFor(ofSeconds(15)),
+        Feature.DOWNSTREAM_OUTAGE,
+        this::downstreamOutage,
+        Feature.POISON_ITEMS,
+        this::poisonItems,
+        Feature.FULL_QUEUE,
+        this::fullQueue,
+        Feature.UNEVEN_REPAIR,
+        this::unevenRepair,
+        Feature.ENVIRONMENT_FAULTS,
+        this::environmentFaults);
   }
 
   /**
    * Heartbeats go on during the long faults, so those last only as long as the longest timeouts.
    */
   void prepare(SimulationBuilder builder) {
+    if (run.has(Feature.NO_EXITS)) {
+      builder.onExit(
+          (node, reason) -> {
+            // Pekko has then stopped a region permanently, and only a restart helps.
+            boolean hasLostCoordinatorsLease =
+                run.isIn(Feature.UNEVEN_REPAIR) && run.sim.timesReached("no-region") > 0;
+            if (!hasLostCoordinatorsLease) {
+              run.broken(Promise.HEALTHY_NODES_STAY_UP, node.toString(), reason);
+            }
+          });
+    }
     if (run.has(Feature.ENVIRONMENT_FAULTS)) {
       builder
           .allowFailure(IOException.class)
@@ -49,6 +67,29 @@ record Incidents(Run run) {
         .idlePeriod(ofMinutes(2))
         .longAbsence(ofMinutes(2))
         .settingsChanges("troupe.coordination.lease-ttl = 15s", "troupe.outbox.max-in-flight = 2");
+  }
+
+  /** Each direction of each link returns on its own, within the times that the manual tolerates. */
+  private void unevenRepair() {
+    // The split brain resolver downs all nodes after a longer outage.
+    boolean hasProfile = run.has(Feature.FAST_FAILOVER) || run.has(Feature.SLOW_FAILOVER);
+    Duration outage = run.swarm.between("outage", ofMillis(500), ofSeconds(hasProfile ? 150 : 10));
+    // After a shorter outage, a late node cannot be told from one that has failed.
+    boolean isBrief = run.has(Feature.FAST_FAILOVER) && outage.compareTo(ofSeconds(2)) < 0;
+    int spreadMillis = isBrief ? 200 : 5000;
+    var random = run.swarm.random("repairs");
+    for (var from : run.sim.nodes()) {
+      for (var to : run.sim.nodes()) {
+        if (from != to) {
+          var cut = run.sim.network().cut(from.id(), to.id());
+          run.sim.after(outage.plusMillis(random.nextInt(spreadMillis)), cut::heal);
+        }
+      }
+    }
+    run.sim.runFor(outage.plusMillis(spreadMillis));
+    if (run.sim.timesReached("lease-lost") > 0) {
+      run.sim.runFor(ofSeconds(20)); // until a coordinator without its lease has stopped
+    }
   }
 
   private void downstreamOutage() {

@@ -34,4 +34,11 @@ class MarketSwarmTest {
   void promisesHoldWhileWorkFails(long seed) {
     Run.check(Choices.failingWork(seed));
   }
+
+  @SimulationTest(
+      seeds = 4,
+      also = {14, 16})
+  void healthyNodesStayUpThroughRepairs(long seed) {
+    Run.check(Choices.repairs(seed));
+  }
 }

@@ -34,6 +34,7 @@ enum Promise {
   PROBLEMS_ARE_VISIBLE,
   /** The manual's procedures, and the remedies that errors name, lead back to health. */
   PROCEDURES_WORK,
+  HEALTHY_NODES_STAY_UP,
   BACKUPS_ARE_PRIVATE,
   /** Heap and disk depend on the live data, and not on the number of past requests. */
   NO_GROWTH_WITH_AGE

@@ -89,6 +89,7 @@ public final class Run implements AutoCloseable {
                 new Quotes(this),
                 new Registers(this))
             .filter(part -> area.isEmpty() || area.get().includes(part))
+            .filter(part -> part == accounts || !has(Feature.ONLY_ENTITIES))
             .toList();
   }
 

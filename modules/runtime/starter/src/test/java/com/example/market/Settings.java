@@ -14,6 +14,12 @@ final class Settings {
     if (run.has(Feature.FAST_FAILOVER)) {
       settings.append("include required(classpath(\"troupe-failover.conf\"))\n");
     }
+    if (run.has(Feature.SLOW_FAILOVER)) {
+      settings.append("include required(classpath(\"troupe-failover-slow.conf\"))\n");
+    }
+    if (run.has(Feature.PEKKO_OPTIONS)) {
+      settings.append(PekkoOptions.choose(run.swarm));
+    }
     if (run.has(Feature.FULL_QUEUE)) {
       settings.append("troupe.coordination.max-bytes = %d\n".formatted(SMALL_POOL_BYTES));
     }
