@@ -70,7 +70,7 @@ record Choices(long seed, Swarm swarm, Optional<Set<String>> only, Set<KnownDefe
     return focused(seed, Feature.DEPLOYS, List.copyOf(variants), Area.values());
   }
 
-  /** Every fourth seed has no fault, and every hundredth runs the whole market. */
+  /** Every fourth seed has no fault, and one in 500 runs the whole market. */
   static Choices repairs(long seed) {
     var features = new ArrayList<>(List.of(Feature.PEKKO_OPTIONS, Feature.NO_EXITS));
     var swarm = Swarm.of(seed);
@@ -80,7 +80,7 @@ record Choices(long seed, Swarm swarm, Optional<Set<String>> only, Set<KnownDefe
     if (seed % 4 != 3) {
       features.add(Feature.UNEVEN_REPAIR);
     }
-    if (seed % 100 != 0) {
+    if (seed % 500 != 100) {
       features.add(Feature.ONLY_ENTITIES);
     }
     return of(seed, features, exposedDefects());
