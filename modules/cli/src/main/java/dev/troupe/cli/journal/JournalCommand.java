@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.cli.remote.NodeOption;
 import dev.troupe.cli.support.CommandGroup;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -106,7 +107,8 @@ public final class JournalCommand extends CommandGroup {
 
   @Command(
       name = "verify",
-      description = "Checks that a backup file on the node is complete and undamaged.")
+      description =
+          "Checks a backup file or folder on the node, and prints the times that it covers.")
   int verify(@Parameters(paramLabel = "FILE", description = FILE) String file)
       throws InterruptedException {
     return run(request("verify").put("file", file), it -> JournalText.backup("Verified", it));
@@ -114,10 +116,19 @@ public final class JournalCommand extends CommandGroup {
 
   @Command(
       name = "restore",
-      description = "Restores a backup file on the node into an empty journal.")
-  int restore(@Parameters(paramLabel = "FILE", description = FILE) String file)
+      description = "Restores a backup file or folder on the node into an empty journal.")
+  int restore(
+      @Parameters(paramLabel = "FILE", description = FILE) String file,
+      @Option(
+              names = "--until",
+              paramLabel = "TIME",
+              description =
+                  "restore a folder to this time, such as 2027-01-31T14:05:00Z (default: the newest state)")
+          Optional<String> until)
       throws InterruptedException {
-    return run(request("restore").put("file", file), it -> JournalText.backup("Restored", it));
+    var request =
+        until.map(it -> request("restore-until").put("until", it)).orElse(request("restore"));
+    return run(request.put("file", file), it -> JournalText.backup("Restored", it));
   }
 
   @Command(

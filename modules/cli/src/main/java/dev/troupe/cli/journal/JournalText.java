@@ -132,13 +132,21 @@ final class JournalText {
   }
 
   static String backup(String verb, JsonNode backup) {
-    return "%s %s (%s; events: %s, persistence ids: %s).\nA backup contains only the journal: no locks, keys, jobs, state machines or store.\n"
+    var periods = new StringBuilder();
+    for (JsonNode it : backup.path("periods")) {
+      periods.append(
+          it.get("from").equals(it.get("until"))
+              ? "It has the state of %s.\n".formatted(text(it, "from"))
+              : "It covers %s to %s.\n".formatted(text(it, "from"), text(it, "until")));
+    }
+    return "%s %s (%s; events: %s, persistence ids: %s).\n%s"
         .formatted(
             verb,
             text(backup, "file"),
             size(backup.path("bytes")),
             text(backup, "events"),
-            text(backup, "ids"));
+            text(backup, "ids"),
+            periods);
   }
 
   static String recovery(JsonNode recovery) {

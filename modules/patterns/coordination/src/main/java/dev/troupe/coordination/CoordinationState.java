@@ -5,7 +5,7 @@ import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Ask.Awaited;
 import dev.troupe.consensus.state.Ask.Change;
 import dev.troupe.consensus.state.CborForm;
-import dev.troupe.consensus.state.ReplicatedState;
+import dev.troupe.consensus.state.RestorableState;
 import dev.troupe.consensus.state.Step;
 import dev.troupe.coordination.config.Key;
 import dev.troupe.coordination.config.KeySpace;
@@ -28,6 +28,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
+import org.pcollections.TreePMap;
 
 /**
  * The replicated state of the coordination group.
@@ -47,7 +48,7 @@ public record CoordinationState(
     IdempotencyKeys idempotencyKeys,
     Quota quota,
     int featureLevel)
-    implements ReplicatedState<CoordinationState> {
+    implements RestorableState<CoordinationState> {
 
   /**
    * The stored form.
@@ -396,6 +397,39 @@ public record CoordinationState(
     var next = ended.state().with(places.state()).with(work.state());
     var events = Stream.concat(ended.events().stream(), work.events().stream()).toList();
     return new Step<>(next.with(idempotencyKeys.expire(moment)), null, touched, events);
+  }
+
+  @Override
+  public boolean hasApplicationData() {
+    return jobs.size() > 0 || keys.values().values().stream().anyMatch(it -> it.lease() == 0);
+  }
+
+  /**
+   * Ids of leases and jobs and revisions of keys continue there too, since others remember them.
+   */
+  @Override
+  public Step<CoordinationState> afterRestore(long firstToken, long time) {
+    return with(new Leases(TreePMap.empty(), Timetable.EMPTY, firstToken, time, 0))
+        .with(new Locks(TreePMap.empty(), Attached.NONE, Timetable.EMPTY, firstToken, 0))
+        .with(
+            new KeySpace(
+                keys.values(),
+                TreePMap.empty(),
+                keys.leases(),
+                keys.kept(),
+                firstToken,
+                keys.bytes(),
+                0))
+        .with(
+            new Jobs(
+                jobs.items(),
+                jobs.ready(),
+                jobs.leases(),
+                jobs.due(),
+                firstToken,
+                jobs.bytes(),
+                jobs.usages()))
+        .end(List.copyOf(leases.held().keySet()), time);
   }
 
   /** Releases everything that is attached to these leases. */

@@ -12,9 +12,7 @@ import org.apiguardian.api.API;
  * stores the highest token per id and rejects lower ones is safe from an actor that has been
  * replaced.
  *
- * <p>Tokens keep rising after a forced new cluster and a restore. The exception is the restore of a
- * backup that predates an earlier restore, such as the same file again: reset the stored tokens
- * then.
+ * <p>Tokens keep rising after a forced new cluster and a restore.
  */
 @API(status = API.Status.EXPERIMENTAL)
 public final class FencingToken {

@@ -1,19 +1,21 @@
 package dev.troupe.clusterjournal;
 
-import dev.troupe.clusterjournal.JournalBackup.Content;
 import dev.troupe.clusterjournal.admin.Plans;
+import dev.troupe.clusterjournal.backup.BackupFile;
 import dev.troupe.clusterjournal.backup.BackupSettings;
 import dev.troupe.clusterjournal.backup.Blocking;
+import dev.troupe.clusterjournal.backup.Chain;
 import dev.troupe.clusterjournal.protocol.Admin.Plan;
 import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.TroupeException;
 import dev.troupe.core.extension.UnavailableException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -46,6 +48,17 @@ public final class JournalAdmin implements Extension {
    * @param events the number of events, not counting states and snapshots
    */
   public record Backup(String file, long bytes, long ids, long events) {}
+
+  /**
+   * A verified backup, and the times that it can restore.
+   *
+   * @param backup for a folder, the size of all files, and the content of the newest base
+   * @param periods oldest first; none for a file of commit 8d105fb8 or earlier
+   */
+  public record Coverage(Backup backup, List<Period> periods) {}
+
+  /** A backup can be restored to any time between these two ISO 8601 instants, both included. */
+  public record Period(String from, String until) {}
 
   /**
    * What forcing a new cluster does, or has done.
@@ -214,30 +227,73 @@ public final class JournalAdmin implements Extension {
   public CompletionStage<Backup> backup(Path file) {
     long reserve = BackupSettings.from(system.settings().config()).reserve();
     // Without a quorum this fails after one timeout, whereas a backup retries for minutes.
+    var target = new BackupFile(file, system);
     var written =
-        groups.catalog().thenCompose(any -> JournalBackup.writeVerified(system, file, reserve));
-    return classified(described(file, written), UnavailableException::new);
+        groups
+            .catalog()
+            .thenCompose(any -> JournalBackup.write(target, reserve, progress -> {}))
+            .thenCompose(content -> target.verifyOrDelete());
+    return classified(
+        written.thenApply(it -> described(file, it).backup()), UnavailableException::new);
   }
 
-  /**
-   * Decodes a whole backup file on this node and checks its checksum. It needs no quorum.
-   *
-   * @return fails with {@link RejectedException} if the file is missing, damaged or incomplete
-   */
+  /** Verifies a backup as {@link #backupCoverage} does. */
   public CompletionStage<Backup> verifyBackup(Path file) {
-    var verified = JournalBackup.verify(system, file);
-    return classified(described(file, verified), UnavailableException::new);
+    return backupCoverage(file).thenApply(Coverage::backup);
   }
 
   /**
-   * Restores a backup file on this node into an empty journal. If it is interrupted, call it again.
-   * An application that persists as soon as it starts needs {@code
+   * Reads a whole backup on this node, and checks its checksums and that nothing is missing. It
+   * needs no quorum.
+   *
+   * @param path a file, or the folder of a continuous backup. If that has the backups of several
+   *     journals, append {@code journal-ID}
+   * @return fails with {@link RejectedException} if a file is missing, damaged or incomplete
+   */
+  public CompletionStage<Coverage> backupCoverage(Path path) {
+    return classified(
+        Blocking.call(system, () -> described(path, Chain.verify(path))),
+        UnavailableException::new);
+  }
+
+  /**
+   * Restores the newest state of a backup on this node into an empty journal. If it is interrupted,
+   * call it again. An application that persists as soon as it starts needs {@code
    * troupe.cluster-journal.restore-from} instead.
+   *
+   * @param file as for {@link #backupCoverage}
    */
   public CompletionStage<Backup> restore(Path file) {
-    var restored = JournalBackup.restore(system, file, progress -> {});
+    return restore(file, Optional.empty());
+  }
+
+  /**
+   * Restores the last state of a continuous backup that is not after this time, like {@link
+   * #restore(Path)}.
+   */
+  public CompletionStage<Backup> restore(Path folder, Instant until) {
+    return restore(folder, Optional.of(until));
+  }
+
+  private CompletionStage<Backup> restore(Path path, Optional<Instant> until) {
+    var restored =
+        Blocking.call(system, () -> Chain.select(path, until))
+            .thenCompose(
+                chain ->
+                    new JournalRestore(system, path, chain)
+                        .run(progress -> {})
+                        .thenCompose(
+                            it ->
+                                Blocking.call(
+                                    system,
+                                    () ->
+                                        new Backup(
+                                            path.toString(),
+                                            chain.bytes(),
+                                            it.ids(),
+                                            it.events()))));
     return classified(
-        described(file, restored),
+        restored,
         reason -> new OutcomeUnknownException("the restore is incomplete: repeat it. " + reason));
   }
 
@@ -246,12 +302,15 @@ public final class JournalAdmin implements Extension {
     return classified(ClusterJournalMaintenance.of(system).compact(), UnavailableException::new);
   }
 
-  private CompletionStage<Backup> described(Path file, CompletionStage<Content> content) {
-    return content.thenCompose(
-        it ->
-            Blocking.call(
-                system,
-                () -> new Backup(file.toString(), Files.size(file), it.ids(), it.events())));
+  private static Coverage described(Path path, Chain.Verified it) {
+    var periods =
+        it.periods().stream()
+            .map(
+                ends ->
+                    new Period(
+                        ends.getFirst().time().toString(), ends.getLast().time().toString()));
+    return new Coverage(
+        new Backup(path.toString(), it.bytes(), it.ids(), it.events()), periods.toList());
   }
 
   private static <T> CompletionStage<T> classified(
@@ -261,7 +320,7 @@ public final class JournalAdmin implements Extension {
           Throwable cause = Failures.cause(failure);
           boolean isInvalid =
               cause instanceof IllegalArgumentException
-                  || cause instanceof JournalBackup.NotEmptyException;
+                  || cause instanceof JournalRestore.NotEmptyException;
           String reason = Failures.message(cause);
           throw isInvalid ? new RejectedException(reason) : otherwise.apply(reason);
         });

@@ -1,8 +1,12 @@
 package dev.troupe.clusterjournal;
 
+import static java.util.concurrent.CompletableFuture.failedStage;
+
 import dev.troupe.clusterjournal.admin.Resizer;
 import dev.troupe.clusterjournal.admin.Surveyor;
 import dev.troupe.clusterjournal.backup.BackupSettings;
+import dev.troupe.clusterjournal.backup.Exporter;
+import dev.troupe.clusterjournal.backup.Exports;
 import dev.troupe.clusterjournal.client.ActorClaim;
 import dev.troupe.clusterjournal.client.Claims;
 import dev.troupe.clusterjournal.client.GroupClients;
@@ -11,6 +15,7 @@ import dev.troupe.clusterjournal.client.Routes;
 import dev.troupe.clusterjournal.client.Routes.Answered;
 import dev.troupe.clusterjournal.failover.Failover;
 import dev.troupe.clusterjournal.protocol.Admin.Catalog;
+import dev.troupe.clusterjournal.protocol.Admin.ExpectRestore;
 import dev.troupe.clusterjournal.protocol.Admin.Gap;
 import dev.troupe.clusterjournal.protocol.Admin.ReadCatalog;
 import dev.troupe.clusterjournal.protocol.Admin.Register;
@@ -134,7 +139,8 @@ public final class JournalGroups implements Extension {
     this.local = new LocalNode(system, node, settings);
     this.resizer = new Resizer(system, clients, surveyor);
     var backups = BackupSettings.from(config);
-    this.restore = new StartupRestore(system, this, backups.restoreFrom());
+    this.restore = new StartupRestore(system, this, backups);
+    local.use(restore);
     MovableGroups.get(system).use(placement);
     startReplicas();
     restore.start();
@@ -160,6 +166,9 @@ public final class JournalGroups implements Extension {
             .boxed()
             .toList();
     Failover.start(system, node, clients, hosted);
+    if (!hosted.isEmpty()) {
+      Exporter.start(system, node);
+    }
     if (!isListed) {
       system
           .log()
@@ -239,6 +248,10 @@ public final class JournalGroups implements Extension {
 
   Surveyor surveyor() {
     return surveyor;
+  }
+
+  Exports exports() {
+    return new Exports(system, node, this::uniqueNumber);
   }
 
   Resizer resizer() {
@@ -439,7 +452,12 @@ public final class JournalGroups implements Extension {
     /** Uses a claim, which older builds understand too, of an id that no actor has. */
     @Override
     public CompletionStage<Object> begin(int group, int count) {
-      return change(group, new Claim("", 0, count));
+      var claim = new Claim("", 0, count);
+      return placement.expectsRestore()
+          ? change(group, new ExpectRestore(count))
+              .exceptionallyCompose(
+                  it -> Failures.isOlderBuild(it) ? change(group, claim) : failedStage(it))
+          : change(group, claim);
     }
   }
 }

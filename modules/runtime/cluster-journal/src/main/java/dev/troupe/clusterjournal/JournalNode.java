@@ -167,11 +167,14 @@ final class JournalNode {
 
   private static Storage storage(ActorSystem<?> system, ClusterJournalSettings settings, int group)
       throws IOException {
-    String name = ClusterJournalSettings.group(group);
+    return storage(system, Path.of(settings.folder()), ClusterJournalSettings.group(group));
+  }
+
+  static Storage storage(ActorSystem<?> system, Path parent, String name) throws IOException {
     var given = setup(system);
     return given.isPresent()
         ? given.get().journal(ClusterJournalSettings.PATH + "." + name)
-        : FileStorage.open(Path.of(settings.folder(), name));
+        : FileStorage.open(parent.resolve(name));
   }
 
   /** Returns whether this node's disk has a replica of the group. It creates no folder. */
@@ -296,6 +299,11 @@ final class JournalNode {
           @Override
           public int group() {
             return splitter.group();
+          }
+
+          @Override
+          public boolean expectsRestore() {
+            return shared.placement().expectsRestore();
           }
 
           @Override

@@ -1,6 +1,7 @@
 package dev.troupe.clusterjournal;
 
 import dev.troupe.clusterjournal.client.ChunkReader.Owner;
+import dev.troupe.clusterjournal.protocol.Concurrently;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Ordered;
 import dev.troupe.clusterjournal.protocol.Journal.OrderedPage;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
@@ -128,7 +128,7 @@ final class OrderedStreams {
 
   private CompletionStage<Long> passNewest(List<Part> parts) {
     long newest = parts.stream().mapToLong(Part::newest).max().orElseThrow();
-    return all(
+    return Concurrently.map(
             parts.stream().filter(part -> part.newest() < newest).toList(),
             part -> groups.change(part.share().group(), new Pass(newest)))
         .thenApply(passed -> newest);
@@ -187,7 +187,7 @@ final class OrderedStreams {
 
   /** Reads the next page of each group that has no held items. */
   private CompletionStage<List<Part>> read(List<Part> parts, Journal.Kind kind, Wanted wanted) {
-    return all(
+    return Concurrently.map(
             parts,
             part ->
                 part.held().isEmpty()
@@ -220,22 +220,6 @@ final class OrderedStreams {
     return new Part(share, page.found(), page.seenTo(), page.newest());
   }
 
-  /** Runs the requests concurrently. */
-  private static <T, R> CompletionStage<List<R>> all(
-      List<T> parts, Function<T, CompletionStage<R>> ask) {
-    CompletionStage<List<R>> all = CompletableFuture.completedStage(new ArrayList<>());
-    for (CompletionStage<R> one : parts.stream().map(ask).toList()) {
-      all =
-          all.thenCombine(
-              one,
-              (list, it) -> {
-                list.add(it);
-                return list;
-              });
-    }
-    return all;
-  }
-
   /** Emits the items that are safe to emit, and advances the groups that hold back others. */
   private CompletionStage<Pair<Optional<At>, List<Ordered>>> step(At at) {
     var parts = at.parts();
@@ -255,7 +239,7 @@ final class OrderedStreams {
     CompletionStage<?> ready = CompletableFuture.completedStage("at once");
     if (emitted.isEmpty() && seenTo < goal) {
       ready =
-          all(
+          Concurrently.map(
               parts.stream().filter(part -> part.isAtEnd() && part.newest() < goal).toList(),
               part -> groups.change(part.share().group(), new Pass(goal)));
     }

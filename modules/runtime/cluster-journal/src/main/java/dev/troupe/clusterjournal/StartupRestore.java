@@ -1,19 +1,31 @@
 package dev.troupe.clusterjournal;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import dev.troupe.clusterjournal.admin.SingleRunner;
+import dev.troupe.clusterjournal.backup.BackupFolder;
+import dev.troupe.clusterjournal.backup.BackupSettings;
 import dev.troupe.clusterjournal.backup.Blocking;
+import dev.troupe.clusterjournal.backup.Chain;
+import dev.troupe.clusterjournal.protocol.Admin.Catalog;
 import dev.troupe.clusterjournal.protocol.Admin.ReadUse;
 import dev.troupe.clusterjournal.protocol.Admin.Use;
+import dev.troupe.clusterjournal.protocol.Archive.Point;
 import dev.troupe.clusterjournal.protocol.Failures;
+import dev.troupe.clusterjournal.replica.LocalNode;
 import dev.troupe.clusterjournal.replica.NodeInfo.Restore;
+import dev.troupe.core.extension.Troupe;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.pekko.Done;
@@ -26,45 +38,95 @@ import org.apache.pekko.stream.javadsl.Source;
 
 /**
  * Implements {@code restore-from}. It holds this node's requests back until the logs say that the
- * journal has data, and restores the file if they say that it has none. Thread-safe.
+ * journal has data, and restores the file if they say that it has none. The groups themselves
+ * reject the requests of nodes without the setting. Thread-safe.
  */
-final class StartupRestore {
+final class StartupRestore implements LocalNode.Restores {
 
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
+  private static final int SECONDS_PER_PROGRESS_LINE = 10;
   private static final Duration REPLICA_START_TIMEOUT = Duration.ofSeconds(30);
 
   private final ActorSystem<?> system;
   private final JournalGroups groups;
   private final Optional<Path> file;
+  private final Optional<Instant> until;
+  private final GroupSeeder seeder;
   private final SingleRunner runner;
   private final List<Runnable> recoveries = new ArrayList<>();
   private volatile boolean defersRecoveries;
   private volatile boolean isOpen;
-  private volatile boolean hasFile = true;
+  private volatile long reaches = Long.MAX_VALUE;
 
-  /**
-   * @param file empty if nothing is to be restored
-   */
-  StartupRestore(ActorSystem<?> system, JournalGroups groups, Optional<Path> file) {
+  /** Why this node cannot restore its files. */
+  private volatile Optional<String> unusable = Optional.empty();
+
+  /** Whether the journal has data, and no restore is in its layout. */
+  private volatile boolean isSkipped;
+
+  /** Whether it was not restored by an older build either. */
+  private volatile boolean wasNeverRestored;
+
+  StartupRestore(ActorSystem<?> system, JournalGroups groups, BackupSettings settings) {
     this.system = system;
     this.groups = groups;
-    this.file = file;
+    this.file = settings.restoreFrom();
+    this.until = settings.restoreUntil();
+    this.seeder = new GroupSeeder(system, groups);
     this.isOpen = file.isEmpty();
     this.defersRecoveries = file.isPresent();
     this.runner =
         new SingleRunner(
             groups.node(),
-            info -> info.restore().flatMap(Restore::task),
+            info -> info.restore().filter(it -> it.reaches() >= reaches).flatMap(Restore::task),
             reason -> system.log().error("The backup could not be restored: {}", reason));
+  }
+
+  @Override
+  public Optional<Restore> report() {
+    var ignored =
+        file.filter(any -> wasNeverRestored)
+            .map(
+                "troupe.cluster-journal.restore-from = %s was not restored, because the journal already had data. Remove the setting, or start all nodes with it and with empty folders"
+                    ::formatted);
+    return file.map(
+        any ->
+            new Restore(
+                obstacle().or(() -> ignored),
+                Optional.of(runner.state()).filter(task -> unusable.isEmpty()),
+                reaches));
+  }
+
+  @Override
+  public boolean isExpected() {
+    return file.isPresent() && !isSkipped;
+  }
+
+  /** This node's actors, leases and routes belong to a history that is lost. */
+  @Override
+  public void sawOtherJournal() {
+    groups
+        .catalog()
+        .thenApply(it -> it.layout().journal())
+        .thenAccept(
+            journal -> {
+              if (journal != 0 && journal != groups.placement().layout().journal()) {
+                Troupe.get(system)
+                    .shutDown(
+                        "The cluster journal was restored or replaced while this node was running, so this node shuts down. Restart it");
+              }
+            });
+  }
+
+  @Override
+  public void tick() {
+    seeder.run();
   }
 
   void start() {
     if (file.isPresent()) {
-      groups
-          .local()
-          .reportRestore(
-              () -> new Restore(obstacle(), Optional.of(runner.state()).filter(any -> hasFile)));
+
       Runnable checking =
           () ->
               Source.tick(Duration.ZERO, POLL_INTERVAL, Done.getInstance())
@@ -114,9 +176,10 @@ final class StartupRestore {
       return Optional.empty();
     }
     String detail =
-        hasFile
-            ? runner.state().failure().map(it -> ". The last attempt failed: " + it).orElse("")
-            : ". This node has no such file: put it on one node that has this setting, or remove the setting";
+        unusable
+            .or(() -> runner.state().failure().map(it -> "The last attempt failed: " + it))
+            .map(it -> ". " + it)
+            .orElse("");
     return Optional.of(
         "requests are held back until the journal has data: troupe.cluster-journal.restore-from = %s%s"
             .formatted(file.orElseThrow(), detail));
@@ -150,7 +213,7 @@ final class StartupRestore {
         .thenCompose(
             isRestoring ->
                 isOpen && !isRestoring
-                    ? CompletableFuture.completedStage(true)
+                    ? groups.catalog().thenApply(this::settle)
                     : restore().thenApply(any -> false));
   }
 
@@ -184,24 +247,75 @@ final class StartupRestore {
     }
   }
 
-  private CompletionStage<Done> restore() {
-    Path path = file.orElseThrow();
-    return Blocking.call(system, () -> Files.isRegularFile(path))
-        .thenCompose(
-            exists -> {
-              hasFile = exists;
-              return exists
-                  ? groups
-                      .surveyor()
-                      .survey(List.of())
-                      .thenCompose(survey -> runner.run(survey, () -> restore(path)))
-                  : CompletableFuture.completedStage(Done.getInstance());
-            });
+  private boolean settle(Catalog catalog) {
+    isSkipped = catalog.layout().restored().isEmpty();
+    wasNeverRestored =
+        isSkipped && catalog.gaps().size() == 1 && catalog.gaps().getFirst().after() == 0;
+    return true;
   }
 
-  private CompletionStage<?> restore(Path path) {
-    system.log().info("Restoring the backup {}", path);
-    return JournalBackup.restore(system, path, progress -> {})
-        .thenAccept(content -> system.log().info("Restored the backup {}: {}", path, content));
+  /**
+   * Nodes that do not share their folder have different backups, so the one with the newest
+   * restores.
+   */
+  private CompletionStage<Done> restore() {
+    return Blocking.call(system, this::select)
+        .thenCompose(
+            chain ->
+                groups
+                    .surveyor()
+                    .survey(List.of())
+                    .thenCompose(
+                        survey -> {
+                          boolean isNewest =
+                              survey.nodes().keySet().containsAll(survey.members())
+                                  && survey.nodes().values().stream()
+                                      .flatMap(it -> it.restore().stream())
+                                      .allMatch(it -> it.reaches() <= reaches);
+                          return isNewest
+                              ? runner.run(survey, () -> restore(chain))
+                              : completedStage(Done.getInstance());
+                        }));
+  }
+
+  private Chain select() throws IOException {
+    Path path = file.orElseThrow();
+    try {
+      if (BackupFolder.at(path).isEmpty() && !Files.isRegularFile(path)) {
+        throw new IllegalArgumentException(
+            "This node has no such file: put it on one node that has this setting");
+      }
+      Chain chain = Chain.select(path, until);
+      reaches = chain.target().map(Point::at).orElse(0L);
+      unusable = Optional.empty();
+      return chain;
+    } catch (IOException | RuntimeException e) {
+      // Damaged files may be the newest, so no other node restores older ones unasked.
+      reaches = e instanceof Chain.DamagedException it ? it.reaches() : 0;
+      unusable = Optional.of(Failures.message(e));
+      throw e;
+    }
+  }
+
+  private CompletionStage<?> restore(Chain chain) {
+    String what = file.orElseThrow() + chain.target().map(it -> " as of " + it.time()).orElse("");
+    var seconds = new AtomicLong();
+    system.log().info("Verifying and restoring the backup {}", what);
+    return new JournalRestore(system, file.orElseThrow(), chain)
+        .run(
+            progress -> {
+              if (seconds.incrementAndGet() % SECONDS_PER_PROGRESS_LINE == 0) {
+                system.log().info("Restored {} events so far", progress.events());
+              }
+            })
+        .thenAccept(
+            it ->
+                system
+                    .log()
+                    .info(
+                        "Restored the backup {}: {} events of {} ids",
+                        what,
+                        it.events(),
+                        it.ids()));
   }
 }

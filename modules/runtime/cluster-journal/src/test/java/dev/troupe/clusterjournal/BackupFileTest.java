@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.clusterjournal.backup.BackupFile;
+import dev.troupe.clusterjournal.backup.BackupReader;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.BackupBegun;
 import dev.troupe.clusterjournal.protocol.Journal.BackupEnded;
@@ -67,8 +68,8 @@ class BackupFileTest {
   }
 
   private static List<Object> read(Path file) throws Exception {
-    return new BackupFile(file, KIT.system())
-        .read()
+    return Source.unfoldResource(
+            () -> new BackupReader(file), BackupReader::next, BackupReader::close)
         .runWith(Sink.seq(), KIT.system())
         .toCompletableFuture()
         .get(30, TimeUnit.SECONDS);

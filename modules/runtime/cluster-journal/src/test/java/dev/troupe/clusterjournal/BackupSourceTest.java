@@ -2,11 +2,14 @@ package dev.troupe.clusterjournal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.clusterjournal.backup.BackupSource;
+import dev.troupe.clusterjournal.backup.BackupFile;
+import dev.troupe.clusterjournal.backup.Chain;
 import dev.troupe.clusterjournal.backup.ErasedEntities;
 import dev.troupe.clusterjournal.protocol.Admin;
+import dev.troupe.clusterjournal.protocol.Archive.Mark;
+import dev.troupe.clusterjournal.protocol.Archive.Point;
+import dev.troupe.clusterjournal.protocol.Archive.Section;
 import dev.troupe.clusterjournal.protocol.Journal.Append;
-import dev.troupe.clusterjournal.protocol.Journal.BackupEnded;
 import dev.troupe.clusterjournal.protocol.Journal.BeginRestore;
 import dev.troupe.clusterjournal.protocol.Journal.Claim;
 import dev.troupe.clusterjournal.protocol.Journal.Claimed;
@@ -21,6 +24,7 @@ import dev.troupe.clusterjournal.protocol.Journal.Kind;
 import dev.troupe.clusterjournal.protocol.Journal.OrderedPage;
 import dev.troupe.clusterjournal.protocol.Journal.Page;
 import dev.troupe.clusterjournal.protocol.Journal.Part;
+import dev.troupe.clusterjournal.protocol.Journal.Placed;
 import dev.troupe.clusterjournal.protocol.Journal.Range;
 import dev.troupe.clusterjournal.protocol.Journal.ReadEvents;
 import dev.troupe.clusterjournal.protocol.Journal.ReadOrder;
@@ -29,20 +33,18 @@ import dev.troupe.clusterjournal.protocol.Journal.Restore;
 import dev.troupe.clusterjournal.protocol.Journal.SavePart;
 import dev.troupe.clusterjournal.protocol.Journal.Snapshot;
 import dev.troupe.clusterjournal.protocol.Journal.Wanted;
+import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.journal.EventCodec;
+import dev.troupe.log.storage.FileStorage;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -50,6 +52,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,7 +60,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Actors write, save and delete, and groups split, between any two queries of a backup. */
+/** Actors write, save and delete, and groups split, and a backup has them at any step of that. */
 class BackupSourceTest {
 
   private static final ActorTestKit KIT = ActorTestKit.create();
@@ -123,27 +126,39 @@ class BackupSourceTest {
       var groups = new Splitting(folder.resolve("from-" + seed), random);
       var actors = new Actors(groups, random);
       actors.write(30);
-      var before = new TreeMap<>(actors.states);
-      var source =
-          new BackupSource(
-              seed,
-              (slices, question) -> {
-                IntStream.range(0, random.nextInt(300)).forEach(i -> groups.step());
-                actors.write(random.nextInt(8));
-                try {
-                  return CompletableFuture.completedStage(groups.ask(slices, question));
-                } catch (IllegalStateException
-                    | CompletionException gone) { // as the log reports it
-                  return CompletableFuture.failedStage(new IllegalArgumentException(gone));
-                }
-              });
-      List<Object> records =
-          source
-              .records(CATALOG)
-              .runWith(Sink.seq(), KIT.system())
-              .toCompletableFuture()
-              .get(60, TimeUnit.SECONDS);
-      assertThat(erased(records)).isEmpty();
+
+      for (int round = random.nextInt(12); round > 0; round--) {
+        IntStream.range(0, random.nextInt(300)).forEach(i -> groups.step());
+        actors.write(random.nextInt(8));
+      }
+      Path own = folder.resolve("from-" + seed);
+      List<Object> records;
+      long end;
+      try (var source =
+          backUp(groups, own.resolve("base")).open(name -> FileStorage.open(own.resolve(name)))) {
+        records =
+            source
+                .records()
+                .runWith(Sink.seq(), KIT.system())
+                .toCompletableFuture()
+                .get(60, TimeUnit.SECONDS);
+        end = source.summary().position();
+        var gaps = source.summary().gaps();
+        for (String id : actors.states.keySet()) {
+          long newest =
+              ((OrderedPage)
+                      groups
+                          .ask(Slices.of(id), it -> new ReadOrder(Kind.IDS, 0, Wanted.ALL.in(it)))
+                          .answer())
+                  .newest();
+          long later = newest + 1 + Slices.slice(id);
+          assertThat(later > end || gaps.stream().anyMatch(it -> it.contains(later)))
+              .as("a later offset is rejected")
+              .isTrue();
+        }
+      }
+      assertThat(own.resolve("cluster-journal-0")).isEmptyDirectory();
+
       var next = new OneGroup(folder.resolve("to-" + seed));
       assertThat(next.change(new BeginRestore(seed))).isEqualTo(new Done());
       for (Object record : records) {
@@ -153,58 +168,61 @@ class BackupSourceTest {
           next.change(part);
         }
       }
-      long end = ((BackupEnded) records.getLast()).position();
+
       next.change(new EndRestore(seed, end));
-      for (String id : before.keySet()) {
+      for (String id : actors.states.keySet()) {
         assertThat(recovered(next, id))
             .as("%s, seed %d", id, seed)
-            .isBetween(before.get(id), actors.states.get(id));
+            .isEqualTo(actors.states.get(id));
       }
       assertThat(positions(next)).isSorted().allMatch(position -> position <= end);
     }
   }
 
-  private static Set<String> erased(List<Object> records) {
-    var erased = new ErasedEntities();
-    records.forEach(erased::add);
-    return erased.ids();
+  private static Chain backUp(Splitting groups, Path file) throws Exception {
+    var records = new ArrayList<Object>();
+    var marks = new TreeMap<String, Mark>();
+    for (OneGroup group : groups.groups) {
+      List<Object> section = group.section("cluster-journal-" + marks.size());
+      var header = (Section) section.getFirst();
+      marks.put(header.group(), new Mark(header.index(), 1, 0));
+      records.addAll(section);
+    }
+    var point = new Point(1, 0, 0, 0, marks);
+    records.addFirst(point);
+    records.add(point);
+    new BackupFile(file, KIT.system())
+        .write(Source.from(records), 0)
+        .toCompletableFuture()
+        .get(30, TimeUnit.SECONDS);
+    return Chain.select(file, Optional.empty());
   }
 
-  /** The entity takes two pages of events, and then the parts of its snapshot. */
+  /** A backup of format version 4 read its pages at different times. */
   @ParameterizedTest
-  @CsvSource({"1, false", "1, true", "2, false", "2, true", "4, false"})
-  void entityThatIsErasedAfterItsFirstPageIsRecognised(int queries, boolean isReused)
-      throws Exception {
-    var groups = new Splitting(folder, new Random(1));
-    groups.ask(new Claim("cart", 7, 1));
-    for (long number = 1; number <= 8; number++) {
-      groups.ask(new Append("cart", 7, List.of(new Event(number, List.of(), event(number)))));
+  @CsvSource({"1, false", "1, true", "2, false", "2, true"})
+  void entityThatIsErasedAfterItsFirstPageIsRecognised(int pages, boolean isReused) {
+    var erased = new ErasedEntities();
+    erased.add(CATALOG);
+    erased.add(page(8, 4, Found.NONE));
+    if (pages == 2) {
+      erased.add(page(8, 8, new Found(new Snapshot(2, 2), PARTS)));
     }
-    for (int part = 0; part < PARTS; part++) {
-      groups.ask(new SavePart("cart", 7, new Snapshot(2, 2), part, PARTS, bytes(2)));
+    if (isReused) {
+      erased.add(page(1, 1, Found.NONE));
     }
-    groups.ask(new DeleteEvents("cart", 7, 2));
-    var answered = new AtomicInteger();
-    var source =
-        new BackupSource(
-            1,
-            (slices, question) -> {
-              if (answered.getAndIncrement() == queries) {
-                groups.ask(new Admin.Erase("cart", 7, 0, Long.MAX_VALUE, List.of()));
-                if (isReused) {
-                  groups.ask(new Append("cart", 0, List.of(new Event(1, List.of(), event(1)))));
-                }
-              }
-              try {
-                return CompletableFuture.completedStage(groups.ask(slices, question));
-              } catch (IllegalStateException gone) { // as the log reports it
-                return CompletableFuture.failedStage(new IllegalArgumentException(gone));
-              }
-            });
 
-    var records = source.records(CATALOG).runWith(Sink.seq(), KIT.system()).toCompletableFuture();
+    assertThat(erased.ids()).containsExactly("cart");
+  }
 
-    assertThat(erased(records.get(30, TimeUnit.SECONDS))).containsExactly("cart");
+  private static Entity page(long highest, long last, Found snapshot) {
+    return new Entity(
+        "cart",
+        highest,
+        0,
+        List.of(new Placed(last, new Event(last, List.of(), bytes(last)))),
+        Optional.empty(),
+        snapshot);
   }
 
   /** Recovers an actor, checks that no event is missing, and returns its last sequence number. */
@@ -238,25 +256,5 @@ class BackupSourceTest {
       seen = page.seenTo();
     } while (seen < page.newest());
     return positions;
-  }
-
-  /** Otherwise the backup would retry indefinitely. */
-  @Test
-  void unreadableSnapshotFailsTheBackup() throws Exception {
-    var groups = new Splitting(folder, new Random(1));
-    new Actors(groups, new Random(1)).write(30);
-    var source =
-        new BackupSource(
-            1,
-            (slices, question) ->
-                question.apply(slices) instanceof ReadPart
-                    ? CompletableFuture.failedStage(new IllegalArgumentException("damaged"))
-                    : CompletableFuture.completedStage(groups.ask(slices, question)));
-    var records =
-        source.records(Admin.Catalog.NONE).runWith(Sink.seq(), KIT.system()).toCompletableFuture();
-    assertThat(records)
-        .failsWithin(Duration.ofSeconds(30))
-        .withThrowableThat()
-        .withMessageContaining("damaged");
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.clusterjournal.backup.BackupFile;
+import dev.troupe.clusterjournal.protocol.Admin;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.journal.store.ConsumerCutOffException;
 import java.io.IOException;
@@ -164,19 +165,24 @@ class MaintenanceTest {
   }
 
   /**
-   * Such an entity has lost its first events, and the backup lacks the snapshot that covers them.
+   * Such an entity has lost its first events, and a backup of format version 4 lacks the snapshot
+   * that covers them.
    */
   @Test
   @Tag("slow")
   void restoreLeavesOutAnEntityThatWasErasedBeforeItsSnapshotWasCopied() {
     var old = new Node(TckConfig.in("old"));
-    old.add("erased", "text", 25);
-    old.add("kept", "text", 25);
-    now(JournalBackup.write(old.kit.system(), folder.resolve("whole"), progress -> {}));
+    var found = new Journal.Found(new Journal.Snapshot(20, 1), 1);
     var records =
-        new BackupFile(folder.resolve("whole"), old.kit.system())
-            .read()
-            .filterNot(it -> it instanceof Journal.SavePart part && part.id().equals("erased"));
+        Source.<Object>from(
+            List.of(
+                new Journal.BackupBegun(1),
+                Admin.Catalog.NONE,
+                new Journal.Entity("erased", 20, 20, List.of(), Optional.empty(), found),
+                new Journal.Entity("kept", 20, 20, List.of(), Optional.empty(), found),
+                new Journal.SavePart(
+                    "kept", Journal.NO_WRITER, found.snapshot(), 0, 1, new byte[1]),
+                new Journal.BackupEnded(1023)));
     now(new BackupFile(folder.resolve("backup"), old.kit.system()).write(records, 0));
 
     var restored = new Node(TckConfig.in("restored"));

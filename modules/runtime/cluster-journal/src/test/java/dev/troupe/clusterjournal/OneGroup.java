@@ -1,5 +1,6 @@
 package dev.troupe.clusterjournal;
 
+import dev.troupe.clusterjournal.protocol.Archive.Section;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Answers;
 import dev.troupe.clusterjournal.protocol.Journal.Change;
@@ -15,7 +16,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A group's state machine without a log. It applies each request at once. */
 final class OneGroup implements GroupFiles.Helper {
@@ -78,5 +82,16 @@ final class OneGroup implements GroupFiles.Helper {
 
   Object ask(Question question) {
     return Journal.CODEC.message(machine.query(Journal.CODEC.bytes(question)));
+  }
+
+  /** Returns this group's section of a base. */
+  List<Object> section(String name) {
+    var records = new ArrayList<Object>(List.of(new Section(name, true, index, 0)));
+    try (var copy = machine.copy()) {
+      Stream.generate(copy::next)
+          .takeWhile(Optional::isPresent)
+          .forEach(it -> records.add(it.get()));
+    }
+    return records;
   }
 }

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -33,27 +34,32 @@ class ScheduledBackupTest {
   @TempDir private static Path folders;
 
   private static String schedule(Path folder) {
-    return "troupe.cluster-journal.backup { folder = \"%s\", interval = 10s, keep = 2, reserve = 0 }"
+    return "troupe.cluster-journal.backup { folder = \"%s\", interval = 10s, increment-interval = 2s, keep = 2, reserve = 0 }"
         .formatted(folder);
   }
 
   private static List<Path> files(Path folder) {
     try (Stream<Path> files = Files.list(folder)) {
-      return files.sorted().toList();
+      return files.filter(it -> it.toString().endsWith(".gz")).sorted().toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static JournalStatus.ScheduledBackup awaitBackup(OperatedJournal cluster, int serial) {
-    String part = "-%06d-".formatted(serial);
-    var status = cluster.awaitStatus(it -> it.lastBackup().toString().contains(part));
+  private static JournalStatus.ScheduledBackup awaitBackup(OperatedJournal cluster, int count) {
+    var seen = new TreeSet<String>();
+    var status =
+        cluster.awaitStatus(
+            it -> {
+              it.lastBackup().ifPresent(base -> seen.add(base.file()));
+              return seen.size() == count;
+            });
     cluster.sim.runFor(Duration.ofSeconds(1));
     return status.lastBackup().orElseThrow();
   }
 
   @Test
-  void oneBackupIsTakenPerIntervalAndOnlyThisJournalsOldestAreDeleted() throws IOException {
+  void oneBaseIsTakenPerIntervalAndOnlyThisJournalsOldestAreDeleted() throws IOException {
     Path folder = Files.createDirectory(folders.resolve("schedule"));
     Path foreign = Files.writeString(folder.resolve("journal-7-000001-20200101T000000Z.gz"), "x");
     try (var cluster = new OperatedJournal(1, schedule(folder))) {

@@ -3,11 +3,15 @@ package dev.troupe.management;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonSubTypes.Type;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.troupe.clusterjournal.JournalAdmin;
 import dev.troupe.core.extension.RejectedException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -19,6 +23,7 @@ import java.util.concurrent.CompletionStage;
   @Type(value = Request.Backup.class, name = "backup"),
   @Type(value = Request.Verify.class, name = "verify"),
   @Type(value = Request.Restore.class, name = "restore"),
+  @Type(value = Request.RestoreUntil.class, name = "restore-until"),
   @Type(value = Request.Compact.class, name = "compact"),
   @Type(value = Request.DeleteGroup.class, name = "delete-group"),
   @Type(value = Request.ForceNewCluster.class, name = "force-new-cluster")
@@ -38,6 +43,11 @@ sealed interface Request {
 
   record Restore(String file) implements Request {}
 
+  record RestoreUntil(String file, String until) implements Request {}
+
+  /** The result of a {@link Verify}. */
+  record Verified(@JsonUnwrapped JournalAdmin.Backup backup, List<JournalAdmin.Period> periods) {}
+
   record Compact() implements Request {}
 
   record DeleteGroup(String group) implements Request {}
@@ -52,12 +62,23 @@ sealed interface Request {
       case Replace(var oldNode, var newNode) ->
           StatusBody.after(admin.replace(oldNode, newNode, MOVE_TIMEOUT), admin);
       case Backup(var file) -> admin.backup(path(file));
-      case Verify(var file) -> admin.verifyBackup(path(file));
+      case Verify(var file) ->
+          admin.backupCoverage(path(file)).thenApply(it -> new Verified(it.backup(), it.periods()));
       case Restore(var file) -> admin.restore(path(file));
+      case RestoreUntil(var file, var until) -> admin.restore(path(file), time(until));
       case Compact() -> admin.compact().thenApply(done -> null);
       case DeleteGroup(var group) -> admin.deleteGroup(group).thenApply(done -> null);
       case ForceNewCluster(var lost, boolean dryRun) -> admin.forceNewCluster(lost, dryRun);
     };
+  }
+
+  private static Instant time(String text) {
+    try {
+      return OffsetDateTime.parse(text).toInstant();
+    } catch (DateTimeParseException e) {
+      throw new RejectedException(
+          "'%s' is not a time with its offset: write it as 2027-01-31T14:05:00Z".formatted(text));
+    }
   }
 
   /** A relative path suggests that the caller means a file on its own machine. */

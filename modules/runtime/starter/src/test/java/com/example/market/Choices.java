@@ -86,6 +86,14 @@ record Choices(long seed, Swarm swarm, Optional<Set<String>> only, Set<KnownDefe
     return of(seed, features, exposedDefects());
   }
 
+  static Choices restores(long seed) {
+    var variants = EnumSet.range(Feature.BACKUP_UNDER_LOAD, Feature.CRASH_DURING_RESTORE);
+    variants.addAll(
+        List.of(
+            Feature.FAST_FAILOVER, Feature.LOW_LIMITS, Feature.MISTAKE_RESTORES_ONLY_ON_VOTERS));
+    return focused(seed, Feature.RESTORE, List.copyOf(variants), Area.values());
+  }
+
   static Choices failingWork(long seed) {
     var variants = new ArrayList<Enum<?>>(List.of(Feature.LOW_LIMITS, Feature.BUSY_POISONED_KEY));
     variants.addAll(List.of(Downstream.Poison.values()));

@@ -56,6 +56,10 @@ enum Feature {
   MANUAL_ROLLOUT(0.5),
   /** Otherwise the traffic pauses for a backup. */
   BACKUP_UNDER_LOAD(0.7),
+  /** A restore then uses the folder of increments, and not a single file. */
+  CONTINUOUS_BACKUP(0.5),
+  RESTORE_TO_A_TIME(0.5),
+  CRASH_DURING_RESTORE(0.3),
   /** Its millions of heartbeats take too long for a sweep, so it runs only by name. */
   DAY_LONG_OUTAGE(0),
   /** The account with the poison event gets a thousand more. */

@@ -1,16 +1,12 @@
 package com.example.market;
 
 import static com.example.market.Feature.ACTORS_AT_STARTUP;
-import static com.example.market.Feature.BACKUP_UNDER_LOAD;
 import static com.example.market.Feature.DAMAGED_LOG;
-import static com.example.market.Feature.DOWNSTREAM_OUTAGE;
 import static com.example.market.Feature.LOST_QUORUM;
 import static com.example.market.Feature.MISTAKE_EMPTIES_ONE_FOLDER;
 import static com.example.market.Feature.MISTAKE_OMITS_RESIZE;
-import static com.example.market.Feature.MISTAKE_RESTORES_ONLY_ON_VOTERS;
 import static com.example.market.Feature.MISTAKE_ROLLS_BACK_GROUPS;
 import static com.example.market.Feature.MORE_GROUPS;
-import static com.example.market.Feature.RESTORE;
 
 import java.util.List;
 import java.util.Set;
@@ -22,28 +18,11 @@ import java.util.regex.Pattern;
  * {@code KnownDefectTest} fails once it no longer reproduces.
  */
 enum KnownDefect {
-  BACKUP_OMITS_THE_EXTENSIONS(
-      Handling.COUNTED, "IS_LOST of (enqueue|submit|update) in RESTORE", 3, RESTORE),
-  TOKENS_START_AGAIN_AFTER_A_RESTORE(
-      Handling.COUNTED, "TOKENS_RISE of \\w+ in RESTORE", 3, RESTORE),
   STARTING_ACTORS_STARVE_THE_RAFT_LOG(
       Handling.AVOIDED, "CALLS_SUCCEED of registers", 3, ACTORS_AT_STARTUP),
 
-  RESTORE_FROM_IS_SKIPPED_BY_A_CLIENT(
-      Handling.AVOIDED,
-      "IS_LOST of deposit in RESTORE",
-      1,
-      MISTAKE_RESTORES_ONLY_ON_VOTERS,
-      RESTORE),
   ONE_REPLICA_IS_REPORTED_HEALTHY(
       Handling.COUNTED, "it has one replica, and no problem", 3, LOST_QUORUM, MISTAKE_OMITS_RESIZE),
-  BACKUP_HAS_EFFECTS_WITHOUT_THEIR_CAUSES(
-      Handling.COUNTED,
-      "TOTALS_ADD_UP of sagas in RESTORE",
-      27,
-      BACKUP_UNDER_LOAD,
-      RESTORE,
-      DOWNSTREAM_OUTAGE),
 
   EMPTIED_LOG_FOLDER_KEEPS_ITS_VOTE(
       Handling.AVOIDED, "IS_LOST of deposit", 3, MISTAKE_EMPTIES_ONE_FOLDER, DAMAGED_LOG),

@@ -41,4 +41,9 @@ class MarketSwarmTest {
   void healthyNodesStayUpThroughRepairs(long seed) {
     Run.check(Choices.repairs(seed));
   }
+
+  @SimulationTest(seeds = 3)
+  void promisesHoldAfterARestore(long seed) {
+    Run.check(Choices.restores(seed));
+  }
 }

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,10 @@ final class Procedures {
         Feature.MORE_GROUPS, this::addGroup,
         Feature.DAMAGED_LOG, this::emptyDamagedNode,
         Feature.LOST_QUORUM, this::forceNewCluster,
-        Feature.RESTORE, () -> withBackup(this::restore));
+        Feature.RESTORE,
+            run.has(Feature.CONTINUOUS_BACKUP)
+                ? this::restoreFolder
+                : () -> withBackup(this::restore));
   }
 
   private void deployAndRollBack() {
@@ -85,15 +89,13 @@ final class Procedures {
     run.sim.runFor(ofSeconds(5));
   }
 
-  /** Takes a backup , and passes its file and the time at which it began. */
+  /** Takes a backup, and passes its file and the time at which it began. */
   private void withBackup(BiConsumer<Path, Duration> use) {
     try {
       Path file = Files.createTempDirectory("market").resolve("journal.gz");
       try {
         if (run.has(Feature.BACKUP_UNDER_LOAD)) {
-          for (int i = 0; i < 40; i++) {
-            run.sim.after(ofMillis(5 * i), run.traffic::round);
-          }
+          burst();
           run.sim.runFor(ofMillis(100));
         } else {
           run.traffic.pause();
@@ -101,7 +103,7 @@ final class Procedures {
         }
         Duration began = run.sim.time();
         operator.admin(it -> it.backup(file));
-        operator.admin(it -> it.verifyBackup(file));
+        operator.admin(it -> it.verifyBackup(file).thenCompose(valid -> it.backupCoverage(file)));
         String permissions = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
         if (!permissions.endsWith("------")) {
           run.broken(Promise.BACKUPS_ARE_PRIVATE, "backup", "its permissions are " + permissions);
@@ -118,10 +120,70 @@ final class Procedures {
     }
   }
 
+  private void burst() {
+    for (int i = 0; i < 40; i++) {
+      run.sim.after(ofMillis(5 * i), run.traffic::round);
+    }
+  }
+
+  /** The node n3 writes a point every 100 ms, so that some fall into a burst. */
+  private void restoreFolder() {
+    try {
+      Path folder = Files.createTempDirectory("market");
+      try {
+        var writer = run.sim.node("n3");
+        writer.configure(
+            "troupe.cluster-journal.backup { folder = %s, increment-interval = 1s }"
+                .formatted(ConfigUtil.quoteString(folder.toString())));
+        operator.restart(writer);
+        writer.configure("troupe.cluster-journal.backup.folder = \"\"");
+        Duration covered = run.sim.time();
+        awaitBackup(folder, writer);
+        if (run.has(Feature.BACKUP_UNDER_LOAD)) {
+          burst();
+        }
+        run.sim.runFor(ofMillis(200));
+        if (run.has(Feature.RESTORE_TO_A_TIME)) {
+          String until =
+              "troupe.cluster-journal.restore-until = \"%s\"".formatted(writer.wall().now());
+          run.sim.nodes().forEach(node -> node.configure(until));
+        } else {
+          covered = run.sim.time();
+        }
+        awaitBackup(folder, writer);
+        restore(folder, covered);
+      } finally {
+        try (var files = Files.walk(folder)) {
+          for (Path file : files.toList().reversed()) {
+            Files.delete(file);
+          }
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Waits for a point that was begun after now. */
+  private void awaitBackup(Path folder, SimulatedNode writer) {
+    Instant wanted = writer.wall().now().plusMillis(500);
+    run.await(
+        Promise.PROCEDURES_WORK,
+        "the backup",
+        () -> {
+          var periods = operator.admin(it -> it.backupCoverage(folder)).periods();
+          return Instant.parse(periods.getLast().until()).isAfter(wanted) ? List.of() : periods;
+        });
+  }
+
   private void maintain(Path backup, Duration began) {
     if (run.has(Feature.MISTAKE_RESTORES_INTO_LIVE_JOURNAL)) {
       Throwable failure =
-          operator.admin(it -> it.restore(backup).handle((done, e) -> Guard.cause(e)));
+          operator.admin(
+              it ->
+                  it.restore(backup, Instant.EPOCH)
+                      .exceptionallyCompose(e -> it.restore(backup))
+                      .handle((done, e) -> Guard.cause(e)));
       if (!(failure instanceof RejectedException)) {
         run.broken(Promise.PROBLEMS_ARE_VISIBLE, "restore", "it was not rejected: " + failure);
       }
@@ -156,9 +218,17 @@ final class Procedures {
                     + ConfigUtil.quoteString(backup.toString())));
     operator.restartEmpty(run.sim.nodes());
     allowLossSince(began);
+    if (run.has(Feature.CRASH_DURING_RESTORE)) {
+      run.sim.runFor(run.swarm.between("crash in the restore", ofSeconds(2), ofSeconds(9)));
+      var victim = run.sim.node(run.swarm.pick("victim of the restore", "n1", "n2", "n3"));
+      victim.crash();
+      victim.restart();
+    }
     operator.awaitCluster();
     operator.awaitHealthyJournal();
-    run.reports.reset();
+    if (run.parts.contains(run.reports)) {
+      run.reports.reset();
+    }
   }
 
   /** Replies that are in flight belong to the lost data too. */

@@ -200,6 +200,17 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
     return Bytes.NONE.array();
   }
 
+  @Override
+  public void continueAfterRestore(long firstToken) {
+    become(outcomes.afterRestore(firstToken));
+  }
+
+  /** The first commit has the initial state. */
+  @Override
+  public boolean hasApplicationData() {
+    return outcomes.revision() > 1;
+  }
+
   private void become(OutcomeState next) {
     if (next.hasDiverged() != outcomes.hasDiverged()) {
       trace.emit(
@@ -263,6 +274,7 @@ final class RecordReplica<S extends Record> extends TypedMachine<RecordState<S>>
       return;
     }
     in.reset();
+    outcomes = OutcomeState.EMPTY;
     replayBytes = MAX_REPLAY_BYTES;
     hasSeed =
         readFormer(

@@ -18,7 +18,9 @@ final class RecordSeed<S extends Record> {
   private Optional<Bytes> own = Optional.empty();
   private Optional<Long> digest = Optional.empty();
   private Optional<Long> common = Optional.empty();
-  private boolean isEncoded;
+
+  /** The state that was encoded last; null at first. A restore replaces it. */
+  private S encoded;
 
   RecordSeed(RecordCodec<S> codec, String group, Trace trace) {
     this.codec = codec;
@@ -36,8 +38,10 @@ final class RecordSeed<S extends Record> {
       digest = Optional.empty();
       return;
     }
-    if (!isEncoded) {
-      isEncoded = true;
+    if (view.seed().orElse(null) != encoded) {
+      encoded = view.seed().orElse(null);
+      own = Optional.empty();
+      digest = Optional.empty();
       view.seed().ifPresent(this::encode);
     }
     common = view.state().commonDigest(view.voters());

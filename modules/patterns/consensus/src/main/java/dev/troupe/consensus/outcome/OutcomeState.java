@@ -115,6 +115,23 @@ public record OutcomeState(
     return new OutcomeState(revision, intact, checksum, needsWhole, replies, builds, uploads);
   }
 
+  /**
+   * Returns this state without what belongs to the voters and sessions of the former group.
+   *
+   * @param firstRevision one that neither group has had, so that no pending commit applies
+   */
+  public OutcomeState afterRestore(long firstRevision) {
+    var byKey = new Replies(ReplyCache.EMPTY, TreePMap.empty(), replies.byKey());
+    return new OutcomeState(
+        revision == 0 ? 0 : firstRevision,
+        document,
+        checksum,
+        needsWhole,
+        byKey,
+        TreePMap.empty(),
+        TreePMap.empty());
+  }
+
   public boolean hasDiverged() {
     return revision > 0 && document.isEmpty();
   }

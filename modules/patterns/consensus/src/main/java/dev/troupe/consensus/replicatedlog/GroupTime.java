@@ -54,6 +54,14 @@ final class GroupTime {
     return Math.max(1, TimeUnit.NANOSECONDS.toMillis(moment));
   }
 
+  /** Follows the one jump that the applied time can make: to the time of a restored state. */
+  void notBefore(long millis) {
+    if (millis > writtenAt) {
+      moment = Math.max(moment, TimeUnit.MILLISECONDS.toNanos(millis));
+      writtenAt = millis;
+    }
+  }
+
   /** Returns the timestamp for an entry that is being appended. */
   long stamp(long now) {
     writtenAt = at(now);

@@ -1,6 +1,7 @@
 package dev.troupe.consensus.replicatedlog;
 
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Leadership;
+import java.util.function.BiConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** The messages that a replicator receives from itself, its log store and death watch. */
@@ -29,4 +30,7 @@ sealed interface Internal extends ReplicatedLog.Command {
   record Flush() implements Internal {}
 
   record Unsubscribe(ActorRef<Leadership> subscriber) implements Internal {}
+
+  /** A function of {@link LogAccess}, which gets the protocol state and the time. */
+  record Run(BiConsumer<ReplicatedLogState, Long> function) implements Internal {}
 }

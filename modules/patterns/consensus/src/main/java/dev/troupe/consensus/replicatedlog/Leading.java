@@ -47,6 +47,7 @@ final class Leading implements Role {
   private final long first;
 
   private long beatAt;
+  private boolean holdsCommits;
 
   /** Whether to send the commit index at once, instead of with the next entry or heartbeat. */
   private boolean news;
@@ -262,9 +263,19 @@ final class Leading implements Role {
     return progressed(now);
   }
 
+  /**
+   * Lets a backup find all groups unchanged at one instant. Nothing is unsafe if it has no effect.
+   */
+  Role holdCommits(boolean holds, long now) {
+    holdsCommits = holds && server.commit() >= first;
+    return progressed(now);
+  }
+
   /** Advances the commit index, the reads and the lease after a response or a local write. */
   private Role progressed(long now) {
-    commit();
+    if (!holdsCommits) {
+      commit();
+    }
     reads.confirmed(replication.confirmed(Long.MAX_VALUE));
     renewLease(now);
     boolean over = server.commit() >= server.log.membersIndex();

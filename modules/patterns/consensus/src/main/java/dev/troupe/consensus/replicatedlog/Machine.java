@@ -15,6 +15,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -32,6 +33,9 @@ final class Machine {
 
   /** Laid out as {@link #TIMED}. Builds that predate feature levels reject it, as they must. */
   private static final int ABOVE_INITIAL_LEVEL = 4;
+
+  /** Laid out as {@link #TIMED}, and says that the group has applied its {@link Seed}. */
+  private static final int SEEDED = 5;
 
   /** The result of applying an entry. */
   sealed interface Outcome {}
@@ -55,7 +59,9 @@ final class Machine {
    */
   record Conflicting(long index) implements Outcome {}
 
-  private final StateMachine user;
+  final StateMachine user;
+  final Seed seed = new Seed();
+  private final ReplicatedLogSettings.Clients limits;
   private final Sessions sessions;
   private long applied;
 
@@ -63,6 +69,11 @@ final class Machine {
   private long bytes;
 
   private long moment;
+  private boolean isSeeded;
+
+  /** The last applied configuration; null before the first. */
+  private Members members;
+
   private int featureLevel = FeatureLevel.INITIAL;
 
   /**
@@ -70,6 +81,7 @@ final class Machine {
    */
   Machine(StateMachine user, ReplicatedLogSettings.Clients limits) {
     this.user = user;
+    this.limits = limits;
     this.sessions = new Sessions(limits.sessions(), limits.answersEach());
   }
 
@@ -115,9 +127,9 @@ final class Machine {
     }
     return switch (entry.payload()) {
       case Blank blank -> new Noted();
-      case NewMembers(Members members) -> {
-        follow(members);
-        user.membersAre(members);
+      case NewMembers(Members next) -> {
+        follow(next);
+        user.membersAre(next);
         yield new Noted();
       }
       case NewSession session -> {
@@ -126,12 +138,48 @@ final class Machine {
       }
       case Command(long session, long sequence, Bytes bytes) when session == Propose.NO_SESSION ->
           new Answered(entry.index(), new Bytes(user.apply(entry.index(), bytes.array())));
+      case Command part when part.session() == Seed.SESSION && entry.term() >= Seed.FIRST_TERM -> {
+        if (!isSeeded) {
+          seed.add(part).ifPresent(whole -> continueFrom(whole, entry.term()));
+        }
+        yield new Answered(entry.index(), Bytes.NONE);
+      }
       case Command command -> once(entry.index(), command);
     };
   }
 
+  boolean isSeeded() {
+    return isSeeded;
+  }
+
+  /**
+   * Replays another group's history into the state machine. Sessions and members stay this one's.
+   */
+  private void continueFrom(InputStream transcript, long firstToken) {
+    var former = new Machine(user, limits);
+    former.featureLevel = featureLevel;
+    try {
+      Transcript.read(
+          transcript,
+          part -> {
+            part.snapshot().ifPresent(former::restore);
+            part.entries().forEach(former::apply);
+          });
+    } catch (IOException e) {
+      throw new UncheckedIOException("the restored state cannot be read", e);
+    }
+    featureLevel = former.featureLevel;
+    follow(members);
+    user.membersAre(members);
+    user.continueAfterRestore(firstToken);
+    moment = Math.max(moment, former.moment);
+    user.timeIs(moment);
+    isSeeded = true;
+  }
+
   /** Applies the feature level and the limits of a configuration. */
   private void follow(Members members) {
+    this.members = members;
     if (members.featureLevel() > FeatureLevel.NEWEST) {
       throw new IllegalStateException(
           "the group has feature level %d, but this build supports only up to %d: upgrade this node"
@@ -174,11 +222,16 @@ final class Machine {
 
   /** Returns the reason why a command must not enter the log, if there is one. */
   Optional<String> fault(Command command, int level) {
+    if (command.session() == Seed.SESSION) {
+      return Optional.of("a restore needs feature level 3: raise max-feature-level")
+          .filter(any -> level < FeatureLevel.LEVEL_3);
+    }
     return user.fault(command.bytes().array(), level);
   }
 
   boolean takesOver(ReplicatedLog.Request request, int level) {
-    return user.takesOver(request, level);
+    return !(request instanceof Propose it && it.session() == Seed.SESSION)
+        && user.takesOver(request, level);
   }
 
   boolean allowsFeatureLevel(int level) {
@@ -238,7 +291,7 @@ final class Machine {
 
   private int imageVersion() {
     if (featureLevel > FeatureLevel.INITIAL) {
-      return ABOVE_INITIAL_LEVEL;
+      return isSeeded ? SEEDED : ABOVE_INITIAL_LEVEL;
     }
     return user.needsTime() ? TIMED : VERSION;
   }
@@ -248,10 +301,10 @@ final class Machine {
 
     static Head read(DataInputStream in, Snapshot of) throws IOException {
       int version = in.readByte();
-      if (version < 1 || version > ABOVE_INITIAL_LEVEL) {
+      if (version < 1 || version > SEEDED) {
         throw new IllegalStateException(
             "the snapshot at %d has format %d, this build reads up to %d: use the build that wrote it"
-                .formatted(of.index(), version, ABOVE_INITIAL_LEVEL));
+                .formatted(of.index(), version, SEEDED));
       }
       return new Head(
           version, version > 1 ? in.readLong() : 0, version >= TIMED ? in.readLong() : 0);
@@ -286,6 +339,8 @@ final class Machine {
       var head = Head.read(in, snapshot);
       bytes = head.bytes();
       moment = head.moment();
+      isSeeded = head.version() == SEEDED;
+      seed.clear();
       follow(snapshot.members());
       sessions.read(in, head.version() > 1);
       user.restore(in);

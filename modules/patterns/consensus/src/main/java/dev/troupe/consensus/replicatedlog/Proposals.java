@@ -49,7 +49,7 @@ final class Proposals {
 
   void propose(Propose request, long now) {
     var command = new Command(request.session(), request.id(), request.command());
-    if (request.command().length() > limits.commandBytes()) {
+    if (request.command().length() > limits.commandBytes() && request.session() != Seed.SESSION) {
       refuse(
           request,
           "the command has %d bytes, at most %d are allowed: split it, or raise max-command-bytes"

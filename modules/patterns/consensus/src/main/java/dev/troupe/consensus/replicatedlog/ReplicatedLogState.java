@@ -97,8 +97,32 @@ final class ReplicatedLogState {
       force(force, force.gone(), now);
     } else if (request instanceof ForceNewCluster force) {
       force(force, force.gone(), now);
+    } else if (awaitsSeed()
+        && (request instanceof ReplicatedLog.Read
+            || request instanceof Propose it && it.session() != Seed.SESSION)) {
+      server.answer(
+          request.replyTo(), new Refused(request.id(), "the group's state is being restored"));
     } else {
       become(role.request(request, now), now);
+    }
+  }
+
+  private boolean awaitsSeed() {
+    return server.term() >= Seed.FIRST_TERM && !server.machine.isSeeded();
+  }
+
+  /** Pauses or resumes the commits of a leader. */
+  void holdCommits(boolean holds, long now) {
+    if (role instanceof Leading leading) {
+      become(leading.holdCommits(holds, now), now);
+    }
+  }
+
+  /** Adopts a term, unless it has a higher one. */
+  void raiseTerm(long term, long now) {
+    if (term > server.term()) {
+      stepDownFor(term, now);
+      server.startTerm(term);
     }
   }
 
@@ -183,10 +207,7 @@ final class ReplicatedLogState {
 
   /** Adopts a newer term, and rejects a request of an older term (Raft §5.1). */
   private void receiveInTerm(Letter letter, long now) {
-    if (letter.term() > server.term()) {
-      stepDownFor(letter.term(), now);
-      server.startTerm(letter.term());
-    }
+    raiseTerm(letter.term(), now);
     // A member that grants a pre-vote may be in an older term. It adopts the new one when it votes.
     boolean granted = letter.message() instanceof PreVoteAnswer;
     if (letter.term() == server.term() || granted) {

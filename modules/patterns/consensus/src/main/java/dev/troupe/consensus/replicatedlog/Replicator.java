@@ -287,6 +287,7 @@ public final class Replicator {
         context.watchWith(subscriber, new Unsubscribe(subscriber));
         subscriber.tell(leadership);
       }
+      case Internal.Run(var function) -> function.accept(protocol, now);
       case Unsubscribe(var subscriber) -> subscribers.remove(subscriber);
       case StoreEnded ended -> {
         protocol.end(now);

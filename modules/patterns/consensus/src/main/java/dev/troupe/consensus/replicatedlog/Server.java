@@ -11,6 +11,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Read;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Refused;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
+import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -234,6 +235,10 @@ final class Server {
 
   /** Serves a read from the applied state. A query that throws fails only for its own client. */
   void answer(Read read) {
+    if (read.query().equals(LogAccess.BARRIER)) {
+      answer(read.replyTo(), new Value(read.id(), machine.applied(), Bytes.NONE));
+      return;
+    }
     if (machine.takesOver(read, members().featureLevel())) {
       return;
     }
@@ -377,7 +382,8 @@ final class Server {
       Entry entry = log.get(commit);
       then.applied(entry, machine.apply(entry));
     }
-    if (snapshots.isDue()) {
+    time.notBefore(machine.moment());
+    if (snapshots.isDue() && !machine.seed.isIncomplete()) {
       submitEntries(); // the entries that the snapshot covers must reach the disk first
       effects.addAll(snapshots.take());
     }

@@ -86,6 +86,22 @@ public interface StateMachine {
     return true;
   }
 
+  /**
+   * Adapts a state that was restored from a backup to its new group.
+   *
+   * @param firstToken higher than every fencing token that was issued before the restore
+   */
+  @API(status = API.Status.INTERNAL)
+  default void continueAfterRestore(long firstToken) {
+    // Most state machines have no tokens or leases.
+  }
+
+  /** Returns whether a restore would overwrite data of the application. */
+  @API(status = API.Status.INTERNAL)
+  default boolean hasApplicationData() {
+    return false;
+  }
+
   /** Receives each configuration when it is applied, and that of a snapshot after the restore. */
   @API(status = API.Status.INTERNAL)
   default void membersAre(Members members) {

@@ -163,6 +163,20 @@ public class TypedMachine<S extends ReplicatedState<S>> implements StateMachine 
     return state.nextDue();
   }
 
+  @Override
+  @API(status = API.Status.INTERNAL)
+  public void continueAfterRestore(long firstToken) {
+    if ((ReplicatedState<S>) state instanceof RestorableState<S> restorable) {
+      take(restorable.afterRestore(firstToken, moment));
+    }
+  }
+
+  @Override
+  @API(status = API.Status.INTERNAL)
+  public boolean hasApplicationData() {
+    return state instanceof RestorableState<?> it && it.hasApplicationData();
+  }
+
   private void take(Step<S> step) {
     boolean changed = step.state() != state || !step.touched().isEmpty();
     state = step.state();

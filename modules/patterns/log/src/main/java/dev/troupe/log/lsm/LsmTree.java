@@ -37,6 +37,9 @@ public final class LsmTree implements Closeable {
     boolean keeps(byte[] key, byte[] value);
   }
 
+  /** The entries that the tree had at one time, without garbage, for any one thread to read. */
+  public record Copy(Entries entries, Runnable release) {}
+
   /** A job that writes a file. */
   public interface Writing {
 
@@ -70,6 +73,9 @@ public final class LsmTree implements Closeable {
 
   /** Runs that have left the view. They stay open because a read may still use them. */
   private final List<SortedRun> merged = new ArrayList<>();
+
+  /** The runs of each open {@link Copy}. Their files may be deleted, but stay open. */
+  private final List<SortedRun> copied = new ArrayList<>();
 
   /**
    * Creates an empty tree.
@@ -184,6 +190,30 @@ public final class LsmTree implements Closeable {
     sources.add(now.frozen().from(key));
     now.runs().stream().filter(which).forEach(run -> sources.add(run.from(key)));
     return new LiveEntries(new Merged(sources), prefix, (any, value) -> true);
+  }
+
+  /** Captures the current entries. It copies only those in memory. Release it exactly once. */
+  public synchronized Copy copy() throws IOException {
+    var memory = new Memtable();
+    memory.putAll(fresh);
+    List<SortedRun> runs = view.runs();
+    var sources =
+        new ArrayList<>(List.of(memory.from(new byte[0]), view.frozen().from(new byte[0])));
+    runs.forEach(run -> sources.add(run.from(new byte[0])));
+    var all = new LiveEntries(new Merged(sources), survivors.get());
+    copied.addAll(runs);
+    return new Copy(
+        all,
+        () -> {
+          synchronized (this) {
+            runs.forEach(copied::remove);
+          }
+        });
+  }
+
+  /** Fills an empty tree with the entries that another had at this log index. Returns the files. */
+  public List<String> load(long index, Entries sorted) throws IOException {
+    return thaw(view, List.of(write(SortedRun.range(0, index), sorted, 0)));
   }
 
   static boolean startsWith(byte[] key, byte[] prefix) {
@@ -379,9 +409,11 @@ public final class LsmTree implements Closeable {
   /** Does the fast half of {@link #clean}: renames the files, for {@link #deleteDiscarded}. */
   public synchronized void discard(Collection<String> kept) throws IOException {
     for (SortedRun run : merged) {
-      run.close();
+      if (!copied.contains(run)) {
+        run.close();
+      }
     }
-    merged.clear();
+    merged.retainAll(copied);
     var needed = new ArrayList<>(kept);
     needed.addAll(files());
 

@@ -16,8 +16,7 @@ import org.apache.pekko.Done;
 import org.apiguardian.api.API;
 
 /**
- * Runs a task on one of the nodes that offer it: the one with the fewest failures. Among those, one
- * that still reports an earlier failure comes first, since only a success clears that, and then the
+ * Runs a task on one of the nodes that offer it: the one with the fewest failures, and then the
  * first by name. It is not a lock. Nodes that cannot reach each other may both run the task, so
  * that must be harmless. Thread-safe.
  */
@@ -25,7 +24,7 @@ import org.apiguardian.api.API;
 public final class SingleRunner {
 
   private static final Duration MIN_BACKOFF = Duration.ofSeconds(2);
-  private static final int MAX_DOUBLINGS = 9;
+  private static final int MAX_DOUBLINGS = 4;
 
   private final NodeContext node;
   private final Function<NodeInfo, Optional<Task>> offer;
@@ -47,9 +46,9 @@ public final class SingleRunner {
     return state;
   }
 
-  /** Lets this node try first again next time. Its last failure stays visible. */
-  public synchronized void notNeeded() {
-    state = new Task(false, 0, state.failure());
+  /** Forgets the failures of a task that never ends, except for this one, which it has survived. */
+  public synchronized void succeeded(Optional<String> except) {
+    state = new Task(state.running(), 0, except);
   }
 
   /** Runs the task if it is this node's turn. The result does not fail. */
@@ -68,7 +67,6 @@ public final class SingleRunner {
             && offering.stream()
                 .min(
                     Comparator.comparing(task.andThen(Task::failures))
-                        .thenComparing(task.andThen(it -> it.failure().isEmpty()))
                         .thenComparing(NodeInfo::node))
                 .filter(first -> first.node().equals(node.id().name()))
                 .isPresent()

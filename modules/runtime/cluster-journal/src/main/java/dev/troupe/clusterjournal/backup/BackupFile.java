@@ -4,13 +4,11 @@ import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.clusterjournal.protocol.Journal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
@@ -18,12 +16,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
-import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.stream.IOOperationIncompleteException;
 import org.apache.pekko.stream.javadsl.Compression;
 import org.apache.pekko.stream.javadsl.FileIO;
-import org.apache.pekko.stream.javadsl.Framing;
 import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
@@ -31,25 +27,22 @@ import org.apiguardian.api.API;
 
 /**
  * A backup file: a gzip stream of {@link Journal} records, each preceded by its length (4 bytes).
- * {@code gzip -t} therefore verifies a copy. The first record is a {@link Journal.BackupBegun}, the
- * last a {@link Journal.BackupEnded}.
+ * {@code gzip -t} therefore verifies a copy. {@code Archive} has the records.
  *
  * @param system provides the threads for reading and writing
+ * @param attempt unless it is 0, it makes the temporary name unique. If two nodes then write the
+ *     same path, the second to finish fails
  */
 @API(status = API.Status.INTERNAL)
-public record BackupFile(Path path, ActorSystem<?> system) {
-
-  /** A larger length means that the file is not a backup. */
-  private static final int MAX_RECORD_BYTES = 64 << 20;
-
-  private static final int PIECE_BYTES = 1 << 16;
+public record BackupFile(Path path, ActorSystem<?> system, long attempt) {
 
   private static final int FAST = 1;
 
-  /** The suffix of a file while it is being written. */
-  static final String INCOMPLETE = ".part";
-
   private static final long BYTES_PER_SPACE_CHECK = 1 << 20;
+
+  public BackupFile(Path path, ActorSystem<?> system) {
+    this(path, system, 0);
+  }
 
   /**
    * Writes to a temporary name, and renames the file once it is complete and durable. A failure
@@ -57,9 +50,10 @@ public record BackupFile(Path path, ActorSystem<?> system) {
    *
    * @param reserve the free space that must remain, because the journal may be on the same disk
    */
-  public CompletionStage<Done> write(Source<Object, NotUsed> records, long reserve) {
+  public CompletionStage<Done> write(Source<Object, ?> records, long reserve) {
     Path folder = path.toAbsolutePath().getParent();
-    Path part = path.resolveSibling(path.getFileName() + INCOMPLETE);
+    Path part =
+        path.resolveSibling(path.getFileName() + (attempt == 0 ? "" : "." + attempt) + ".part");
     return Blocking.call(system, () -> create(part, folder))
         .thenCompose(created -> write(records, part, folder, reserve));
   }
@@ -73,11 +67,7 @@ public record BackupFile(Path path, ActorSystem<?> system) {
       throw new IllegalArgumentException("the folder " + folder + " does not exist: create it");
     }
     try {
-      boolean isPosix = part.getFileSystem().supportedFileAttributeViews().contains("posix");
-      var ownerOnly = PosixFilePermissions.fromString("rw-------");
-      return isPosix
-          ? Files.createFile(part, PosixFilePermissions.asFileAttribute(ownerOnly))
-          : Files.createFile(part);
+      return createPrivate(part);
     } catch (FileAlreadyExistsException e) {
       throw new IllegalArgumentException(
           "another backup is writing %s: wait for it, or choose a new file name. If its node has crashed, delete %s"
@@ -87,7 +77,7 @@ public record BackupFile(Path path, ActorSystem<?> system) {
   }
 
   private CompletionStage<Done> write(
-      Source<Object, NotUsed> records, Path part, Path folder, long reserve) {
+      Source<Object, ?> records, Path part, Path folder, long reserve) {
     return records
         .map(BackupFile::framed)
         .via(Compression.gzip(FAST, false))
@@ -102,17 +92,21 @@ public record BackupFile(Path path, ActorSystem<?> system) {
 
   private List<ByteString> ifRoom(List<ByteString> pieces, Path folder, long reserve)
       throws IOException {
+    requireRoom(folder, pieces.stream().mapToLong(ByteString::size).sum(), reserve);
+    return pieces;
+  }
+
+  static void requireRoom(Path folder, long bytes, long reserve) throws IOException {
     long free = Files.getFileStore(folder).getUsableSpace();
-    if (free - pieces.stream().mapToLong(ByteString::size).sum() < reserve) {
+    if (free - bytes < reserve) {
       throw new IllegalStateException(
           "the disk of %s is full: it has %d bytes free, and a backup leaves troupe.cluster-journal.backup.reserve = %d. Free some space, or keep fewer backups"
               .formatted(folder, free, reserve));
     }
-    return pieces;
   }
 
   /** Deletes a file that is not a valid backup, and fails with the reason. */
-  public <T> CompletionStage<T> discard(Path file, Throwable failure) {
+  private <T> CompletionStage<T> discard(Path file, Throwable failure) {
     Throwable cause = Failures.cause(failure);
     Throwable reason =
         cause instanceof IOOperationIncompleteException && cause.getCause() != null
@@ -133,7 +127,7 @@ public record BackupFile(Path path, ActorSystem<?> system) {
     try (var file = FileChannel.open(part, StandardOpenOption.WRITE)) {
       file.force(true);
     }
-    Files.move(part, path, StandardCopyOption.ATOMIC_MOVE);
+    Files.move(part, path); // renames it, and replaces no file
     try (var names = FileChannel.open(folder, StandardOpenOption.READ)) {
       names.force(true); // before retention deletes an older backup
     } catch (AccessDeniedException windows) {
@@ -142,18 +136,18 @@ public record BackupFile(Path path, ActorSystem<?> system) {
     return Done.getInstance();
   }
 
-  /** Streams the records. If the file is damaged, the stream fails at its end at the latest. */
-  public Source<Object, NotUsed> read() {
-    return FileIO.fromPath(path)
-        .mapMaterializedValue(read -> NotUsed.getInstance())
-        .via(Compression.gzipDecompress(PIECE_BYTES))
-        .via(Framing.lengthField(Integer.BYTES, 0, MAX_RECORD_BYTES, ByteOrder.BIG_ENDIAN))
-        .map(frame -> Journal.CODEC.message(frame.drop(Integer.BYTES).toArray()))
-        .mapError(Throwable.class, failure -> damaged(failure.toString()));
+  /** Reads a base back, and deletes it unless it is complete. */
+  public CompletionStage<Chain.Verified> verifyOrDelete() {
+    return Blocking.call(system, () -> Chain.verify(path))
+        .exceptionallyCompose(it -> discard(path, it));
   }
 
-  public IllegalArgumentException damaged(String how) {
-    return new IllegalArgumentException(
-        "%s is not a complete backup of a cluster journal: %s".formatted(path, how));
+  /** Creates a file that only its owner can read. */
+  static Path createPrivate(Path file) throws IOException {
+    return file.getFileSystem().supportedFileAttributeViews().contains("posix")
+        ? Files.createFile(
+            file,
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))
+        : Files.createFile(file);
   }
 }

@@ -5,6 +5,9 @@ import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.core.settings.Keys;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
@@ -15,7 +18,14 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public record BackupSettings(
-    Optional<Path> folder, Duration interval, int keep, long reserve, Optional<Path> restoreFrom) {
+    Optional<Path> folder,
+    Duration interval,
+    Duration incrementInterval,
+    int keep,
+    long reserve,
+    Path temporaryFolder,
+    Optional<Path> restoreFrom,
+    Optional<Instant> restoreUntil) {
 
   private static final String PATH = ClusterJournalSettings.PATH + ".backup";
 
@@ -27,9 +37,24 @@ public record BackupSettings(
     return new BackupSettings(
         path(config, PATH + ".folder"),
         keys.duration(PATH + ".interval", Duration.ofSeconds(10)),
+        keys.duration(PATH + ".increment-interval", Duration.ofSeconds(1)),
         keys.integer(PATH + ".keep", 1, 100_000),
         config.getBytes(PATH + ".reserve"),
-        path(config, ClusterJournalSettings.PATH + ".restore-from"));
+        Path.of(keys.text(PATH + ".temporary-folder")),
+        path(config, ClusterJournalSettings.PATH + ".restore-from"),
+        until(config));
+  }
+
+  private static Optional<Instant> until(Config config) {
+    String key = ClusterJournalSettings.PATH + ".restore-until";
+    try {
+      return Optional.of(config.getString(key).strip())
+          .filter(it -> !it.isEmpty())
+          .map(it -> OffsetDateTime.parse(it).toInstant());
+    } catch (DateTimeParseException e) {
+      throw new Keys(config)
+          .refuse(key, "give a time with its offset, such as \"2027-01-31T14:05:00Z\"");
+    }
   }
 
   private static Optional<Path> path(Config config, String key) {

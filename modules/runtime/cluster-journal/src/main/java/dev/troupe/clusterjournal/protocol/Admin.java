@@ -30,7 +30,9 @@ public final class Admin {
   public sealed interface Operation extends Change {
 
     default int requiredFeatureLevel() {
-      return this instanceof Amend(Layout it) && it.deletions().isPresent()
+      return this instanceof ExpectRestore
+              || this instanceof Amend(Layout it)
+                  && (it.deletions().isPresent() || it.restored().isPresent())
           ? FeatureLevel.LEVEL_3
           : FeatureLevel.LEVEL_2;
     }
@@ -93,6 +95,8 @@ public final class Admin {
    *     sorted. They spread through the nodes' reports and files, and are in no log, so a restored
    *     journal has none
    * @param deletions how often each group of an extension was deleted. Needs feature level 3
+   * @param restored empty unless the journal comes from a backup. It is 0 until the restore begins,
+   *     and then the first fencing token of all groups. Needs feature level 3
    */
   @JsonInclude(JsonInclude.Include.NON_ABSENT)
   public record Layout(
@@ -101,21 +105,52 @@ public final class Admin {
       Optional<Plan> plan,
       Optional<List<LostDisk>> lostDisks,
       Optional<List<String>> extensions,
-      Optional<SortedMap<String, Integer>> deletions) {
+      Optional<SortedMap<String, Integer>> deletions,
+      Optional<Long> restored) {
     public static final Layout NONE = new Layout(0, List.of());
 
     public Layout(long journal, List<Membership> groups) {
-      this(journal, groups, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+      this(
+          journal,
+          groups,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
     }
 
     public static Layout of(Plan plan) {
       return new Layout(
-          0, List.of(), Optional.of(plan), Optional.empty(), Optional.empty(), Optional.empty());
+          0,
+          List.of(),
+          Optional.of(plan),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
     }
 
     public static Layout of(List<LostDisk> lost) {
       return new Layout(
-          0, List.of(), Optional.empty(), Optional.of(lost), Optional.empty(), Optional.empty());
+          0,
+          List.of(),
+          Optional.empty(),
+          Optional.of(lost),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
+    }
+
+    public static Layout ofRestore(long firstToken) {
+      return new Layout(
+          0,
+          List.of(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.of(firstToken));
     }
 
     /** Returns the layout that deletes this incarnation. Merging it again has no effect. */
@@ -144,7 +179,8 @@ public final class Admin {
                           Comparator.comparingLong(Plan::number).thenComparing(Plan::done))),
               Optional.of(lost).filter(it -> !it.isEmpty()),
               extensions,
-              deletions)
+              deletions,
+              Stream.concat(restored.stream(), other.restored.stream()).max(Long::compare))
           .withExtensionsOf(other);
     }
 
@@ -162,7 +198,8 @@ public final class Admin {
           plan,
           lostDisks,
           extensions,
-          Optional.of(all).filter(it -> !it.isEmpty()));
+          Optional.of(all).filter(it -> !it.isEmpty()),
+          restored);
     }
 
     /** Returns the current incarnation of each name whose group was deleted. */
@@ -187,7 +224,7 @@ public final class Admin {
       var all = new TreeSet<>(names);
       extensions.ifPresent(all::addAll);
       var sorted = Optional.of(List.copyOf(all)).filter(it -> !it.isEmpty());
-      return new Layout(journal, groups, plan, lostDisks, sorted, deletions);
+      return new Layout(journal, groups, plan, lostDisks, sorted, deletions, restored);
     }
 
     public boolean hasExtension(String name) {
@@ -208,8 +245,17 @@ public final class Admin {
     }
   }
 
-  /** The positions strictly between these two were never issued by this journal. */
-  public record Gap(long after, long before) {
+  /**
+   * The positions strictly between these two were never issued by this journal.
+   *
+   * @param only the slices of those positions; empty for all
+   */
+  @JsonInclude(JsonInclude.Include.NON_ABSENT)
+  public record Gap(long after, long before, Optional<Slices> only) {
+
+    public Gap(long after, long before) {
+      this(after, before, Optional.empty());
+    }
 
     /** At least 2^35 writes, and below 2^40, so that thousands of restores stay below 2^63. */
     private static long width(long journal) {
@@ -227,7 +273,9 @@ public final class Admin {
     }
 
     public boolean contains(long position) {
-      return after < position && position < before;
+      return after < position
+          && position < before
+          && only.orElse(Slices.ALL).has((int) (position % Slices.COUNT));
     }
   }
 
@@ -246,6 +294,13 @@ public final class Admin {
       long backup, List<Gap> gaps, @JsonInclude(JsonInclude.Include.NON_DEFAULT) long lastToken)
       implements Operation {}
 
+  /**
+   * Makes a group that has served no client reject all of them until a backup was restored.
+   *
+   * @param groups the initial number of groups
+   */
+  public record ExpectRestore(int groups) implements Operation {}
+
   public record ReadUse() implements Inquiry {}
 
   /**
@@ -256,7 +311,8 @@ public final class Admin {
   public record ReadCatalog() implements Inquiry {}
 
   /**
-   * What a group knows about the whole journal. It is also the second record of a backup.
+   * What a group knows about the whole journal. It is also the second record of a backup of format
+   * version 4.
    *
    * @param lastToken the group's highest fencing token; 0 if it has issued none
    */
@@ -266,14 +322,6 @@ public final class Admin {
       List<ConsumerOffset> consumers,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) long lastToken) {
     public static final Catalog NONE = new Catalog(Layout.NONE, List.of(), List.of(), 0);
-
-    /**
-     * Returns a token above all that any group has issued, also since this was read. That allows
-     * for 2^32 claims and 255 forced new clusters per group.
-     */
-    public long tokenAfterRestore() {
-      return Math.max(lastToken, Journal.FIRST_TOKEN) + (1L << 40);
-    }
   }
 
   /**

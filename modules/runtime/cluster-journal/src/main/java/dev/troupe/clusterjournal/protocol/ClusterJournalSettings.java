@@ -8,6 +8,7 @@ import dev.troupe.core.settings.Keys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -116,6 +117,13 @@ public record ClusterJournalSettings(
 
   public static String group(int number) {
     return "cluster-journal-" + number;
+  }
+
+  /** Returns the number in the name of a {@link #group}; empty for a group of an extension. */
+  public static Optional<Integer> numberOf(String name) {
+    return Optional.of(name)
+        .filter(it -> it.matches("cluster-journal-\\d+"))
+        .map(it -> Integer.valueOf(it.substring(it.lastIndexOf('-') + 1)));
   }
 
   /** Returns the initial voters of a group. Groups are spread evenly over the nodes. */

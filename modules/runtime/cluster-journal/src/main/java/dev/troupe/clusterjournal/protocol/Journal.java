@@ -14,7 +14,8 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class Journal {
 
-  public static final CborRecords CODEC = new CborRecords(Journal.class, Split.class, Admin.class);
+  public static final CborRecords CODEC =
+      new CborRecords(Journal.class, Split.class, Admin.class, Archive.class);
 
   /** Begins the reason of a refusal that another member would not repeat. */
   public static final String DAMAGED = "this replica is damaged";
@@ -481,7 +482,7 @@ public final class Journal {
   /** The content of a Raft snapshot: the names of the table files, newest first. */
   public record Files(List<String> names) {}
 
-  // Records of a backup file
+  // Records of a backup file of format version 4
 
   /**
    * @param backup the backup's unique number

@@ -30,6 +30,21 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class LocalNode {
 
+  /** This node's part in a restore. Thread-safe. */
+  public interface Restores {
+    /** Returns empty unless this node has {@code restore-from}. */
+    Optional<NodeInfo.Restore> report();
+
+    /** Returns whether this node has that setting, and the journal may come from a backup. */
+    boolean isExpected();
+
+    /** Reports that a node has another journal than this one, which has no replica, has used. */
+    void sawOtherJournal();
+
+    /** Called every second. */
+    void tick();
+  }
+
   /** How long an application has to start its groups. */
   private static final Duration STARTUP = Duration.ofSeconds(30);
 
@@ -41,7 +56,7 @@ public final class LocalNode {
   private final Map<Integer, Long> lastContacts = new ConcurrentSkipListMap<>();
   private final AtomicReference<String> failure = new AtomicReference<>();
   private volatile Optional<Supplier<CompletionStage<NodeInfo.Backups>>> backups = Optional.empty();
-  private volatile Optional<Supplier<NodeInfo.Restore>> restore = Optional.empty();
+  private volatile Restores restores;
 
   public LocalNode(ActorSystem<?> system, NodeContext node, ClusterJournalSettings settings) {
     this.system = system;
@@ -79,8 +94,13 @@ public final class LocalNode {
     backups = Optional.of(source);
   }
 
-  public void reportRestore(Supplier<NodeInfo.Restore> source) {
-    restore = Optional.of(source);
+  /** Must precede the start of the {@link NodeAgent}. */
+  public void use(Restores own) {
+    restores = own;
+  }
+
+  Restores restores() {
+    return restores;
   }
 
   /** Replies from another thread, because measuring the folders blocks. */
@@ -127,7 +147,7 @@ public final class LocalNode {
         listed,
         problem,
         backupReport,
-        restore.map(Supplier::get));
+        restores.report());
   }
 
   private Storage raftLogs() throws IOException {

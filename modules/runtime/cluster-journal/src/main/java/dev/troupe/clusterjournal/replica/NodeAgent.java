@@ -6,6 +6,7 @@ import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -48,7 +49,12 @@ public final class NodeAgent {
   /** What one local replica knows. A node reports nothing until all of them have sent this. */
   public record Local(int group, Layout layout) implements Message {}
 
-  public record Report(String node, ActorRef<Message> agent, Layout layout, boolean wantsReply)
+  public record Report(
+      String node,
+      ActorRef<Message> agent,
+      Layout layout,
+      boolean wantsReply,
+      boolean expectsRestore)
       implements Message, Wire {}
 
   /** Starts a {@link LocalCompaction}, or asks for the progress of the one with this number. */
@@ -78,6 +84,7 @@ public final class NodeAgent {
   /** The discovered agents, each with the tick at which it was discovered. */
   private final SortedMap<ActorRef<Message>, Long> discovered = new TreeMap<>();
 
+  private final Map<String, Boolean> expectsRestore = new TreeMap<>();
   private Layout own = Layout.NONE;
   private Layout all = Layout.NONE;
   private long ticks;
@@ -136,6 +143,12 @@ public final class NodeAgent {
       case Report it -> {
         all = all.with(it.layout());
         reported.put(it.node(), it.agent());
+        expectsRestore.put(it.node(), it.expectsRestore());
+        if (hosted.isEmpty()
+            && it.layout().journal() != 0
+            && it.layout().journal() != all.journal()) {
+          local.restores().sawOtherJournal();
+        }
         if (it.wantsReply()) {
           report(it.agent(), false);
         }
@@ -152,7 +165,13 @@ public final class NodeAgent {
                     reported.containsValue(it.getKey()) || ticks - it.getValue() > TICKS_TO_REPORT);
     var members =
         reported.keySet().stream().filter(it -> discovered.containsKey(reported.get(it))).toList();
-    placement.update(new Placement.View(all, new TreeMap<>(reported), members, isComplete));
+    placement.update(
+        new Placement.View(
+            all,
+            new TreeMap<>(reported),
+            members,
+            isComplete,
+            local.restores().isExpected() || members.stream().anyMatch(expectsRestore::get)));
     // A survey must find the members without a majority too, in order to force a new cluster.
     if (ticks >= TICKS_TO_OPEN
         || starting.isEmpty() && (placement.knowsDeletions() || message instanceof Inspect)) {
@@ -163,7 +182,9 @@ public final class NodeAgent {
 
   private void report(ActorRef<Message> to, boolean wantsReply) {
     if (starting.isEmpty()) {
-      to.tell(new Report(self.name(), context.getSelf(), own, wantsReply));
+      to.tell(
+          new Report(
+              self.name(), context.getSelf(), own, wantsReply, local.restores().isExpected()));
     }
   }
 
@@ -181,10 +202,17 @@ public final class NodeAgent {
 
   /** Reports can be lost, and one that a group is new must be recent. */
   private void tick() {
+    local.restores().tick();
+    boolean awaitsRestore = placement.expectsRestore() && all.restored().isEmpty();
     boolean isRefreshDue = ++ticks % TICKS_PER_WARNING == 0;
     var unknown = hosted.stream().filter(group -> all.voters(group).isEmpty()).toList();
     discovered.keySet().stream()
-        .filter(agent -> isRefreshDue || !unknown.isEmpty() || !reported.containsValue(agent))
+        .filter(
+            agent ->
+                isRefreshDue
+                    || awaitsRestore
+                    || !unknown.isEmpty()
+                    || !reported.containsValue(agent))
         .forEach(agent -> report(agent, true));
     if (isRefreshDue) {
       unknown.forEach(

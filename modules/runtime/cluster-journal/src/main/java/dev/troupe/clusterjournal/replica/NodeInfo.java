@@ -65,10 +65,12 @@ public record NodeInfo(
   public record StoredBackup(String file, long startedAt, long bytes) {}
 
   /**
-   * @param obstacle why the node holds its requests back, if it does
+   * @param obstacle why the node holds its requests back, or why the setting has no effect
    * @param task empty if the node lacks the file
+   * @param reaches the time that its files would restore, in epoch milliseconds; the maximum until
+   *     it has read them
    */
-  public record Restore(Optional<String> obstacle, Optional<Task> task) {}
+  public record Restore(Optional<String> obstacle, Optional<Task> task, long reaches) {}
 
   public Optional<StoredBackup> newestBackup() {
     return backups.flatMap(Backups::newest);

@@ -7,8 +7,10 @@ import dev.troupe.consensus.replicatedlog.Incarnation;
 import dev.troupe.core.node.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apiguardian.api.API;
 
@@ -25,15 +27,21 @@ public final class Placement implements MovableGroups.Directory {
    * @param agents the nodes that have reported
    * @param members those of them that are still members of the cluster
    * @param isComplete whether all nodes that were discovered have had time to report
+   * @param expectsRestore whether one of the members has {@code restore-from}, and has not seen
+   *     that the journal began without it
    */
   public record View(
       Layout layout,
       SortedMap<String, ActorRef<NodeAgent.Message>> agents,
       List<String> members,
-      boolean isComplete) {}
+      boolean isComplete,
+      boolean expectsRestore) {}
 
   private final ClusterJournalSettings settings;
-  private volatile View view = new View(Layout.NONE, new TreeMap<>(), List.of(), false);
+  private volatile View view = new View(Layout.NONE, new TreeMap<>(), List.of(), false, false);
+
+  /** The extensions whose members on this node have been told of the restore. */
+  private final Set<String> informed = new ConcurrentSkipListSet<>();
 
   public Placement(ClusterJournalSettings settings) {
     this.settings = settings;
@@ -41,6 +49,14 @@ public final class Placement implements MovableGroups.Directory {
 
   void update(View next) {
     view = next;
+  }
+
+  public boolean expectsRestore() {
+    return view.expectsRestore();
+  }
+
+  public void knowsOfRestore(String extension) {
+    informed.add(extension);
   }
 
   public Layout layout() {
@@ -105,7 +121,8 @@ public final class Placement implements MovableGroups.Directory {
 
   @Override
   public boolean isNew(String extension) {
-    return bootstrapObstacle(extension).isEmpty();
+    return bootstrapObstacle(extension).isEmpty()
+        && (informed.contains(extension) || !expectsRestore() && layout().restored().isEmpty());
   }
 
   @Override

@@ -23,9 +23,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads and writes whole entities, for backup and restore. Actors write between two pages, so an
- * id's last page decides what is deleted and which snapshot is the newest. Together, its pages
- * contain every event that was not deleted by then.
+ * Reads and writes whole entities, for a restore. Nodes of older builds also read their backups
+ * this way.
  */
 final class EntityCopies {
 

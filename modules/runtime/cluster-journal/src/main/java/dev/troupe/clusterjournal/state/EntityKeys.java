@@ -197,6 +197,11 @@ public final class EntityKeys {
     return new byte[] {0, 0, (byte) letter};
   }
 
+  /** Returns whether an entry shows that its id has had an event, or has a state or a snapshot. */
+  static boolean provesEntity(byte[] key, byte[] value) {
+    return isState(key) || letter(key) == 's' || isHead(key) && Head.of(value).highest() > 0;
+  }
+
   static boolean isState(byte[] key) {
     return letter(key) == 'd';
   }

@@ -55,6 +55,11 @@ public final class GroupFiles {
       return 0;
     }
 
+    /** Returns whether some node is set to restore a backup into a new journal. */
+    default boolean expectsRestore() {
+      return false;
+    }
+
     /** Returns whether the group is known not to exist yet. */
     default boolean allowsBootstrap() {
       return true;

@@ -50,6 +50,7 @@ import dev.troupe.clusterjournal.protocol.Split;
 import dev.troupe.clusterjournal.state.EntityKeys.Head;
 import dev.troupe.clusterjournal.state.EntityKeys.StoredEvent;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.StateMachine;
 import dev.troupe.consensus.replicatedlog.StateMachine.SnapshotWriter;
 import dev.troupe.log.lsm.LsmTree;
@@ -172,6 +173,42 @@ public final class JournalMachine implements StateMachine {
     }
   }
 
+  private boolean isUnused() throws IOException {
+    return layout.initialGroups() == 0 && !restoring.use().hasData();
+  }
+
+  /**
+   * No client may come before {@link Admin.ExpectRestore}, even if it is unaware of the restore.
+   */
+  @Override
+  public boolean takesOver(ReplicatedLog.Request request, int level) {
+    try {
+      boolean isEarly =
+          level >= FeatureLevel.LEVEL_3
+              && isUnused()
+              && helper.expectsRestore()
+              && Restoring.isOfClient(request);
+      if (isEarly) {
+        request.replyTo().tell(new ReplicatedLog.Refused(request.id(), Restoring.IN_PROGRESS));
+      }
+      return isEarly;
+    } catch (IOException e) {
+      throw files.failure(e);
+    }
+  }
+
+  /** Captures the state for a backup. */
+  public TreeCopy copy() {
+    try {
+      if (restoring.isInProgress() || applied < files.restoredIndex()) {
+        throw new IllegalStateException("it is being restored or repaired");
+      }
+      return new TreeCopy(tree.copy(), files);
+    } catch (IOException e) {
+      throw files.failure(e);
+    }
+  }
+
   @Override
   public byte[] apply(long index, byte[] command) {
     applied = index;
@@ -289,6 +326,14 @@ public final class JournalMachine implements StateMachine {
         }
         yield new Done();
       }
+      case Admin.ExpectRestore(int groups) -> {
+        if (isUnused()) {
+          restoring.expect();
+          layout.begin(groups);
+          layout.apply(new Admin.Amend(Layout.ofRestore(0)));
+        }
+        yield new Done();
+      }
       case RestoreGaps it -> restoring.apply(it);
       // The new group may already have deleted events that a compaction has dropped here.
       case Erase it when shares.isGiving(it.slices()) ->
@@ -370,9 +415,10 @@ public final class JournalMachine implements StateMachine {
       throw new IllegalStateException(Restoring.IN_PROGRESS);
     }
     Optional<Object> obstacle = elsewhere(question);
-    if (obstacle.isPresent()) {
-      return obstacle.get();
-    }
+    return obstacle.isPresent() ? obstacle.get() : read(question);
+  }
+
+  Object read(Question question) throws IOException {
     return switch (question) {
       case Split.Look it -> shares.answer(it);
       case ReadFiles any -> new Files(files.offer());

@@ -6,8 +6,10 @@ import dev.troupe.clusterjournal.protocol.Admin.RestoreGaps;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.BeginRestore;
 import dev.troupe.clusterjournal.protocol.Journal.Change;
+import dev.troupe.clusterjournal.protocol.Journal.Changes;
 import dev.troupe.clusterjournal.protocol.Journal.Done;
 import dev.troupe.clusterjournal.protocol.Journal.EndRestore;
+import dev.troupe.clusterjournal.protocol.Journal.OfSlices;
 import dev.troupe.clusterjournal.protocol.Journal.Refused;
 import dev.troupe.clusterjournal.protocol.Journal.Restorable;
 import dev.troupe.clusterjournal.protocol.Journal.Restoration;
@@ -16,9 +18,12 @@ import dev.troupe.clusterjournal.protocol.Journal.SaveChunk;
 import dev.troupe.clusterjournal.protocol.Journal.SavePart;
 import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
 import dev.troupe.clusterjournal.protocol.Split.Standing;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog;
+import dev.troupe.core.extension.Callbacks;
 import dev.troupe.log.lsm.LsmTree;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -31,13 +36,16 @@ import java.util.Optional;
 final class Restoring {
 
   static final String IN_PROGRESS =
-      "a backup is being restored into this cluster: start the actors after the restore completes, and run it again if it was interrupted";
+      "a backup is being restored into this cluster: wait for the restore, or run it again if it was interrupted. To do without it, start all nodes with empty folders and without restore-from";
 
   static final byte[] KEY = EntityKeys.ofGroup('r');
 
   private record Backup(long number, boolean hasEnded) {
 
     private static final Backup NONE = new Backup(0, true);
+
+    /** No backup has this number. */
+    private static final Backup EXPECTED = new Backup(0, false);
 
     byte[] stored() {
       return ByteBuffer.allocate(9).putLong(number).put((byte) (hasEnded ? 1 : 0)).array();
@@ -97,7 +105,7 @@ final class Restoring {
     if (last().number() == backup) { // a retry of the same restore
       return new Restorable(last().hasEnded());
     }
-    if (isInProgress()) {
+    if (isInProgress() && !last().equals(Backup.EXPECTED)) {
       return new Refused(
           "the restore of another backup into this cluster is incomplete: run it again, or start the nodes with empty folders");
     }
@@ -105,6 +113,10 @@ final class Restoring {
         ? new Restorable(false)
         : new Refused(
             "the journal of this cluster is not empty, or its groups were split: restore the backup into a new cluster whose nodes have empty folders");
+  }
+
+  void expect() {
+    put(Backup.EXPECTED);
   }
 
   private boolean isEmpty() throws IOException {
@@ -115,11 +127,26 @@ final class Restoring {
     return new Admin.Use(isInProgress(), !isEmpty() || !last().equals(Backup.NONE));
   }
 
+  /** Returns whether a request reads or writes the data of some slices. */
+  static boolean isOfClient(ReplicatedLog.Request request) {
+    List<byte[]> parts =
+        request instanceof ReplicatedLog.Propose it
+            ? ((Changes) Journal.CODEC.message(it.command().array())).all()
+            : List.of(((ReplicatedLog.Read) request).query().array());
+    return parts.stream()
+        .anyMatch(
+            it ->
+                Callbacks.call(
+                    () -> Journal.CODEC.message(it) instanceof OfSlices, unreadable -> false));
+  }
+
   /** Returns the refusal, if a restore in progress blocks this change. */
   Optional<Refused> obstacle(Change change) throws IOException {
     return !isInProgress()
             || change instanceof Restoration
             || change instanceof RestoreGaps
+            || change instanceof Admin.ExpectRestore
+            || change instanceof Admin.StartAfter
             || change instanceof Register
             || change instanceof Admin.Amend
             || change instanceof Admin.Forced

@@ -1,6 +1,7 @@
 package dev.troupe.clusterjournal.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +15,9 @@ class BackupFolderTest {
   @TempDir private Path path;
 
   private static Path add(BackupFolder folder, String time) throws IOException {
-    return Files.createFile(folder.prepare(Instant.parse(time)));
+    long serial = folder.check(0).increments().size() + 1;
+    Files.createFile(folder.increment(serial));
+    return Files.createFile(folder.base(serial, Instant.parse(time)));
   }
 
   @Test
@@ -25,6 +28,7 @@ class BackupFolderTest {
     Path third = add(folder, "1970-01-01T00:00:00Z");
     folder.retain(2, third);
     assertThat(folder.list()).extracting(BackupFolder.Entry::file).containsExactly(second, third);
+    assertThat(folder.increments()).containsOnlyKeys(2L, 3L);
   }
 
   @Test
@@ -33,14 +37,17 @@ class BackupFolderTest {
     var folder = new BackupFolder(path, 43);
     folder.retain(1, add(folder, "2027-01-02T00:00:00Z"));
     assertThat(old).exists();
+    assertThatThrownBy(() -> BackupFolder.at(path))
+        .hasMessageContainingAll("several journals", "journal-42", "journal-43");
+    assertThat(BackupFolder.at(path.resolve("journal-43"))).contains(folder);
   }
 
   @Test
   void interruptedBackupIsNotCountedAndIsDeletedBeforeTheNext() throws IOException {
     var folder = new BackupFolder(path, 42);
-    Path interrupted = Files.createFile(Path.of(folder.prepare(Instant.EPOCH) + ".part"));
+    Path interrupted = Files.createFile(Path.of(folder.base(1, Instant.EPOCH) + ".7.part"));
     assertThat(folder.list()).isEmpty();
-    folder.prepare(Instant.EPOCH);
+    folder.clean();
     assertThat(interrupted).doesNotExist();
   }
 }

@@ -1,0 +1,179 @@
+package dev.troupe.clusterjournal.backup;
+
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import dev.troupe.clusterjournal.admin.GroupSurvey;
+import dev.troupe.clusterjournal.admin.Survey;
+import dev.troupe.clusterjournal.admin.Surveyor;
+import dev.troupe.clusterjournal.backup.Exports.Located;
+import dev.troupe.clusterjournal.protocol.Archive.Mark;
+import dev.troupe.clusterjournal.protocol.Archive.Point;
+import dev.troupe.clusterjournal.protocol.Concurrently;
+import dev.troupe.clusterjournal.replica.NodeInfo;
+import dev.troupe.core.extension.UnavailableException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apiguardian.api.API;
+
+/**
+ * The positions that all groups had at one instant.
+ *
+ * <p>It reads every group but the first, then the first, and then the others again, all
+ * linearizably. If those have not moved, they had these positions when the first group was read (a
+ * "double collect"). That comparison alone makes the cut consistent. So that it also succeeds under
+ * load, their leaders delay commits between the two reads. The first group never waits.
+ */
+@API(status = API.Status.INTERNAL)
+public final class Cut {
+
+  private final Exports exports;
+  private final List<Located> groups;
+  private final long at;
+  private final Survey survey;
+
+  private Cut(Exports exports, List<Located> groups, long at, Survey survey) {
+    this.exports = exports;
+    this.groups = groups;
+    this.at = at;
+    this.survey = survey;
+  }
+
+  /**
+   * Makes one attempt.
+   *
+   * @param before a recent survey, which says where the groups are
+   * @param captures selects the groups whose whole state is needed
+   */
+  public static CompletionStage<Cut> take(
+      Exports exports, Surveyor surveyor, Survey before, Predicate<GroupSurvey> captures) {
+    return completedStage(before)
+        .thenApply(Cut::groupsOf)
+        .thenCompose(all -> locate(exports, all, captures))
+        .thenCompose(
+            groups -> {
+              long at = exports.node().wall().now().toEpochMilli();
+              return surveyor
+                  .survey(List.of())
+                  .thenApply(
+                      after -> {
+                        if (!names(after).equals(names(before))
+                            || lostDisks(after) != lostDisks(before)) {
+                          throw new UnavailableException(
+                              "a group was added, removed or forced meanwhile");
+                        }
+                        return new Cut(exports, groups, at, after);
+                      });
+            });
+  }
+
+  /**
+   * Returns the groups that can change, and throws unless all have a leader. A group that too few
+   * voters run, because a release has removed it, cannot be read and is left out.
+   */
+  public static List<GroupSurvey> groupsOf(Survey survey) {
+    var all =
+        survey
+            .allGroups()
+            .filter(it -> it.exists() || it.number() == 0)
+            .filter(it -> it.leader().isPresent() || !survey.isPartlyDeployed(it))
+            .toList();
+    var lacking = new TreeSet<String>();
+    all.forEach(it -> lacking.add(it.name()));
+    if (survey.nodes().values().stream()
+        .filter(it -> survey.members().contains(it.node()))
+        .allMatch(NodeInfo::starting)) {
+      lacking.addAll(survey.layout().extensionNames()); // the application may still start them
+    }
+    all.stream().filter(it -> it.leader().isPresent()).forEach(it -> lacking.remove(it.name()));
+    if (!lacking.isEmpty()) {
+      throw new UnavailableException(
+          "the groups %s have no leader: start their voters".formatted(lacking));
+    }
+    return all;
+  }
+
+  private static List<String> names(Survey survey) {
+    return groupsOf(survey).stream().map(GroupSurvey::name).toList();
+  }
+
+  static int lostDisks(Survey survey) {
+    return survey.layout().lostDisks().map(List::size).orElse(0);
+  }
+
+  private static CompletionStage<List<Located>> locate(
+      Exports exports, List<GroupSurvey> all, Predicate<GroupSurvey> captures) {
+    var others = all.subList(1, all.size());
+    var held = Concurrently.map(others, it -> exports.locate(it, true, captures.test(it)));
+    var first =
+        held.thenCompose(
+            any -> exports.locate(all.getFirst(), false, captures.test(all.getFirst())));
+    return first
+        .exceptionally(failure -> null)
+        .thenCompose(any -> Concurrently.map(others, it -> exports.locate(it, false, false)))
+        .thenCombine(
+            held,
+            (again, before) -> {
+              if (!positions(again).equals(positions(before))) {
+                throw new UnavailableException(
+                    "the groups did not stand still: check the network's latency");
+              }
+              return before;
+            })
+        .thenCombine(first, (rest, it) -> Stream.concat(Stream.of(it), rest.stream()).toList());
+  }
+
+  private static List<Exporter.Position> positions(List<Located> groups) {
+    return groups.stream().map(Located::position).toList();
+  }
+
+  /** Returns a survey from after the cut. */
+  Survey survey() {
+    return survey;
+  }
+
+  /**
+   * Describes the cut.
+   *
+   * @param continued the marks of the groups that reach it by their entries
+   */
+  public Point point(long origin, Map<String, Mark> continued) {
+    var marks = new TreeMap<String, Mark>();
+    for (Located it : groups) {
+      Mark before = continued.get(it.group().name());
+      long index = it.position().index();
+      marks.put(
+          it.group().name(),
+          new Mark(index, it.position().term(), before == null ? index : before.captured()));
+    }
+    return new Point(exports.numbers().getAsLong(), at, origin, lostDisks(survey), marks);
+  }
+
+  /** Returns the records of a base. All groups must have been captured. */
+  public Source<Object, NotUsed> base(Point point) {
+    return Source.<Object>single(point).concatLazy(records(new TreeMap<>(), point));
+  }
+
+  /**
+   * Returns the records from these marks to the point. The other groups must have been captured.
+   */
+  Source<Object, NotUsed> records(Map<String, Mark> continued, Point point) {
+    var moved =
+        continued.keySet().stream()
+            .filter(it -> !continued.get(it).equals(point.groups().get(it)))
+            .toList();
+    return exports
+        .states(groups.stream().filter(it -> !continued.containsKey(it.group().name())).toList())
+        .concatLazy(
+            Source.from(groups)
+                .filter(it -> moved.contains(it.group().name()))
+                .flatMapConcat(it -> exports.entries(continued.get(it.group().name()), it)))
+        .concatLazy(Source.single(point));
+  }
+}

@@ -1,0 +1,265 @@
+package dev.troupe.clusterjournal.backup;
+
+import dev.troupe.clusterjournal.client.ChunkReader.Owner;
+import dev.troupe.clusterjournal.protocol.Admin.Catalog;
+import dev.troupe.clusterjournal.protocol.Admin.Gap;
+import dev.troupe.clusterjournal.protocol.Admin.ReadCatalog;
+import dev.troupe.clusterjournal.protocol.Archive.Mark;
+import dev.troupe.clusterjournal.protocol.Archive.Point;
+import dev.troupe.clusterjournal.protocol.Archive.Section;
+import dev.troupe.clusterjournal.protocol.ChunkedValue;
+import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
+import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.ChunkId;
+import dev.troupe.clusterjournal.protocol.Journal.Entities;
+import dev.troupe.clusterjournal.protocol.Journal.Entity;
+import dev.troupe.clusterjournal.protocol.Journal.Found;
+import dev.troupe.clusterjournal.protocol.Journal.GroupsBegun;
+import dev.troupe.clusterjournal.protocol.Journal.Kind;
+import dev.troupe.clusterjournal.protocol.Journal.OrderedPage;
+import dev.troupe.clusterjournal.protocol.Journal.Placed;
+import dev.troupe.clusterjournal.protocol.Journal.Question;
+import dev.troupe.clusterjournal.protocol.Journal.ReadChunk;
+import dev.troupe.clusterjournal.protocol.Journal.ReadEntities;
+import dev.troupe.clusterjournal.protocol.Journal.ReadGroups;
+import dev.troupe.clusterjournal.protocol.Journal.ReadOrder;
+import dev.troupe.clusterjournal.protocol.Journal.ReadPart;
+import dev.troupe.clusterjournal.protocol.Journal.SaveChunk;
+import dev.troupe.clusterjournal.protocol.Journal.SavePart;
+import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
+import dev.troupe.clusterjournal.protocol.Journal.Wanted;
+import dev.troupe.clusterjournal.protocol.Slices;
+import dev.troupe.clusterjournal.protocol.Split;
+import dev.troupe.clusterjournal.state.ReplayedGroup;
+import dev.troupe.log.storage.Storage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apiguardian.api.API;
+
+/**
+ * The state at one point of a backup. The journal's groups are rebuilt in temporary folders, and
+ * read entity by entity. The transcript of every other group becomes the snapshot of a {@linkplain
+ * #seedId reserved id}, where it waits until that group runs. Blocks.
+ */
+@API(status = API.Status.INTERNAL)
+public final class ReplayedBackup implements BackupSource {
+
+  /** Opens the temporary folder for a group. */
+  public interface Folders {
+    Storage open(String group) throws IOException;
+  }
+
+  /** The size of a part of a seed, which must fit into a command of any group. */
+  private static final int SEED_PART_BYTES = 16_000;
+
+  private final Point point;
+  private final SortedMap<Integer, ReplayedGroup> groups = new TreeMap<>();
+  private final SortedMap<String, ByteArrayOutputStream> transcripts = new TreeMap<>();
+
+  /** The slices of each group that has any. */
+  private final SortedMap<Integer, Slices> slices = new TreeMap<>();
+
+  ReplayedBackup(List<Path> files, Point point, Folders temporary) throws IOException {
+    this.point = point;
+    try {
+      var replay = new Replay((section, data) -> apply(section, data, temporary));
+      for (Path file : files) {
+        replay.read(file, point::equals);
+      }
+      transcripts.keySet().retainAll(point.groups().keySet());
+      assignSlices();
+    } catch (IOException | RuntimeException e) {
+      close();
+      throw e;
+    }
+  }
+
+  public static String seedId(String group) {
+    return "troupe-restored-group|" + group;
+  }
+
+  private void apply(Section section, InputStream data, Folders temporary) throws IOException {
+    Optional<Integer> number = ClusterJournalSettings.numberOf(section.group());
+    if (number.isPresent()) {
+      if (!groups.containsKey(number.get())) {
+        groups.put(number.get(), new ReplayedGroup(number.get(), temporary.open(section.group())));
+      }
+      groups.get(number.get()).apply(section, data);
+    } else {
+      if (section.whole()) {
+        transcripts.put(section.group(), new ByteArrayOutputStream());
+      }
+      data.transferTo(transcripts.get(section.group()));
+    }
+  }
+
+  /** A split takes the upper slices of a lower group, which has them until the copy is complete. */
+  private void assignSlices() throws IOException {
+    int initial = Math.max(1, groups.get(0).read(new ReadGroups(), GroupsBegun.class).count());
+    for (int number : groups.keySet()) {
+      var taking = groups.get(number).read(new Split.ReadStanding(), Split.Standing.class).taking();
+      if (number < initial) {
+        slices.put(number, Slices.ofGroup(number, initial));
+      } else if (taking.isPresent() && taking.get().whole()) {
+        Slices taken = taking.get().share().slices();
+        slices.replaceAll(
+            (lower, it) -> it.overlap(taken) ? new Slices(it.from(), taken.from() - 1) : it);
+        slices.put(number, taken);
+      }
+    }
+  }
+
+  /**
+   * Each group has counted its own positions, so those that it issued later are a gap of its own.
+   */
+  @Override
+  public Summary summary() throws IOException {
+    var gaps = new LinkedHashSet<Gap>();
+    var consumers = new ArrayList<SetConsumer>();
+    var ends = new TreeMap<Integer, Long>();
+    long token = point.groups().values().stream().mapToLong(Mark::term).max().orElseThrow();
+    for (int number : slices.keySet()) {
+      Catalog catalog = groups.get(number).read(new ReadCatalog(), Catalog.class);
+      gaps.addAll(catalog.gaps());
+      catalog
+          .consumers()
+          .forEach(
+              it ->
+                  consumers.add(
+                      new SetConsumer(it.name(), Optional.of(it.position()), slices.get(number))));
+      token = Math.max(token, catalog.lastToken());
+      ends.put(
+          number,
+          groups
+              .get(number)
+              .read(new ReadOrder(Kind.IDS, Long.MAX_VALUE - 1, Wanted.ALL), OrderedPage.class)
+              .newest());
+    }
+    long position = Collections.max(ends.values());
+    ends.values().removeIf(end -> end == position);
+    ends.forEach(
+        (number, end) -> gaps.add(new Gap(end, position + 1, Optional.of(slices.get(number)))));
+    return new Summary(point.id(), List.copyOf(gaps), consumers, position, token);
+  }
+
+  @Override
+  public Source<Object, NotUsed> records() {
+    return Source.from(slices.keySet())
+        .flatMapConcat(
+            number ->
+                Source.unfoldResource(
+                    () -> new Cursor(groups.get(number), slices.get(number)),
+                    Cursor::next,
+                    cursor -> {}))
+        .concatLazy(Source.from(transcripts.keySet()).map(this::seed))
+        .mapConcat(records -> records);
+  }
+
+  private List<Object> seed(String group) {
+    byte[] all = transcripts.get(group).toByteArray();
+    int parts = Math.ceilDiv(all.length, SEED_PART_BYTES);
+    var snapshot = new Journal.Snapshot(Math.max(0, point.at()), point.at());
+    return IntStream.range(0, parts)
+        .<Object>mapToObj(
+            part ->
+                new SavePart(
+                    seedId(group),
+                    Journal.NO_WRITER,
+                    snapshot,
+                    part,
+                    parts,
+                    Arrays.copyOfRange(
+                        all,
+                        part * SEED_PART_BYTES,
+                        Math.min(all.length, (part + 1) * SEED_PART_BYTES))))
+        .toList();
+  }
+
+  /** Reads the entities of one group. */
+  private static final class Cursor {
+    private final ReplayedGroup group;
+    private final Slices slices;
+    private final Deque<Entity> page = new ArrayDeque<>();
+    private Optional<ReadEntities> next = Optional.of(ReadEntities.FIRST);
+
+    Cursor(ReplayedGroup group, Slices slices) {
+      this.group = group;
+      this.slices = slices;
+    }
+
+    /**
+     * Returns a part of an entity, after the chunks of its large values and before its snapshot.
+     */
+    Optional<List<Object>> next() throws IOException {
+      while (page.isEmpty() && next.isPresent()) {
+        Entities read = group.read(next.get().in(slices), Entities.class);
+        page.addAll(read.all());
+        next = read.next();
+      }
+      Entity entity = page.poll();
+      if (entity == null) {
+        return Optional.empty();
+      }
+      String id = entity.id();
+      var records = new ArrayList<Object>();
+      if (entity.state().isPresent()) {
+        addChunks(
+            Owner.state(id, entity.state().get().revision()),
+            entity.state().get().bytes(),
+            records);
+      }
+      for (Placed it : entity.events()) {
+        addChunks(Owner.event(id, it.event().number()), it.event().bytes(), records);
+      }
+      records.add(entity);
+      Found found = entity.newest();
+      for (int part = 0; part < found.parts(); part++) {
+        records.add(
+            new SavePart(
+                id,
+                Journal.NO_WRITER,
+                found.snapshot(),
+                part,
+                found.parts(),
+                bytes(new ReadPart(id, found.snapshot(), part))));
+      }
+      return Optional.of(records);
+    }
+
+    private void addChunks(Owner owner, byte[] stored, List<Object> records) throws IOException {
+      Optional<ChunkedValue> value = ChunkedValue.of(stored);
+      for (int i = 0; i < value.map(ChunkedValue::chunks).orElse(0); i++) {
+        ChunkId chunk = owner.chunk(value.get(), i);
+        records.add(
+            new SaveChunk(
+                owner.id(), Journal.NO_WRITER, chunk, bytes(new ReadChunk(owner.id(), chunk))));
+      }
+    }
+
+    private byte[] bytes(Question query) throws IOException {
+      return group.read(query, Journal.Part.class).bytes();
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (ReplayedGroup group : groups.values()) {
+      group.close();
+    }
+  }
+}
