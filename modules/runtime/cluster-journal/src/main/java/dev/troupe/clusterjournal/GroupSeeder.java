@@ -11,9 +11,12 @@ import dev.troupe.clusterjournal.protocol.Journal.ReadPart;
 import dev.troupe.consensus.extension.MovableGroups;
 import dev.troupe.consensus.replicatedlog.LogAccess;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListSet;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.stream.javadsl.Source;
 
@@ -29,6 +32,9 @@ final class GroupSeeder implements Runnable {
 
   /** The last attempt for each group, and whether it has completed the work. */
   private final Map<String, CompletableFuture<Boolean>> attempts = new TreeMap<>();
+
+  /** The groups that this node leads, and that lack their state. */
+  private final Set<String> loading = new ConcurrentSkipListSet<>();
 
   GroupSeeder(ActorSystem<?> system, JournalGroups groups) {
     this.system = system;
@@ -48,6 +54,13 @@ final class GroupSeeder implements Runnable {
     }
   }
 
+  /** Any thread. */
+  Optional<String> problem() {
+    return loading.stream()
+        .findFirst()
+        .map("the group %s is loading its restored state from the journal: wait for it"::formatted);
+  }
+
   private CompletionStage<Boolean> attempt(String group, long token) {
     String id = ReplayedBackup.seedId(group);
     return LogAccess.of(system, groups.node(), group)
@@ -57,6 +70,11 @@ final class GroupSeeder implements Runnable {
                     .thenCompose(
                         state -> {
                           groups.placement().knowsOfRestore(group);
+                          if (state == LogAccess.Seeding.READY) {
+                            loading.add(group);
+                          } else {
+                            loading.remove(group);
+                          }
                           return switch (state) {
                             case WAITING -> completedStage(false);
                             case READY ->
@@ -64,7 +82,11 @@ final class GroupSeeder implements Runnable {
                                         ? completedStage(Found.NONE)
                                         : find(id))
                                     .thenCompose(found -> upload(log, id, found))
-                                    .thenApply(done -> false);
+                                    .thenApply(
+                                        done -> {
+                                          loading.remove(group);
+                                          return false;
+                                        });
                             case DONE ->
                                 find(id)
                                     .thenCompose(

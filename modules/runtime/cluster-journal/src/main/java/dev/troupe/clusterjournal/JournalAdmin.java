@@ -281,7 +281,7 @@ public final class JournalAdmin implements Extension {
             .thenCompose(
                 chain ->
                     new JournalRestore(system, path, chain)
-                        .run(progress -> {})
+                        .runAndAwaitExtensions(progress -> {})
                         .thenCompose(
                             it ->
                                 Blocking.call(

@@ -120,7 +120,8 @@ public final class JournalBackup {
   public static CompletionStage<Content> restore(
       ActorSystem<?> system, Path file, Consumer<Content> progress) {
     return Blocking.call(system, () -> Chain.select(file, Optional.empty()))
-        .thenCompose(chain -> new JournalRestore(system, file, chain).run(progress));
+        .thenCompose(
+            chain -> new JournalRestore(system, file, chain).runAndAwaitExtensions(progress));
   }
 
   static Content content(Tally tally) {

@@ -73,6 +73,23 @@ final class JournalRestore {
     this.chain = chain;
   }
 
+  /**
+   * Also gives the extensions a minute to load their states. The status reports one that has not.
+   */
+  CompletionStage<Content> runAndAwaitExtensions(Consumer<Content> progress) {
+    return run(progress)
+        .thenCompose(
+            content ->
+                groups
+                    .catalog()
+                    .thenCompose(
+                        it ->
+                            it.layout().restored().isPresent()
+                                ? awaitExtensions()
+                                : completedStage(null))
+                    .handle((loaded, late) -> content));
+  }
+
   /** The first check spares a live journal the temporary copy of a mistaken restore. */
   CompletionStage<Content> run(Consumer<Content> progress) {
     return chain
@@ -116,24 +133,17 @@ final class JournalRestore {
             token ->
                 each(new BeginRestore(backup))
                     .thenCompose(any -> announce(token))
+                    .thenCompose(any -> restoreConsumers(summary))
                     .thenCompose(
-                        hasExtensions ->
-                            restoreConsumers(summary)
-                                .thenCompose(
-                                    any ->
-                                        source
-                                            .records()
-                                            .via(JournalBackup.counting(tally, progress))
-                                            .mapConcat(this::splitIfTooLarge)
-                                            .mapAsync(
-                                                MAX_IN_FLIGHT, record -> write(backup, record))
-                                            .run(system))
-                                .thenCompose(any -> restoreGaps(summary, token))
-                                .thenCompose(
-                                    any -> each(new EndRestore(backup, summary.position())))
-                                .thenCompose(
-                                    any ->
-                                        hasExtensions ? awaitExtensions() : completedStage(null))))
+                        any ->
+                            source
+                                .records()
+                                .via(JournalBackup.counting(tally, progress))
+                                .mapConcat(this::splitIfTooLarge)
+                                .mapAsync(MAX_IN_FLIGHT, record -> write(backup, record))
+                                .run(system))
+                    .thenCompose(any -> restoreGaps(summary, token))
+                    .thenCompose(any -> each(new EndRestore(backup, summary.position()))))
         .thenApply(any -> JournalBackup.content(tally));
   }
 
@@ -146,11 +156,11 @@ final class JournalRestore {
         BackupFolder.at(path).map(BackupFolder::path));
   }
 
-  /** Makes the extensions' groups wait for their states. Returns whether the journal can. */
-  private CompletionStage<Boolean> announce(long token) {
+  /** Makes the extensions' groups wait for their states. */
+  private CompletionStage<Void> announce(long token) {
     return Failures.orIfOlder(
             each(new Amend(Layout.ofRestore(token))).thenApply(any -> true), false)
-        .thenApply(
+        .thenAccept(
             isRecorded -> {
               if (!isRecorded) {
                 system
@@ -158,7 +168,6 @@ final class JournalRestore {
                     .warn(
                         "Only the journal is restored. Keys, jobs, state machines and the tokens of locks need feature level 3: to restore them, raise troupe.replicated-log.max-feature-level, and start again with empty folders");
               }
-              return isRecorded;
             });
   }
 

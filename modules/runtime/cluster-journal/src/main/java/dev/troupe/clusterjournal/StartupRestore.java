@@ -90,12 +90,12 @@ final class StartupRestore implements LocalNode.Restores {
             .map(
                 "troupe.cluster-journal.restore-from = %s was not restored, because the journal already had data. Remove the setting, or start all nodes with it and with empty folders"
                     ::formatted);
-    return file.map(
-        any ->
+    var problem = obstacle().or(() -> ignored).or(seeder::problem);
+    return file.isEmpty()
+        ? problem.map(any -> new Restore(problem, Optional.empty(), 0))
+        : Optional.of(
             new Restore(
-                obstacle().or(() -> ignored),
-                Optional.of(runner.state()).filter(task -> unusable.isEmpty()),
-                reaches));
+                problem, Optional.of(runner.state()).filter(task -> unusable.isEmpty()), reaches));
   }
 
   @Override

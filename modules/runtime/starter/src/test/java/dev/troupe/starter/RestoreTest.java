@@ -10,6 +10,7 @@ import dev.troupe.clusterjournal.backup.BackupFolder;
 import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.simulation.SimulatedNode;
+import dev.troupe.simulation.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,11 +18,13 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.Tag;
@@ -71,7 +74,11 @@ class RestoreTest {
       before.forEach(
           (file, lap) -> {
             app.loseAll(from(file, "") + ", groups = 1");
+            Instant lostAt = app.now();
             assertThat(app.audit()).isGreaterThanOrEqualTo(lap);
+            assertThat(app.now())
+                .as("no step waits for a timeout")
+                .isBefore(lostAt.plusSeconds(30));
           });
     }
   }
@@ -289,6 +296,34 @@ class RestoreTest {
     }
     try (var app = new Relay(1, "troupe.cluster-journal { " + from(folder, "") + " }")) {
       assertThat(app.audit()).isEqualTo(7);
+    }
+  }
+
+  /** The node that restores then also leads the groups that wait for their states. */
+  @Test
+  void singleNodeServesKeysSoonAfterItsRestore() throws IOException {
+    Path base =
+        BackupFolder.at(Path.of("src/test/backups/version-5"))
+            .orElseThrow()
+            .list()
+            .getFirst()
+            .file();
+    String settings =
+        "include required(classpath(\"troupe.conf\"))\ntroupe.voters = [n1], troupe.cluster-journal { %s }";
+    try (var sim =
+        Simulation.seeded(1)
+            .config(settings.formatted(from(base, "")))
+            .nodes(1, node -> Behaviors.empty())
+            .start()) {
+      var lap = new CompletableFuture<Optional<Long>>();
+      sim.runFor(ofSeconds(15));
+      sim.node("n1")
+          .call(
+              "get",
+              it -> Relay.keys(it).get("lap").thenAccept(read -> lap.complete(read.value())));
+      sim.runFor(ofSeconds(1));
+
+      assertThat(lap).isCompletedWithValue(Optional.of(3L));
     }
   }
 }

@@ -32,7 +32,7 @@ public final class LocalNode {
 
   /** This node's part in a restore. Thread-safe. */
   public interface Restores {
-    /** Returns empty unless this node has {@code restore-from}. */
+    /** Returns empty if this node has neither {@code restore-from} nor a problem. */
     Optional<NodeInfo.Restore> report();
 
     /** Returns whether this node has that setting, and the journal may come from a backup. */
