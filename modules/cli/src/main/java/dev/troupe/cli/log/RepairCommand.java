@@ -52,6 +52,9 @@ final class RepairCommand implements Callable<Integer> {
     }
     boolean isRefused = possible.size() < steps.size();
     boolean opens = folder.opens(out, isRefused || possible.stream().anyMatch(Step::wasDurable));
+    if (opens && folder.isJournal() && possible.stream().anyMatch(Step::wasDurable)) {
+      JournalFolder.markRaftLogsTruncated(folder.storage());
+    }
     if (steps.isEmpty()) {
       out.println(opens ? "There is nothing to repair." : "Truncating would not help.");
     }
@@ -73,7 +76,7 @@ final class RepairCommand implements Callable<Integer> {
               : "the file ends here, but more data was durable. Continue without it.";
       return where
           + what
-          + "\n    Look for a backup of the file first. A voting node must be removed from its groups and added again.";
+          + "\n    Look for a backup of the file first. A Raft member loses its vote until it has caught up.";
     }
     return step.bytes() > 0
         ? where

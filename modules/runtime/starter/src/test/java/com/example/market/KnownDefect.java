@@ -1,9 +1,6 @@
 package com.example.market;
 
-import static com.example.market.Feature.ACTORS_AT_STARTUP;
-import static com.example.market.Feature.DAMAGED_LOG;
 import static com.example.market.Feature.LOST_QUORUM;
-import static com.example.market.Feature.MISTAKE_EMPTIES_ONE_FOLDER;
 import static com.example.market.Feature.MISTAKE_OMITS_RESIZE;
 import static com.example.market.Feature.MISTAKE_ROLLS_BACK_GROUPS;
 import static com.example.market.Feature.MORE_GROUPS;
@@ -18,14 +15,9 @@ import java.util.regex.Pattern;
  * {@code KnownDefectTest} fails once it no longer reproduces.
  */
 enum KnownDefect {
-  STARTING_ACTORS_STARVE_THE_RAFT_LOG(
-      Handling.AVOIDED, "CALLS_SUCCEED of registers", 3, ACTORS_AT_STARTUP),
-
   ONE_REPLICA_IS_REPORTED_HEALTHY(
       Handling.COUNTED, "it has one replica, and no problem", 3, LOST_QUORUM, MISTAKE_OMITS_RESIZE),
 
-  EMPTIED_LOG_FOLDER_KEEPS_ITS_VOTE(
-      Handling.AVOIDED, "IS_LOST of deposit", 3, MISTAKE_EMPTIES_ONE_FOLDER, DAMAGED_LOG),
   ROLLBACK_OF_GROUPS_PASSES_READINESS(
       Handling.AVOIDED,
       "PROCEDURES_WORK .*voter of .cluster-journal-1",

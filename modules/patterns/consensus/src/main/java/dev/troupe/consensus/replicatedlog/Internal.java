@@ -7,8 +7,21 @@ import org.apache.pekko.actor.typed.ActorRef;
 /** The messages that a replicator receives from itself, its log store and death watch. */
 sealed interface Internal extends ReplicatedLog.Command {
 
-  /** The state that was recovered from disk. */
-  record Recovered(StoredLog.Image stored) implements Internal {}
+  /** The data that a recovery found missing. */
+  enum Loss {
+    NONE,
+    /** The journal was emptied, or truncated by a repair. */
+    LAST_EVENTS,
+    /** The snapshot that the remaining events continue is gone. */
+    SNAPSHOT
+  }
+
+  /**
+   * The state that was recovered from disk.
+   *
+   * @param sequenceNr the sequence number before that of the next event
+   */
+  record Recovered(StoredLog.Image stored, long sequenceNr, Loss loss) implements Internal {}
 
   /** All events up to this number are on disk. */
   record Stored(long upTo) implements Internal {}

@@ -35,6 +35,28 @@ final class JournalIdentity {
     return hasLostVote;
   }
 
+  /**
+   * Gives up the vote after a loss. An only voter keeps it, because no leader could re-admit it.
+   */
+  void recovered(Internal.Loss loss) {
+    if (loss == Internal.Loss.NONE) {
+      return;
+    }
+    if (loss == Internal.Loss.SNAPSHOT && isOnlyVoter()) {
+      throw new IllegalStateException(
+          "the snapshot of group %s is missing, and no other voter has its data. Put the snapshot folder back, or empty the data directory and restore a backup"
+              .formatted(server.group));
+    }
+    server.report("log-incomplete");
+    if (!isOnlyVoter()) {
+      renew();
+    }
+  }
+
+  boolean isOnlyVoter() {
+    return server.electing().voters().stream().allMatch(server.self::equals);
+  }
+
   /** Gives up the vote of a journal that has lost data, until a leader re-admits this member. */
   void renew() {
     generate();

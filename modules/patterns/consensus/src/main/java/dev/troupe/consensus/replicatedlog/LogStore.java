@@ -1,35 +1,61 @@
 package dev.troupe.consensus.replicatedlog;
 
+import static scala.jdk.javaapi.CollectionConverters.asScala;
+
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.consensus.replicatedlog.Internal.Loss;
 import dev.troupe.consensus.replicatedlog.Internal.Recovered;
 import dev.troupe.consensus.replicatedlog.Internal.SnapshotFailed;
 import dev.troupe.consensus.replicatedlog.Internal.SnapshotSaved;
 import dev.troupe.consensus.replicatedlog.Internal.Stored;
-import dev.troupe.core.retention.PersistentActor;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.persistence.AtomicWrite;
+import org.apache.pekko.persistence.JournalProtocol.DeleteMessagesTo;
+import org.apache.pekko.persistence.JournalProtocol.RecoverySuccess;
+import org.apache.pekko.persistence.JournalProtocol.ReplayMessages;
+import org.apache.pekko.persistence.JournalProtocol.ReplayMessagesFailure;
+import org.apache.pekko.persistence.JournalProtocol.ReplayedMessage;
+import org.apache.pekko.persistence.JournalProtocol.WriteMessageFailure;
+import org.apache.pekko.persistence.JournalProtocol.WriteMessageRejected;
+import org.apache.pekko.persistence.JournalProtocol.WriteMessageSuccess;
+import org.apache.pekko.persistence.JournalProtocol.WriteMessages;
+import org.apache.pekko.persistence.Persistence;
+import org.apache.pekko.persistence.PersistentEnvelope;
+import org.apache.pekko.persistence.PersistentRepr;
+import org.apache.pekko.persistence.SnapshotProtocol.DeleteSnapshots;
+import org.apache.pekko.persistence.SnapshotProtocol.LoadSnapshot;
+import org.apache.pekko.persistence.SnapshotProtocol.LoadSnapshotFailed;
+import org.apache.pekko.persistence.SnapshotProtocol.LoadSnapshotResult;
+import org.apache.pekko.persistence.SnapshotSelectionCriteria;
+import org.apache.pekko.persistence.typed.EventRejectedException;
 import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.RecoveryCompleted;
-import org.apache.pekko.persistence.typed.SnapshotAdapter;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.Effect;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
+import org.apache.pekko.persistence.typed.internal.JournalFailureException;
 
 /**
  * Persists a member's events. It writes each batch with one fsync and acknowledges it, and makes no
  * protocol decisions.
  *
+ * <p>It talks to the plugins directly. A persistent actor would queue for one of Pekko's recovery
+ * permits, which the application's actors may all hold while they wait for this log.
+ *
  * <p>Snapshots are saved concurrently with further batches. Once a snapshot is durable, the events
  * before the <em>previous</em> snapshot are deleted. If the newest snapshot is damaged, the
  * previous one and the later events therefore give the same state.
  */
-final class LogStore extends PersistentActor<LogStore.Message, Event, StoredLog> {
+final class LogStore {
 
   sealed interface Message {}
 
@@ -48,92 +74,194 @@ final class LogStore extends PersistentActor<LogStore.Message, Event, StoredLog>
 
   private record Open() implements Message {}
 
-  private final String journalPlugin;
+  private record TimedOut() {}
+
+  private final PersistenceId id;
   private final String snapshotPlugin;
-  private final ActorContext<Message> context;
+  private final ActorContext<Object> context;
   private final ActorRef<ReplicatedLog.Command> replicator;
+  private final org.apache.pekko.actor.ActorRef self;
+  private final org.apache.pekko.actor.ActorRef journal;
+  private final org.apache.pekko.actor.ActorRef snapshots;
+
+  private StoredLog log = new StoredLog();
+  private Loss loss = Loss.NONE;
+  private String writer;
+
+  /** The batch in flight. The replicator sends the next one after the acknowledgement. */
+  private Store writing;
+
+  /** The sequence number of the last event that was replayed or sent to the journal. */
+  private long sequenceNr;
+
+  /** The sequence number of the newest intact snapshot. */
+  private long snapshotNr;
 
   /** Creates a store that recovers as soon as the incarnation is known. */
-  static Behavior<Store> create(
+  static Behavior<Message> create(
       CompletableFuture<Incarnation> incarnation,
       String node,
       String journalPlugin,
       String snapshotPlugin,
       ActorRef<ReplicatedLog.Command> replicator) {
-    Behavior<Message> store =
+    Behavior<Object> store =
         Behaviors.setup(
-            context ->
-                new LogStore(
-                    context,
-                    incarnation.resultNow().persistenceId(node),
-                    journalPlugin,
-                    snapshotPlugin,
-                    replicator));
-    Behavior<Message> waiting =
+            context -> {
+              var id = incarnation.resultNow().persistenceId(node);
+              return Behaviors.receiveMessage(
+                  new LogStore(context, id, journalPlugin, snapshotPlugin, replicator)::recover);
+            });
+    Behavior<Object> waiting =
         Behaviors.setup(
             context -> {
               context.pipeToSelf(incarnation, (known, never) -> new Open());
-              return Behaviors.receive(Message.class).onMessage(Open.class, open -> store).build();
+              return Behaviors.receive(Object.class).onMessage(Open.class, open -> store).build();
             });
-    return (incarnation.isDone() ? store : waiting).narrow();
+    return Behaviors.supervise(incarnation.isDone() ? store : waiting)
+        .onFailure(JournalFailureException.class, SupervisorStrategy.stop())
+        .narrow();
   }
 
   private LogStore(
-      ActorContext<Message> context,
+      ActorContext<Object> context,
       PersistenceId id,
       String journalPlugin,
       String snapshotPlugin,
       ActorRef<ReplicatedLog.Command> replicator) {
-    super(id, context, NO_SNAPSHOTS);
-    this.journalPlugin = journalPlugin;
+    var persistence = Persistence.get(context.getSystem());
+    this.id = id;
     this.snapshotPlugin = snapshotPlugin;
     this.context = context;
     this.replicator = replicator;
+    this.self = Adapter.toClassic(context.getSelf());
+    this.journal = persistence.journalFor(journalPlugin, ConfigFactory.empty());
+    this.snapshots = persistence.snapshotStoreFor(snapshotPlugin, ConfigFactory.empty());
+    var config = persistence.journalConfigFor(journalPlugin, ConfigFactory.empty());
+    context.setReceiveTimeout(config.getDuration("recovery-event-timeout"), new TimedOut());
+    snapshots.tell(
+        new LoadSnapshot(id.id(), SnapshotSelectionCriteria.latest(), Long.MAX_VALUE), self);
   }
 
-  @Override
-  public String journalPluginId() {
-    return journalPlugin;
+  private Behavior<Object> recover(Object message) {
+    switch (message) {
+      case LoadSnapshotResult loaded -> {
+        if (loaded.snapshot().isDefined()) {
+          log = StoredLog.of((StoredLog.Image) loaded.snapshot().get().snapshot());
+          snapshotNr = loaded.snapshot().get().metadata().sequenceNr();
+          sequenceNr = snapshotNr;
+        }
+        journal.tell(
+            new ReplayMessages(sequenceNr + 1, Long.MAX_VALUE, Long.MAX_VALUE, id.id(), self),
+            self);
+      }
+      case ReplayedMessage replayed -> replay(replayed.persistent());
+      case RecoverySuccess done -> {
+        return recovered(done.highestSequenceNr());
+      }
+      case LoadSnapshotFailed failed -> throw failure("load the snapshot of", failed.cause());
+      case ReplayMessagesFailure failed -> throw failure("replay", failed.cause());
+      case TimedOut() ->
+          throw failure("recover", new TimeoutException("no reply within recovery-event-timeout"));
+      default -> {
+        return Behaviors.unhandled();
+      }
+    }
+    return Behaviors.same();
   }
 
-  @Override
-  public String snapshotPluginId() {
-    return snapshotPlugin;
+  /**
+   * Skips the events after a gap. A member that has noticed a loss continues from the intact
+   * prefix, and marks that with another gap and an {@link Event.Identified}.
+   */
+  private void replay(PersistentRepr event) {
+    if (event.sequenceNr() != sequenceNr + 1) {
+      loss = event.payload() instanceof Event.Identified ? Loss.NONE : Loss.SNAPSHOT;
+    }
+    sequenceNr = event.sequenceNr();
+    if (loss == Loss.NONE) {
+      apply(event);
+    }
   }
 
-  @Override
-  public StoredLog emptyState() {
-    return new StoredLog();
+  private void apply(PersistentRepr event) {
+    log.apply((Event) event.payload());
   }
 
-  @Override
-  protected EventHandler<StoredLog, Event> applyEvent() {
-    return StoredLog::apply;
+  private Behavior<Object> recovered(long highest) {
+    context.cancelReceiveTimeout();
+    if (loss == Loss.NONE && highest != sequenceNr) {
+      loss = Loss.LAST_EVENTS;
+    }
+    if (loss != Loss.NONE) {
+      sequenceNr = Math.max(sequenceNr, highest) + 1;
+    }
+    writer = "after-" + sequenceNr; // Pekko's replay filter discards a writer that returns
+    replicator.tell(new Recovered(log.image(), sequenceNr, loss));
+    return Behaviors.receive(Object.class)
+        .onAnyMessage(this::receive)
+        .onSignal(Terminated.class, this::saverStopped)
+        .build();
   }
 
-  @Override
-  public CommandHandler<Message, Event, StoredLog> commandHandler() {
-    return (log, message) ->
-        switch (message) {
-          case Open() -> Effect().unhandled();
-          case Store batch -> store(batch);
-          case Saved(long sequenceNr, Snapshot snapshot) -> {
-            log.compactTo(snapshot);
-            retention().saved(sequenceNr, lastSequenceNumber(context));
-            replicator.tell(new SnapshotSaved(snapshot.index()));
-            yield Effect().none();
-          }
-        };
+  private Behavior<Object> receive(Object message) {
+    switch (message) {
+      case Store batch -> store(batch);
+      case WriteMessageSuccess written -> written(written.persistent());
+      case Saved saved -> {
+        log.compactTo(saved.snapshot());
+        deleteBefore(saved.sequenceNr());
+        replicator.tell(new SnapshotSaved(saved.snapshot().index()));
+      }
+      case WriteMessageFailure failed -> throw failure("write", failed.cause());
+      case WriteMessageRejected rejected ->
+          throw new EventRejectedException(id, rejected.message().sequenceNr(), rejected.cause());
+      default -> {
+        // The summary of a write, or the result of a deletion. The next one covers a failed one.
+      }
+    }
+    return Behaviors.same();
   }
 
-  private Effect<Event, StoredLog> store(Store batch) {
-    return Effect()
-        .persist(batch.events())
-        .thenRun(
-            log -> {
-              replicator.tell(new Stored(batch.upTo()));
-              toSave(batch).ifPresent(snapshot -> save(log, snapshot));
-            });
+  private JournalFailureException failure(String action, Throwable cause) {
+    return new JournalFailureException(
+        "Could not %s the Raft log %s: %s".formatted(action, id.id(), cause.getMessage()), cause);
+  }
+
+  private void store(Store batch) {
+    writing = batch;
+    var events = new ArrayList<PersistentRepr>();
+    if (loss != Loss.NONE) { // atomic with the first batch, which has the new identity
+      events.add(numbered(new Event.Identified(log.image().identity())));
+      loss = Loss.NONE;
+    }
+    batch.events().forEach(event -> events.add(numbered(event)));
+    List<PersistentEnvelope> write = List.of(new AtomicWrite(asScala(events).toList()));
+    journal.tell(new WriteMessages(asScala(write).toList(), self, 1), self);
+  }
+
+  private PersistentRepr numbered(Event event) {
+    return PersistentRepr.apply(event, ++sequenceNr, id.id(), "", false, null, writer);
+  }
+
+  private void written(PersistentRepr event) {
+    apply(event);
+    if (event.sequenceNr() == sequenceNr) {
+      replicator.tell(new Stored(writing.upTo()));
+      toSave(writing).ifPresent(this::save);
+      writing = null;
+    }
+  }
+
+  /**
+   * Deletes what precedes the previous snapshot, unless a newer snapshot has overtaken this one.
+   */
+  private void deleteBefore(long saved) {
+    if (saved > snapshotNr && snapshotNr > 0) {
+      var older = SnapshotSelectionCriteria.create(snapshotNr - 1, Long.MAX_VALUE);
+      snapshots.tell(new DeleteSnapshots(id.id(), older), self);
+      journal.tell(new DeleteMessagesTo(id.id(), snapshotNr, self), self);
+    }
+    snapshotNr = Math.max(snapshotNr, saved);
   }
 
   /** Returns the batch's newest snapshot, which may be one that was installed from the leader. */
@@ -148,32 +276,24 @@ final class LogStore extends PersistentActor<LogStore.Message, Event, StoredLog>
     return newest;
   }
 
-  private void save(StoredLog log, Taken snapshot) {
-    long sequenceNr = lastSequenceNumber(context);
-    ActorRef<Message> self = context.getSelf();
+  private void save(Taken snapshot) {
+    long covered = sequenceNr;
     var saving =
         SnapshotSaver.create(
-            persistenceId(),
+            id,
             snapshotPlugin,
-            sequenceNr,
+            covered,
             log.image(),
             snapshot,
-            saved -> self.tell(new Saved(sequenceNr, saved)),
+            saved -> self.tell(new Saved(covered, saved), self),
             replicator);
     context.watch(context.spawnAnonymous(saving, DispatcherSelector.blocking()));
   }
 
-  @Override
-  protected SignalHandlerBuilder<StoredLog> onSignals(SignalHandlerBuilder<StoredLog> signals) {
-    return onChildTerminated(
-            signals,
-            log -> {}, // the saver has reported its result
-            cause -> replicator.tell(new SnapshotFailed(cause.toString())))
-        .onSignal(RecoveryCompleted.instance(), log -> replicator.tell(new Recovered(log.image())));
-  }
-
-  @Override
-  public SnapshotAdapter<StoredLog> snapshotAdapter() {
-    return snapshotsAs(StoredLog.Image.class, StoredLog::image, StoredLog::of);
+  private Behavior<Object> saverStopped(Terminated saver) {
+    if (saver instanceof ChildFailed failed) {
+      replicator.tell(new SnapshotFailed(failed.cause().toString()));
+    }
+    return Behaviors.same();
   }
 }

@@ -47,7 +47,7 @@ public final class Replicator {
   private final NodeContext node;
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
-  private final ActorRef<Store> store;
+  private final ActorRef<LogStore.Message> store;
   private final Peers<Command> peers;
   private final Observer observer;
   private final FrameLimit frame;
@@ -159,16 +159,17 @@ public final class Replicator {
                   Behaviors.receiveMessage(
                       message ->
                           switch (message) {
-                            case Recovered(StoredLog.Image stored) -> {
+                            case Recovered recovered -> {
                               var protocol =
                                   new ReplicatedLogState(
                                       group,
                                       node.id(),
                                       settings,
                                       machine.get(),
-                                      stored,
+                                      recovered.stored(),
                                       node.monotonic().nanos(),
                                       node.random("replicated-log-" + group));
+                              protocol.server().journal.recovered(recovered.loss());
                               protocol.server().belongTo(incarnation.resultNow());
                               node.discovery().announce(key, context.getSelf());
                               yield begin(node, context, key, store, protocol, observer, early);
@@ -204,7 +205,7 @@ public final class Replicator {
       NodeContext node,
       ActorContext<Command> context,
       ProtocolKey<Command> key,
-      ActorRef<Store> store,
+      ActorRef<LogStore.Message> store,
       ReplicatedLogState protocol,
       Observer observer,
       StashBuffer<Command> early) {
@@ -234,7 +235,7 @@ public final class Replicator {
       NodeContext node,
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
-      ActorRef<Store> store,
+      ActorRef<LogStore.Message> store,
       Peers<Command> peers,
       Observer observer,
       ReplicatedLogState protocol) {

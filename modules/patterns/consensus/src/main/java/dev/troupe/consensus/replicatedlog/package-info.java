@@ -77,9 +77,8 @@
  *
  * <p><b>Persistence.</b> The {@link dev.troupe.consensus.replicatedlog.Event}s record terms, votes,
  * entries, truncations and installed snapshots, with one fsync for each batch. A snapshot is
- * verified and made durable before the log is compacted. {@link
- * dev.troupe.core.retention.Retention} keeps two snapshots (three while one is saved) and the
- * events since the older, so one damaged snapshot loses nothing.
+ * verified and made durable before the log is compacted. The store keeps two snapshots (three while
+ * one is saved) and the events since the older, so one damaged snapshot loses nothing.
  *
  * <p><b>Trace events.</b> {@code founders-known}, {@code founded-anew}, {@code pre-candidate},
  * {@code candidate}, {@code leader-elected}, {@code stepped-down}, {@code following}, {@code

@@ -28,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
-import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.persistence.testkit.javadsl.EventSourcedBehaviorTestKit;
 import org.apache.pekko.persistence.testkit.javadsl.PersistenceTestKit;
 import org.junit.jupiter.api.AfterEach;
@@ -38,12 +38,6 @@ import org.junit.jupiter.api.Test;
 class LogStoreTest {
 
   private static final NodeId N2 = new NodeId("n2");
-
-  /** Commands stay on the node; of the state only its image is stored, as a snapshot. */
-  private static final EventSourcedBehaviorTestKit.SerializationSettings EVENTS =
-      EventSourcedBehaviorTestKit.enabledSerializationSettings()
-          .withVerifyCommands(false)
-          .withVerifyState(false);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -63,22 +57,28 @@ class LogStoreTest {
     kit.shutdownTestKit();
   }
 
-  private Behavior<Store> store() {
-    return LogStore.create(Incarnation.first("test"), "n1", "", "", replicator.getRef());
+  private ActorRef<LogStore.Message> store() {
+    return kit.spawn(LogStore.create(Incarnation.first("test"), "n1", "", "", replicator.getRef()));
+  }
+
+  private void restart(ActorRef<LogStore.Message> store) {
+    kit.stop(store);
+    store();
   }
 
   @Test
   void aBatchIsOneWriteAndIsReportedWhenAllOfItIsThere() {
-    EventSourcedBehaviorTestKit<Store, Event, StoredLog> store =
-        EventSourcedBehaviorTestKit.create(kit.system(), store(), EVENTS);
+    var store = store();
     assertThat(replicator.expectMessageClass(Recovered.class).stored()).isEqualTo(StoredLog.BLANK);
     var events =
         List.<Event>of(
             new Event.VoteCast(3, N2),
             new Event.Appended(List.of(MemberFixture.entry(1, 3), MemberFixture.entry(2, 3))));
-    assertThat(store.runCommand(new Store(2, events, Optional.empty())).events()).isEqualTo(events);
+    store.tell(new Store(2, events, Optional.empty()));
     replicator.expectMessage(new Stored(2));
-    store.restart();
+    assertThat(PersistenceTestKit.create(kit.system()).persistedInStorage("replicated-log-test|n1"))
+        .isEqualTo(events);
+    restart(store);
     var image = replicator.expectMessageClass(Recovered.class).stored();
     assertThat(image.votedFor()).contains(N2);
     assertThat(image.entries()).hasSize(2);
@@ -86,12 +86,11 @@ class LogStoreTest {
 
   @Test
   void aSnapshotIsReportedWhenItIsSavedAndHoldsTheRestOfTheLog() {
-    EventSourcedBehaviorTestKit<Store, Event, StoredLog> store =
-        EventSourcedBehaviorTestKit.create(kit.system(), store(), EVENTS);
+    var store = store();
     replicator.expectMessageClass(Recovered.class);
     var members = Members.of(List.of(N2));
     var snapshot = new Snapshot(1, 3, members, Bytes.of("image"));
-    store.runCommand(
+    store.tell(
         new Store(
             3,
             List.of(
@@ -102,7 +101,7 @@ class LogStoreTest {
     replicator.expectMessage(new Stored(3));
     replicator.expectMessage(new SnapshotSaved(1));
     PersistenceTestKit.create(kit.system()).clearByPersistenceId("replicated-log-test|n1");
-    store.restart(); // from the snapshot alone
+    restart(store); // from the snapshot alone
     var image = replicator.expectMessageClass(Recovered.class).stored();
     assertThat(image.snapshot()).contains(snapshot);
     assertThat(image.entries()).containsExactly(MemberFixture.entry(2, 3));
@@ -111,12 +110,11 @@ class LogStoreTest {
   /** Two snapshots can be in flight: this member's own, and then the leader's. */
   @Test
   void aSnapshotThatANewerOneOvertookDeletesNoEvents() {
-    EventSourcedBehaviorTestKit<Store, Event, StoredLog> store =
-        EventSourcedBehaviorTestKit.create(kit.system(), store(), EVENTS);
+    var store = store();
     replicator.expectMessageClass(Recovered.class);
     var members = Members.of(List.of(N2));
     var written = new CompletableFuture<Bytes>();
-    store.runCommand(
+    store.tell(
         new Store(
             2,
             List.of(
@@ -124,24 +122,23 @@ class LogStoreTest {
             Optional.of(new Taken(1, 3, members, written::join))));
     replicator.expectMessage(new Stored(2));
     var leaders = new Snapshot(9, 3, members, Bytes.of("leader's"));
-    store.runCommand(new Store(3, List.of(new Event.Installed(leaders)), Optional.empty()));
+    store.tell(new Store(3, List.of(new Event.Installed(leaders)), Optional.empty()));
     replicator.expectMessage(new Stored(3));
     replicator.expectMessage(new SnapshotSaved(9));
     written.complete(Bytes.of("own"));
     replicator.expectMessage(new SnapshotSaved(1));
-    store.runCommand(new Store(4, List.of(new Event.TermStarted(4)), Optional.empty()));
+    store.tell(new Store(4, List.of(new Event.TermStarted(4)), Optional.empty()));
     replicator.expectMessage(new Stored(4));
     var journal = PersistenceTestKit.create(kit.system());
     assertThat(journal.persistedInStorage("replicated-log-test|n1")).hasSize(4);
-    store.restart();
+    restart(store);
     var image = replicator.expectMessageClass(Recovered.class).stored();
     assertThat(image.snapshot()).contains(leaders);
   }
 
   @Test
   void aSnapshotThatCannotBeWrittenFailsAlone() {
-    EventSourcedBehaviorTestKit<Store, Event, StoredLog> store =
-        EventSourcedBehaviorTestKit.create(kit.system(), store(), EVENTS);
+    var store = store();
     replicator.expectMessageClass(Recovered.class);
     var broken =
         new Taken(
@@ -151,7 +148,7 @@ class LogStoreTest {
             () -> {
               throw new UncheckedIOException(new IOException("no memory left"));
             });
-    store.runCommand(
+    store.tell(
         new Store(
             2,
             List.of(
@@ -160,7 +157,7 @@ class LogStoreTest {
     replicator.expectMessage(new Stored(2));
     assertThat(replicator.expectMessageClass(Internal.SnapshotFailed.class).why())
         .contains("no memory left");
-    store.runCommand(new Store(3, List.of(new Event.TermStarted(4)), Optional.empty()));
+    store.tell(new Store(3, List.of(new Event.TermStarted(4)), Optional.empty()));
     replicator.expectMessage(new Stored(3));
   }
 

@@ -1,6 +1,7 @@
 package dev.troupe.consensus.replicatedlog;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Applied;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Missing;
@@ -10,11 +11,15 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.TransferLeadership;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.journal.tools.JournalFolder;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A group heals without an operator when voters return with an empty disk or an old copy. */
 class LostDiskSimulationTest {
@@ -216,5 +221,81 @@ class LostDiskSimulationTest {
         .members()
         .identities()
         .get(node);
+  }
+
+  private static void empty(SimulatedNode node, String folder) throws IOException {
+    var files = node.disk().folder(folder);
+    for (String file : files.list()) {
+      files.delete(file);
+    }
+    files.forceFolder();
+  }
+
+  private void writeSeveralSnapshots(Simulation sim) {
+    for (int i = 0; i < 30; i++) {
+      write(sim);
+    }
+  }
+
+  private interface Damage {
+    void to(SimulatedNode node) throws IOException;
+  }
+
+  /** The last write is only on the leader, which is down, and on the first follower. */
+  private void assertDamagedFollowerElectsNobody(Simulation sim, Damage damage) throws IOException {
+    var leader = leader(sim);
+    var followers = followers(sim);
+    followers.getLast().crash();
+    write(sim);
+    leader.crash();
+    followers.getFirst().crash();
+    damage.to(followers.getFirst());
+    for (int start = 0; start < 2; start++) {
+      followers.forEach(SimulatedNode::restart);
+      sim.runFor(Duration.ofSeconds(2));
+      assertThat(new GroupProbe(sim).leader()).isEmpty();
+      followers.forEach(SimulatedNode::crash);
+    }
+    sim.nodes().forEach(SimulatedNode::restart);
+    sim.runFor(Duration.ofSeconds(2));
+    assertThat(count(sim, "voter-readmitted")).isEqualTo(1);
+    followers.getFirst().crash();
+    followers.getFirst().restart();
+    leader.crash();
+    write(sim);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"journal", "snapshots"})
+  void partlyEmptiedDiskHasNoVoteUntilItHasCaughtUp(String folder) throws IOException {
+    try (var sim = start("")) {
+      writeSeveralSnapshots(sim);
+      assertDamagedFollowerElectsNobody(sim, node -> empty(node, folder));
+      assertThat(count(sim, "log-incomplete")).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void onlyVoterWithoutItsSnapshotsDoesNotStart() throws IOException {
+    try (var sim = start("voters = [n1]")) {
+      writeSeveralSnapshots(sim);
+      sim.node("n1").crash();
+      empty(sim.node("n1"), "snapshots");
+      assertThatThrownBy(
+              () -> {
+                sim.node("n1").restart();
+                sim.runFor(Duration.ofSeconds(1));
+              })
+          .hasMessageContaining("Put the snapshot folder back");
+    }
+  }
+
+  @Test
+  void repairedLogHasNoVoteUntilItHasCaughtUp() throws IOException {
+    try (var sim = start("")) {
+      write(sim);
+      assertDamagedFollowerElectsNobody(
+          sim, node -> JournalFolder.markRaftLogsTruncated(node.disk().folder("journal")));
+    }
   }
 }

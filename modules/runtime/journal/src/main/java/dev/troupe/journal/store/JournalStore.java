@@ -99,7 +99,7 @@ public final class JournalStore implements Closeable {
       throws IOException {
     Checkpoints checkpoints = new Checkpoints(storage, warnings);
     Checkpoint last = checkpoints.load();
-    SegmentedLog log =
+    var log =
         SegmentedLog.open(storage, settings.log(), nanoClock, checkpoints.durable(), onPoisoned);
     try {
       checkpoints.deleteTemporaries();
@@ -221,7 +221,11 @@ public final class JournalStore implements Closeable {
 
   /** Buffers the fact that a new id had events up to this sequence number, all deleted. */
   public void begin(String persistenceId, long deletedTo) throws IOException {
-    append(new JournalRecord.Deletion(persistenceId, deletedTo, deletedTo).encode());
+    write(new JournalRecord.Deletion(persistenceId, deletedTo, deletedTo));
+  }
+
+  public void write(JournalRecord.Deletion deletion) throws IOException {
+    append(deletion.encode());
   }
 
   /**

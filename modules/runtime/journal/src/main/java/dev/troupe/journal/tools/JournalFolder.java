@@ -1,6 +1,7 @@
 package dev.troupe.journal.tools;
 
 import dev.troupe.journal.store.JournalRecord;
+import dev.troupe.journal.store.StoreSettings;
 import dev.troupe.log.segment.LogVerifier;
 import dev.troupe.log.storage.Storage;
 import java.io.IOException;
@@ -104,6 +105,22 @@ public final class JournalFolder {
     }
     folder.forceFolder();
     return names.stream().map(name -> name + ".damaged").toList();
+  }
+
+  /**
+   * Records that each Raft log in this journal may have lost its last events. Its member finds a
+   * sequence number without an event, and gives up its vote.
+   */
+  public static void markRaftLogsTruncated(Storage folder) throws IOException {
+    try (var store = JournalView.open(folder, StoreSettings.defaults(), warning -> {})) {
+      for (String id : store.ids(0, store.idSlots())) {
+        if (id.startsWith("replicated-log-")) {
+          store.write(
+              new JournalRecord.Deletion(id, store.deletedTo(id), store.highestSequenceNr(id) + 1));
+        }
+      }
+      store.commit();
+    }
   }
 
   private static List<String> indexes(Storage folder, long above) throws IOException {
