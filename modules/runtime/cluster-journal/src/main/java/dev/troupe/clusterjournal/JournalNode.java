@@ -274,6 +274,12 @@ final class JournalNode {
   private void startMember() {
     var maintenance = new AtomicReference<ActorRef<Maintenance.Message>>();
     ActorRef<Message> self = context.getSelf();
+    long maxCatchUpBytes =
+        context
+            .getSystem()
+            .settings()
+            .config()
+            .getBytes(ClusterJournalSettings.PATH + ".max-catch-up-log");
     var helper =
         new GroupFiles.Helper() {
           @Override
@@ -294,6 +300,11 @@ final class JournalNode {
           @Override
           public void warn(String message) {
             context.getSystem().log().warn("{}: {}", group, message);
+          }
+
+          @Override
+          public long maxCatchUpBytes() {
+            return maxCatchUpBytes;
           }
 
           @Override

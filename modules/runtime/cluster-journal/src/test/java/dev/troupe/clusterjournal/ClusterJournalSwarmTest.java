@@ -3,6 +3,7 @@ package dev.troupe.clusterjournal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.core.node.NodeId;
+import dev.troupe.simulation.ElectionAudit;
 import dev.troupe.simulation.EnvironmentFault;
 import dev.troupe.simulation.Nemesis;
 import dev.troupe.simulation.SimulatedNode;
@@ -96,6 +97,9 @@ class ClusterJournalSwarmTest {
           .config("troupe.cluster-journal.scrub-interval = 2s")
           .settingsChanges("troupe.cluster-journal { snapshot-every = 8KiB, spare-lag = 0 }")
           .config(SHORT_LOGS)
+          .config(
+              "troupe.cluster-journal.max-catch-up-log = "
+                  + swarm.pick("max-catch-up-log", "0", "64KiB", "1GiB"))
           .idlePeriod(QUIET_TIME)
           .longAbsence(QUIET_TIME)
           .instantTestDiskAccess()
@@ -130,7 +134,7 @@ class ClusterJournalSwarmTest {
           deleteEverything();
         }
       } catch (SimulationFailure failure) {
-        // Raft cannot survive a member that votes from an old copy of its disk. Demand proof.
+        // An old copy of a disk keeps its vote if its quorum cannot know. Demand proof.
         if (sim == null
             || sim.timesReached(EnvironmentFault.OLD_DISK.name()) == 0
             || !new Run(seed, Swarm.of(seed)).electsUnsafely()) {
@@ -150,7 +154,7 @@ class ClusterJournalSwarmTest {
       } catch (SimulationFailure expected) {
         // The run ends as it did before.
       }
-      return audit.foundUnsafeElection();
+      return audit.foundUnavoidableUnsafeElection();
     }
 
     private void started(NodeId node) {

@@ -2,6 +2,7 @@ package dev.troupe.clusterjournal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.simulation.ElectionAudit;
 import dev.troupe.simulation.SimulatedNode;
 import java.time.Duration;
 import org.apache.pekko.actor.Address;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Shows why the manual forbids restoring a copy of a volume, and that the audit recognizes it. */
+/** Shows the old copy of a volume that no reachable member can recognize. */
 @Tag("slow")
 class ElectionAuditTest {
 
@@ -46,7 +47,7 @@ class ElectionAuditTest {
 
       var stored = journal.await("app", on -> SwarmStates.store(on).getObject("id"));
       assertThat(stored.value().isPresent()).isEqualTo(!restoresCopy);
-      assertThat(audit.foundUnsafeElection()).isEqualTo(restoresCopy);
+      assertThat(audit.foundUnavoidableUnsafeElection()).isEqualTo(restoresCopy);
     }
   }
 

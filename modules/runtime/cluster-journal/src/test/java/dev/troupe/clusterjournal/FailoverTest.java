@@ -146,6 +146,7 @@ class FailoverTest {
     String oneGroupWithAShortLog =
         """
         troupe.cluster-journal.groups = 1
+        troupe.cluster-journal.max-catch-up-log = 0
         troupe.replicated-log.groups.cluster-journal-0.trailing-entries = 5
         """;
     try (var sim = start(carts.withFailover(seed, 5, 3).config(oneGroupWithAShortLog))) {

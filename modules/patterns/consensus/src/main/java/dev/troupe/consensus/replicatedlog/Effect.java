@@ -19,6 +19,9 @@ sealed interface Effect {
 
   record Answer(ActorRef<Reply> to, Reply reply) implements Effect {}
 
+  /** Reads a page of the compacted entries in this range from the disk. */
+  record Load(NodeId follower, long from, long to) implements Effect {}
+
   record Tell(Leadership leadership) implements Effect {}
 
   /** The snapshot that the next {@link Event.Compacted} refers to. */

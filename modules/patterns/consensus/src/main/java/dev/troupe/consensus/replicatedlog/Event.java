@@ -3,6 +3,7 @@ package dev.troupe.consensus.replicatedlog;
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeId;
 import java.util.List;
+import java.util.SortedMap;
 import org.apiguardian.api.API;
 
 /** A change to a member's persistent state (Raft figure 2, and thesis §5.1). */
@@ -21,6 +22,11 @@ public sealed interface Event extends Wire {
    * Records the initial voters, from the settings, of a log that predates configuration entries.
    */
   record Adopted(Members founders) implements Event {}
+
+  /**
+   * The group's history and the other voters' marks, from feature level 3. See {@link Provenance}.
+   */
+  record Witnessed(long history, SortedMap<NodeId, DiskMark> marks) implements Event {}
 
   /** The member has seen a newer term, and has not voted in it. */
   record TermStarted(long term) implements Event {}

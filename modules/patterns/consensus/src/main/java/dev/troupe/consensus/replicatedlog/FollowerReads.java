@@ -36,6 +36,12 @@ final class FollowerReads {
   /** Everything committed before this time, on this member's clock, has been applied here. */
   private long freshAsOf = Append.NEVER;
 
+  // A commit index of the leader, and when it arrived. The next is taken once it has been applied.
+  private long target;
+  private long targetAt;
+
+  private boolean isCatchingUp;
+
   FollowerReads(Server server) {
     this.server = server;
     this.number = server.random.nextLong();
@@ -82,7 +88,7 @@ final class FollowerReads {
 
   /** Requests a read index from the leader (thesis §6.4). */
   private void forward(Read read, Optional<NodeId> leader, long now) {
-    if (leader.isEmpty()) {
+    if (leader.isEmpty() || isCatchingUp) {
       server.answer(read.replyTo(), new NotLeader(read.id(), leader));
       return;
     }
@@ -95,6 +101,22 @@ final class FollowerReads {
     waiting.put(number, new Waiting(read, NOT_YET, deadline));
     boolean lease = read.policy().level() == Level.LEASE;
     server.send(leader.get(), new AskReadIndex(number, lease));
+  }
+
+  /** Redirects reads to the leader while this member lags by more than a batch or a heartbeat. */
+  void leaderCommitted(long index, NodeId leader, long now) {
+    boolean hasReachedTarget = server.commit() >= target;
+    boolean isLate = now - targetAt > server.settings.timing().heartbeat().toNanos();
+    isCatchingUp =
+        index - server.commit() > server.settings.pipeline().batchEntries()
+            || !hasReachedTarget && isLate;
+    if (hasReachedTarget) {
+      target = index;
+      targetAt = now;
+    }
+    if (isCatchingUp) {
+      redirect(Optional.of(leader));
+    }
   }
 
   void indexIs(ReadIndex answer) {
@@ -142,12 +164,14 @@ final class FollowerReads {
   }
 
   void leave() {
+    redirect(Optional.empty());
+  }
+
+  private void redirect(Optional<NodeId> leader) {
     waiting
         .values()
         .forEach(
-            left ->
-                server.answer(
-                    left.read().replyTo(), new NotLeader(left.read().id(), Optional.empty())));
+            left -> server.answer(left.read().replyTo(), new NotLeader(left.read().id(), leader)));
     waiting.clear();
   }
 

@@ -91,8 +91,15 @@ final class Following implements Role {
       case Append append when hear(from, now) -> {
         installAwaited(from, append.sentAt(), now);
         append(from, append, now);
+        reads.leaderCommitted(append.commit(), from, now);
+        if (!letter.context().needed().isEmpty()) {
+          server.needed(letter.context().needed());
+        }
       }
-      case Chunk chunk when hear(from, now) -> install(from, chunk, now);
+      case Chunk chunk when hear(from, now) -> {
+        server.provenance.adopt(letter.context().history());
+        install(from, chunk, now);
+      }
       case TimeoutNow timeoutNow when server.isVoter() && leader.equals(Optional.of(from)) -> {
         return Candidacy.campaign(server, now, true);
       }

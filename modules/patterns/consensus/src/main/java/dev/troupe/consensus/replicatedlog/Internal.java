@@ -1,6 +1,8 @@
 package dev.troupe.consensus.replicatedlog;
 
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Leadership;
+import dev.troupe.core.node.NodeId;
+import java.util.List;
 import java.util.function.BiConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -28,6 +30,15 @@ sealed interface Internal extends ReplicatedLog.Command {
 
   /** The snapshot at this index is on disk. */
   record SnapshotSaved(long index) implements Internal {}
+
+  /**
+   * Committed entries from the disk.
+   *
+   * @param previousTerm the term of the entry before {@code from}
+   * @param entries empty if the disk no longer has them
+   */
+  record Loaded(NodeId follower, long from, long previousTerm, List<Entry> entries)
+      implements Internal {}
 
   record SnapshotFailed(String why) implements Internal {}
 

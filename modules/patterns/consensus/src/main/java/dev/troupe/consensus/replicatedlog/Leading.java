@@ -150,6 +150,7 @@ final class Leading implements Role {
         change.raiseFeatureLevel(now);
         limits.advance(now);
       }
+      replication.updateNeeded();
       replication.resend(now, sureUntil(now));
       beginRound(now);
       renewLease(now); // a single voter gets no response that would renew it
@@ -253,9 +254,13 @@ final class Leading implements Role {
       replication.lostEntries(follower);
       return;
     } else {
-      follower.rejected(answer.previous(), answer.hint());
+      follower.rejected(answer.previous(), replication.hint(follower, answer));
     }
     replication.replicate(follower, now, sureUntil(now));
+  }
+
+  void loaded(Internal.Loaded page, long now) {
+    replication.loaded(page, now, sureUntil(now));
   }
 
   @Override

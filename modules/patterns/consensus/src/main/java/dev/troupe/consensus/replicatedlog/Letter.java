@@ -1,10 +1,12 @@
 package dev.troupe.consensus.replicatedlog;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeId;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import org.apiguardian.api.API;
@@ -17,11 +19,46 @@ import org.apiguardian.api.API;
  * @param identity the identity of the sender's journal, see {@link Members#identities}
  * @param level the highest {@link FeatureLevel} that the sender supports. Builds that predate
  *     feature levels neither send nor read this field
+ * @param context added when the message is sent. Builds before feature level 3 neither send nor
+ *     read it
  */
 @API(status = API.Status.INTERNAL)
 public record Letter(
-    String group, NodeId from, long term, Message message, long identity, int level)
+    String group,
+    NodeId from,
+    long term,
+    Message message,
+    long identity,
+    int level,
+    Context context)
     implements ReplicatedLog.Command, Wire {
+
+  public Letter {
+    context = context == null ? Context.NONE : context;
+  }
+
+  /** Creates a message without a context. */
+  public Letter(String group, NodeId from, long term, Message message, long identity, int level) {
+    this(group, from, term, message, identity, level, Context.NONE);
+  }
+
+  /**
+   * What the sender knows about the group's disks.
+   *
+   * @param history see {@link Provenance}; 0 if it is not known yet
+   * @param marks the sender's own mark and, in messages that are not frequent, those of others
+   * @param needed in a heartbeat, the first index that each member may lack
+   */
+  @JsonFormat(shape = JsonFormat.Shape.ARRAY)
+  public record Context(
+      long history, SortedMap<NodeId, DiskMark> marks, SortedMap<NodeId, Long> needed) {
+    static final Context NONE =
+        new Context(0, Collections.emptySortedMap(), Collections.emptySortedMap());
+  }
+
+  Letter with(Context added) {
+    return new Letter(group, from, term, message, identity, level, added);
+  }
 
   /** Creates a message from a member that predates feature levels. */
   public Letter(String group, NodeId from, long term, Message message, long identity) {
@@ -51,6 +88,7 @@ public record Letter(
     @JsonSubTypes.Type(value = Chunk.class, name = "chunk"),
     @JsonSubTypes.Type(value = ChunkAnswer.class, name = "chunk-answer"),
     @JsonSubTypes.Type(value = EntriesLost.class, name = "entries-lost"),
+    @JsonSubTypes.Type(value = CheckDisk.class, name = "check-disk"),
     @JsonSubTypes.Type(value = AskLimits.class, name = "ask-limits"),
     @JsonSubTypes.Type(value = Limits.class, name = "limits"),
     @JsonSubTypes.Type(value = TimeoutNow.class, name = "timeout-now"),
@@ -168,6 +206,9 @@ public record Letter(
    * @param identity of the affected journal, so that a duplicate has no effect
    */
   public record EntriesLost(long identity) implements Message {}
+
+  /** Carries a mark that the recipient's disk may lack. Sent only to members that send marks. */
+  public record CheckDisk() implements Message {}
 
   /** Requests a voter's {@link Limits}. Sent only to members that support feature level 3. */
   public record AskLimits() implements Message {}

@@ -53,7 +53,8 @@ import org.apache.pekko.persistence.typed.internal.JournalFailureException;
  *
  * <p>Snapshots are saved concurrently with further batches. Once a snapshot is durable, the events
  * before the <em>previous</em> snapshot are deleted. If the newest snapshot is damaged, the
- * previous one and the later events therefore give the same state.
+ * previous one and the later events therefore give the same state. Older events stay only while a
+ * lagging member needs them.
  */
 final class LogStore {
 
@@ -72,9 +73,18 @@ final class LogStore {
    */
   record Saved(long sequenceNr, Snapshot snapshot) implements Message {}
 
+  /** Keeps the entries from each of these indexes on, unless they are larger than the bound. */
+  record Retain(List<Long> needed, long maxBytes) implements Message {
+    static final Retain NOTHING = new Retain(List.of(), 0);
+  }
+
+  record Read(Effect.Load range) implements Message {}
+
   private record Open() implements Message {}
 
   private record TimedOut() {}
+
+  private static final String READER = "reader-";
 
   private final PersistenceId id;
   private final String snapshotPlugin;
@@ -84,6 +94,8 @@ final class LogStore {
   private final org.apache.pekko.actor.ActorRef journal;
   private final org.apache.pekko.actor.ActorRef snapshots;
 
+  private final LogPages pages = new LogPages();
+  private Retain retain = Retain.NOTHING;
   private StoredLog log = new StoredLog();
   private Loss loss = Loss.NONE;
   private String writer;
@@ -96,6 +108,12 @@ final class LogStore {
 
   /** The sequence number of the newest intact snapshot. */
   private long snapshotNr;
+
+  /** The sequence number of the snapshot before it. A recovery needs no event up to this one. */
+  private long fallbackNr;
+
+  private long deletedTo;
+  private long reads;
 
   /** Creates a store that recovers as soon as the incarnation is known. */
   static Behavior<Message> create(
@@ -184,6 +202,7 @@ final class LogStore {
   }
 
   private void apply(PersistentRepr event) {
+    pages.add(event.sequenceNr(), (Event) event.payload(), log);
     log.apply((Event) event.payload());
   }
 
@@ -199,13 +218,20 @@ final class LogStore {
     replicator.tell(new Recovered(log.image(), sequenceNr, loss));
     return Behaviors.receive(Object.class)
         .onAnyMessage(this::receive)
-        .onSignal(Terminated.class, this::saverStopped)
+        .onSignal(Terminated.class, this::childStopped)
         .build();
   }
 
   private Behavior<Object> receive(Object message) {
     switch (message) {
       case Store batch -> store(batch);
+      case Read(var range) ->
+          context.watch(
+              context.spawn(pages.reader(range, id.id(), journal, replicator), READER + ++reads));
+      case Retain next -> {
+        retain = next;
+        deleteEvents();
+      }
       case WriteMessageSuccess written -> written(written.persistent());
       case Saved saved -> {
         log.compactTo(saved.snapshot());
@@ -259,9 +285,18 @@ final class LogStore {
     if (saved > snapshotNr && snapshotNr > 0) {
       var older = SnapshotSelectionCriteria.create(snapshotNr - 1, Long.MAX_VALUE);
       snapshots.tell(new DeleteSnapshots(id.id(), older), self);
-      journal.tell(new DeleteMessagesTo(id.id(), snapshotNr, self), self);
+      fallbackNr = snapshotNr;
+      deleteEvents();
     }
     snapshotNr = Math.max(snapshotNr, saved);
+  }
+
+  private void deleteEvents() {
+    long upTo = pages.release(fallbackNr, retain.needed(), retain.maxBytes());
+    if (upTo > deletedTo) {
+      deletedTo = upTo;
+      journal.tell(new DeleteMessagesTo(id.id(), upTo, self), self);
+    }
   }
 
   /** Returns the batch's newest snapshot, which may be one that was installed from the leader. */
@@ -278,6 +313,7 @@ final class LogStore {
 
   private void save(Taken snapshot) {
     long covered = sequenceNr;
+    pages.closePage();
     var saving =
         SnapshotSaver.create(
             id,
@@ -290,8 +326,11 @@ final class LogStore {
     context.watch(context.spawnAnonymous(saving, DispatcherSelector.blocking()));
   }
 
-  private Behavior<Object> saverStopped(Terminated saver) {
-    if (saver instanceof ChildFailed failed) {
+  private Behavior<Object> childStopped(Terminated child) {
+    if (child instanceof ChildFailed failed) {
+      if (child.getRef().path().name().startsWith(READER)) {
+        throw failure("read", failed.cause());
+      }
       replicator.tell(new SnapshotFailed(failed.cause().toString()));
     }
     return Behaviors.same();

@@ -99,6 +99,10 @@ final class Machine {
     return user.needsTime();
   }
 
+  long maxCatchUpBytes() {
+    return user.maxCatchUpBytes();
+  }
+
   Duration spareLag() {
     return user.spareLag();
   }

@@ -8,7 +8,8 @@ import java.util.Optional;
 
 /**
  * The leader's view of one follower. The leader probes with one message at a time until it knows
- * where the logs match, and then pipelines. It sends a snapshot if the next entry was compacted.
+ * where the logs match, and then pipelines. It reads compacted entries from its disk, and sends a
+ * snapshot if they are gone.
  */
 final class Progress {
 
@@ -50,6 +51,10 @@ final class Progress {
 
   private Optional<Snapshot> sending = Optional.empty();
   private long offset;
+
+  // Compacted entries that were read for this follower, or null
+  private Log page;
+  private boolean isLoading;
 
   // The latest response
 
@@ -137,11 +142,29 @@ final class Progress {
 
   /** Whether another message with entries may be sent now. */
   boolean hasRoom(ReplicatedLogSettings.Pipeline limits) {
-    return switch (by) {
-      case PROBE -> flights.isEmpty();
-      case REPLICATE -> flights.size() < limits.depth() && bytesInFlight < limits.bytes();
-      case SNAPSHOT -> false;
-    };
+    return !isLoading
+        && switch (by) {
+          case PROBE -> flights.isEmpty();
+          case REPLICATE -> flights.size() < limits.depth() && bytesInFlight < limits.bytes();
+          case SNAPSHOT -> false;
+        };
+  }
+
+  /** Returns the log or the page that has the next entry, or null if neither has. */
+  Log source(Log log) {
+    if (page != null && (next <= page.base() || next > page.lastIndex())) {
+      page = null;
+    }
+    return next > log.base() ? log : page;
+  }
+
+  void startLoading() {
+    isLoading = true;
+  }
+
+  void loaded(Log read) {
+    page = read;
+    isLoading = false;
   }
 
   long entriesSentAt() {
@@ -223,8 +246,9 @@ final class Progress {
     if (by == By.SNAPSHOT) {
       outstandingSince = now;
     } else {
+      // An unanswered probe says nothing about the follower's log, and a new leader's match is 0.
+      next = by == By.PROBE ? next : match + 1;
       become(By.PROBE);
-      next = match + 1;
     }
   }
 

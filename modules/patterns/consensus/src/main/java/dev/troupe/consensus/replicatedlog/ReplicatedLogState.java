@@ -80,6 +80,12 @@ final class ReplicatedLogState {
     server.snapshotSaved(index);
   }
 
+  void loaded(Internal.Loaded page, long now) {
+    if (role instanceof Leading leading) {
+      leading.loaded(page, now);
+    }
+  }
+
   void snapshotFailed() {
     server.snapshotFailed();
   }
@@ -177,6 +183,9 @@ final class ReplicatedLogState {
       server.report("stranger-ignored", "from", letter.from().name(), "of", letter.group());
       return;
     }
+    if (!checkProvenance(letter, now)) {
+      return;
+    }
     checkQuorum(now);
     switch (letter.message()) {
       case AskFounder question -> {
@@ -196,6 +205,36 @@ final class ReplicatedLogState {
       case RequestVote asked -> answerVote(letter.from(), letter.term(), asked, now);
       default -> receiveInTerm(letter, now);
     }
+  }
+
+  /** Returns whether the protocol may act on this message. */
+  private boolean checkProvenance(Letter letter, long now) {
+    if (server.provenance.isForeign(letter)) {
+      boolean isLeaderless = role.leader().isEmpty() && !server.isBoundAt(now);
+      if (isLeaderless
+          && letter.message() instanceof Append
+          && server.members().contains(letter.from())) {
+        throw new IllegalStateException(
+            "this node's data of group %s belongs to another cluster than that of the leader %s, or predates a restore. Give the node its own volume, or an empty one"
+                .formatted(server.group, letter.from()));
+      }
+      server.report("foreign-member", "from", letter.from().name());
+      return false;
+    }
+    if (server.provenance.provesOwnDiskOld(letter)) {
+      server.report("disk-outdated", "witness", letter.from().name());
+      stepDownFor(server.term(), now);
+      server.journal.renew();
+    }
+    server.provenance.remember(letter);
+    if (letter.message() instanceof Letter.CheckDisk) {
+      return false;
+    }
+    if (server.provenance.mayBeFromOldDisk(letter)) {
+      server.send(letter.from(), new Letter.CheckDisk());
+      return false;
+    }
+    return true;
   }
 
   /** After a pause, a leader checks its quorum before it handles any message. */

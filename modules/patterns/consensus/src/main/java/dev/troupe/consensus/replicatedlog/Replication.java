@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -90,7 +91,7 @@ final class Replication {
   void lostEntries(Progress follower) {
     server.report("follower-lost-entries", "follower", follower.node().name());
     server.warn(
-        "Member %s of group %s has lost entries that it acknowledged, up to index %d. Its disk is an old copy or ignores fsync. Never restore a member from a backup: start it with an empty disk."
+        "Member %s of group %s has lost entries that it acknowledged, up to index %d. Its disk is an old copy or ignores fsync. It catches up from this leader."
             .formatted(follower.node(), server.group, follower.match()));
     if (follower.supportedLevel() >= FeatureLevel.LEVEL_1) {
       server.send(follower.node(), new Letter.EntriesLost(follower.identity()));
@@ -177,26 +178,72 @@ final class Replication {
 
   private void sendEntries(Progress follower, long now, long sure) {
     while (follower.hasRoom(limits) && follower.next() <= server.log.lastIndex()) {
-      if (follower.next() <= server.log.base()) {
-        // Its next entry was compacted, so it gets the snapshot. Other followers do not wait for
-        // it.
-        follower.sendSnapshot(server.snapshot().orElseThrow(), now);
-        server.report("snapshot-sent", "to", follower.node().name());
-        sendChunk(follower, now);
+      Log source = follower.source(server.log);
+      if (source == null) { // the next entry was compacted; other followers do not wait for it
+        if (server.machine.maxCatchUpBytes() == 0) {
+          sendSnapshot(follower, now);
+        } else {
+          follower.startLoading();
+          server.load(follower.node(), follower.next());
+        }
         return;
       }
-      var entries = server.log.from(follower.next(), limits.batchEntries(), limits.batchBytes());
-      server.send(follower.node(), append(follower, follower.next() - 1, entries, now, sure));
+      var entries = source.from(follower.next(), limits.batchEntries(), limits.batchBytes());
+      server.send(
+          follower.node(), append(follower, source, follower.next() - 1, entries, now, sure));
       long bytes = entries.stream().mapToLong(Entry::bytes).sum();
       follower.sent(entries.getLast().index(), bytes, now);
     }
   }
 
+  private void sendSnapshot(Progress follower, long now) {
+    follower.sendSnapshot(server.snapshot().orElseThrow(), now);
+    server.report("snapshot-sent", "to", follower.node().name());
+    sendChunk(follower, now);
+  }
+
+  void loaded(Internal.Loaded read, long now, long sure) {
+    Progress follower = followers.get(read.follower());
+    if (follower == null) {
+      return;
+    }
+    var page = new Log(read.from() - 1, read.previousTerm(), server.members());
+    page.append(read.entries());
+    follower.loaded(page);
+    if (read.entries().isEmpty() && read.from() == follower.next()) {
+      sendSnapshot(follower, now);
+    } else {
+      sendEntries(follower, now, sure);
+    }
+  }
+
+  /** For a follower that has acknowledged nothing yet, the previous leader's index stays. */
+  void updateNeeded() {
+    var needed = new TreeMap<NodeId, Long>();
+    for (NodeId node : server.members().all()) {
+      long has =
+          Optional.ofNullable(of(node))
+              .flatMap(Progress::sending)
+              .map(Snapshot::index)
+              .orElse(stored(node));
+      needed.put(
+          node,
+          has > 0 ? Math.min(has, server.commit()) + 1 : server.needed().getOrDefault(node, 1L));
+    }
+    server.needed(needed);
+  }
+
+  /** A follower's hint skips a whole term, which may reach back beyond the retained entries. */
+  long hint(Progress follower, Letter.AppendAnswer rejection) {
+    long needed = server.needed().getOrDefault(follower.node(), 0L);
+    return needed <= rejection.previous() ? Math.max(needed, rejection.hint()) : rejection.hint();
+  }
+
   private Append append(
-      Progress follower, long previous, List<Entry> entries, long now, long sure) {
+      Progress follower, Log source, long previous, List<Entry> entries, long now, long sure) {
     return new Append(
         previous,
-        server.log.term(previous),
+        previous == 0 ? 0 : source.term(previous),
         entries,
         server.commit(),
         stamp(now),
@@ -204,7 +251,10 @@ final class Replication {
   }
 
   private Append heartbeat(Progress follower, long now, long sure) {
-    return append(follower, Math.max(follower.next() - 1, server.log.base()), List.of(), now, sure);
+    // A rejection would reset the pipeline of a follower that is served from the disk.
+    boolean isFromDisk = follower.by() == By.REPLICATE && follower.next() <= server.log.base();
+    long previous = isFromDisk ? 0 : Math.max(follower.next() - 1, server.log.base());
+    return append(follower, server.log, previous, List.of(), now, sure);
   }
 
   void sendChunk(Progress follower, long now) {

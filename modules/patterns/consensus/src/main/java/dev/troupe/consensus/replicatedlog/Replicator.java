@@ -43,6 +43,7 @@ import org.apiguardian.api.API;
 public final class Replicator {
 
   private static final int MAX_BEFORE_RECOVERY = 10_000;
+  private static final long RETAIN_INTERVAL = Duration.ofSeconds(1).toNanos();
 
   private final NodeContext node;
   private final ActorContext<Command> context;
@@ -64,6 +65,8 @@ public final class Replicator {
   private boolean storing;
 
   private boolean flushing;
+  private LogStore.Retain retained = LogStore.Retain.NOTHING;
+  private long retainAt = Long.MIN_VALUE;
   private long wakeupAt = Long.MAX_VALUE;
 
   /**
@@ -169,6 +172,8 @@ public final class Replicator {
                                       recovered.stored(),
                                       node.monotonic().nanos(),
                                       node.random("replicated-log-" + group));
+                              long run = node.random("run-" + group).nextLong();
+                              protocol.server().provenance.started(run, recovered.sequenceNr());
                               protocol.server().journal.recovered(recovered.loss());
                               protocol.server().belongTo(incarnation.resultNow());
                               node.discovery().announce(key, context.getSelf());
@@ -272,6 +277,7 @@ public final class Replicator {
         wakeupAt = Long.MAX_VALUE;
         protocol.wakeup(now);
       }
+      case Internal.Loaded page -> protocol.loaded(page, now);
       case SnapshotSaved(long index) -> protocol.snapshotSaved(index);
       case SnapshotFailed(String why) -> {
         report("snapshot-failed", "reason", why);
@@ -297,6 +303,11 @@ public final class Replicator {
       }
       case Recovered recovered -> throw new IllegalStateException("the log was already recovered");
     }
+    protocol.server().provenance.storeIfDue(now);
+    if (now >= retainAt) {
+      retainAt = now + RETAIN_INTERVAL;
+      retain();
+    }
     monitor.observe(now);
     enact();
     return Behaviors.same();
@@ -321,8 +332,13 @@ public final class Replicator {
           gathered.add(event);
           gatheredUpTo = number;
         }
-        case Effect.Keep(Taken snapshot) -> keep = Optional.of(snapshot);
-        case Effect.Send(var to, Letter letter) -> peers.tell(to, letter);
+        case Effect.Keep(Taken snapshot) -> {
+          keep = Optional.of(snapshot);
+          retain();
+        }
+        case Effect.Load range -> store.tell(new LogStore.Read(range));
+        case Effect.Send(var to, Letter letter) ->
+            peers.tell(to, protocol.server().provenance.stamp(letter));
         case Effect.Answer answer -> answer(answer);
         case Effect.Tell(var news) -> {
           leadership = news;
@@ -348,6 +364,21 @@ public final class Replicator {
   private void answer(Effect effect) {
     if (effect instanceof Effect.Answer(var to, var reply)) {
       to.tell(frame.deliverable(reply, to));
+    }
+  }
+
+  /**
+   * Followers keep entries for a lagging member too, because one of them may lead when it returns.
+   */
+  private void retain() {
+    long maxBytes = protocol.server().machine.maxCatchUpBytes();
+    var next =
+        maxBytes == 0
+            ? LogStore.Retain.NOTHING
+            : new LogStore.Retain(List.copyOf(protocol.server().needed().values()), maxBytes);
+    if (!next.equals(retained)) {
+      retained = next;
+      store.tell(next);
     }
   }
 

@@ -16,6 +16,8 @@ import dev.troupe.core.node.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -39,6 +41,7 @@ final class Server {
   final Machine machine;
   final GroupTime time;
   final JournalIdentity journal;
+  final Provenance provenance;
   final CarriedRequests carried = new CarriedRequests();
   private final Snapshots snapshots;
   private final Bootstrap bootstrap;
@@ -59,6 +62,7 @@ final class Server {
 
   private Quorum committing;
   private Quorum electing;
+  private SortedMap<NodeId, Long> needed = new TreeMap<>();
   private List<Effect> effects = new ArrayList<>();
 
   Server(
@@ -88,6 +92,7 @@ final class Server {
     this.disk = new Disk(log.lastIndex());
     this.snapshots =
         new Snapshots(settings.snapshots(), self, log, disk, machine, stored.snapshot());
+    this.provenance = new Provenance(this, stored);
     this.journal = new JournalIdentity(this, stored);
     followMembers();
     this.bootstrap = new Bootstrap(this);
@@ -222,6 +227,7 @@ final class Server {
   }
 
   void stored(long upTo) {
+    provenance.stored(upTo);
     effects.addAll(disk.stored(upTo));
   }
 
@@ -380,6 +386,7 @@ final class Server {
     while (commit < index) {
       commit++;
       Entry entry = log.get(commit);
+      provenance.committed(entry);
       then.applied(entry, machine.apply(entry));
     }
     time.notBefore(machine.moment());
@@ -390,6 +397,20 @@ final class Server {
   }
 
   // Snapshots
+
+  /** The first index that each member may lack, as the latest leader knew it. Never modified. */
+  SortedMap<NodeId, Long> needed() {
+    return needed;
+  }
+
+  void needed(SortedMap<NodeId, Long> indexes) {
+    needed = indexes;
+  }
+
+  /** Requests compacted entries from the disk, for a follower. */
+  void load(NodeId follower, long from) {
+    effects.add(new Effect.Load(follower, from, log.base()));
+  }
 
   /** Compacts the log, now that the snapshot at this index is durable. */
   void snapshotSaved(long index) {

@@ -161,6 +161,15 @@ public interface StateMachine {
     return Duration.ZERO;
   }
 
+  /**
+   * Returns how many bytes of the log may now stay on disk for a lagging member, which then needs
+   * no snapshot. The default is 0, because the snapshot of a state in memory is cheap to send.
+   */
+  @API(status = API.Status.INTERNAL)
+  default long maxCatchUpBytes() {
+    return 0;
+  }
+
   /** Answers a query without changing the state. An exception rejects only this query. */
   byte[] query(byte[] query);
 

@@ -1,5 +1,6 @@
 package dev.troupe.consensus.replicatedlog;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeId;
 import java.util.ArrayList;
@@ -23,11 +24,23 @@ final class StoredLog {
       Optional<Snapshot> snapshot,
       @Entries List<Entry> entries,
       long identity,
-      Optional<Members> founders)
+      Optional<Members> founders,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Event.Witnessed> witnessed)
       implements Wire {
 
     public Image {
       founders = founders == null ? Optional.empty() : founders; // absent in older stored data
+      witnessed = witnessed == null ? Optional.empty() : witnessed;
+    }
+
+    Image(
+        long term,
+        Optional<NodeId> votedFor,
+        Optional<Snapshot> snapshot,
+        List<Entry> entries,
+        long identity,
+        Optional<Members> founders) {
+      this(term, votedFor, snapshot, entries, identity, founders, Optional.empty());
     }
 
     Image(long term, Optional<NodeId> votedFor, Optional<Snapshot> snapshot, List<Entry> entries) {
@@ -41,6 +54,7 @@ final class StoredLog {
 
   private long identity;
   private Optional<Members> founders = Optional.empty();
+  private Optional<Event.Witnessed> witnessed = Optional.empty();
   private long term;
   private Optional<NodeId> votedFor = Optional.empty();
   private Optional<Snapshot> snapshot = Optional.empty();
@@ -60,11 +74,12 @@ final class StoredLog {
     log.entries = new ArrayList<>(image.entries());
     log.identity = image.identity();
     log.founders = image.founders();
+    log.witnessed = image.witnessed();
     return log;
   }
 
   Image image() {
-    return new Image(term, votedFor, snapshot, List.copyOf(entries), identity, founders);
+    return new Image(term, votedFor, snapshot, List.copyOf(entries), identity, founders, witnessed);
   }
 
   /** The last index that the snapshot covers. */
@@ -74,6 +89,10 @@ final class StoredLog {
 
   long last() {
     return base() + entries.size();
+  }
+
+  long lastTerm() {
+    return entries.isEmpty() ? snapshot.map(Snapshot::term).orElse(0L) : entries.getLast().term();
   }
 
   /** Supplies the snapshot for the next {@link Event.Compacted} with its index. */
@@ -98,6 +117,7 @@ final class StoredLog {
     switch (event) {
       case Event.Identified(long random) -> identity = random;
       case Event.Adopted(Members members) -> founders = Optional.of(members);
+      case Event.Witnessed known -> witnessed = Optional.of(known);
       case Event.TermStarted(long started) -> start(started, Optional.empty(), event);
       case Event.VoteCast(long cast, NodeId candidate) ->
           start(cast, Optional.of(candidate), event);

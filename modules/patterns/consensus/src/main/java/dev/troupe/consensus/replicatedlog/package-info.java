@@ -50,12 +50,10 @@
  * automatically. If too many disks are lost to elect a leader, {@code FoundAnew} forces a new
  * cluster from the survivors. A lost disk that turns up afterwards must not be started.
  *
- * <p><b>Never restore a member from a backup.</b> An older copy of a disk has a valid identity but
- * has lost votes and acknowledged entries. A leader to which the member acknowledged those entries
- * detects this, logs a warning, and treats the disk like an empty one. A later leader cannot detect
- * it, and simply replicates the entries again. If the member votes before either has happened, it
- * can help elect a leader that lacks committed entries, and those are lost. A running member that
- * has applied such an entry stops instead of replacing it.
+ * <p><b>Wrong disks.</b> {@code LogStore} recognizes a partly emptied disk, and {@code Provenance}
+ * an old copy or the disk of another cluster. An old copy that no member of its quorum recognizes
+ * can help elect a leader that lacks committed entries. A running member that has applied such an
+ * entry stops instead of replacing it.
  *
  * <p><b>Membership and quorums.</b> Members change through a joint configuration. A new node joins
  * as a learner, catches up and then becomes a voter. A removed member is not notified, so stop it.

@@ -298,4 +298,35 @@ class LostDiskSimulationTest {
           sim, node -> JournalFolder.markRaftLogsTruncated(node.disk().folder("journal")));
     }
   }
+
+  /** The witness has never received a message from that follower, and has restarted since. */
+  @Test
+  void oldCopyOfADiskHasNoVoteIfAnotherFollowerKnowsOfLaterWrites() throws IOException {
+    try (var sim = start("")) {
+      write(sim);
+      var copy = followers(sim).getFirst().disk().backup();
+      write(sim);
+      sim.runFor(Duration.ofMillis(1500));
+      assertDamagedFollowerElectsNobody(sim, node -> node.disk().restore(copy));
+      assertThat(count(sim, "disk-outdated")).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void diskOfAnotherHistoryStopsItsMember() {
+    try (var sim = start("")) {
+      write(sim);
+      sim.runFor(Duration.ofMillis(200));
+      var foreign = sim.node("n3").disk().backup();
+      sim.nodes().forEach(LostDiskSimulationTest::restartEmpty);
+      written = 0;
+      writeSeveralSnapshots(sim);
+      sim.node("n3").crash();
+      sim.node("n3").disk().restore(foreign);
+      sim.node("n3").restart();
+      assertThatThrownBy(() -> sim.runFor(Duration.ofSeconds(3)))
+          .hasMessageContaining("belongs to another cluster");
+      assertThat(count(sim, "voter-readmitted")).isZero();
+    }
+  }
 }

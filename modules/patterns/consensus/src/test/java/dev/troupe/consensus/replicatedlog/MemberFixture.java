@@ -141,6 +141,7 @@ final class MemberFixture {
         case Effect.Send(NodeId to, Letter letter) -> sent.add(new Sent(to, letter));
         case Effect.Answer(var to, Reply reply) -> answers.add(reply);
         case Effect.Report(String what, Object[] details) -> reports.add(what);
+        case Effect.Load load -> throw new AssertionError("no log is retained: " + load);
         case Effect.Keep(Taken snapshot) -> {
           taken.add(snapshot.whole());
           disk.keep(snapshot.whole());

@@ -136,6 +136,7 @@ final class Model {
     for (Effect effect : member.protocol.takeEffects()) {
       switch (effect) {
         case Effect.Persist(long number, Event event) -> member.write(number, event);
+        case Effect.Load load -> throw new AssertionError("no log is retained: " + load);
         case Effect.Keep(Taken snapshot) -> member.keep(snapshot.whole());
         case Effect.Send(NodeId to, Letter letter) -> flying.add(new Flying(to, letter));
         case Effect.Answer(var to, Reply reply) -> hear(reply);

@@ -12,10 +12,16 @@ final class Words implements StateMachine {
   private List<String> words = new ArrayList<>();
 
   Duration spareLag = Duration.ZERO;
+  long maxCatchUpBytes;
 
   @Override
   public Duration spareLag() {
     return spareLag;
+  }
+
+  @Override
+  public long maxCatchUpBytes() {
+    return maxCatchUpBytes;
   }
 
   List<String> words() {

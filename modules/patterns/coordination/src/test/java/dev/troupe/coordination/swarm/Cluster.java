@@ -15,6 +15,7 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.simulation.Check;
 import dev.troupe.simulation.Simulation;
+import dev.troupe.simulation.SimulationBuilder;
 import dev.troupe.simulation.Swarm;
 import dev.troupe.simulation.UserCode;
 import dev.troupe.simulation.disk.DiskImage;
@@ -65,12 +66,12 @@ final class Cluster {
   private final Map<String, List<ActorRef<?>>> running = new TreeMap<>();
   private final Map<String, String> exits = new TreeMap<>();
 
-  Cluster(long seed, Swarm swarm) {
+  Cluster(SimulationBuilder world, Swarm swarm) {
     this.swarm = swarm;
     random = swarm.random("cluster");
     maxEntries = swarm.pick("max-entries", 100, 1_000_000);
     sim =
-        Simulation.seeded(seed)
+        world
             .config(
                 """
                 troupe.replicated-log {

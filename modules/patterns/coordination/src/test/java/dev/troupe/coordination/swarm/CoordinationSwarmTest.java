@@ -1,6 +1,7 @@
 package dev.troupe.coordination.swarm;
 
 import dev.troupe.coordination.lease.Lease;
+import dev.troupe.simulation.ElectionAudit;
 import dev.troupe.simulation.EnvironmentFault;
 import dev.troupe.simulation.Nemesis;
 import dev.troupe.simulation.Simulation;
@@ -34,16 +35,13 @@ class CoordinationSwarmTest {
       mustReach = {"leader-changed", "limit-reached", "compacted", "paged", "job-retried"})
   void survivesEverything(long seed) {
     var swarm = Swarm.of(seed);
-    var cluster = new Cluster(seed, swarm);
+    var cluster = new Cluster(Simulation.seeded(seed), swarm);
     try (var sim = cluster.simulation()) {
       try {
         run(swarm, cluster, sim);
       } catch (AssertionError failure) {
-        // Raft cannot survive a member that votes from an old copy of its disk. Accept that only
-        // with proof: the group reports the loss, or a second vote has given one term two leaders.
-        if (sim.timesReached(EnvironmentFault.OLD_DISK.name()) == 0
-            || !(failure.getMessage().contains("The group has lost committed entries")
-                || hadTwoLeadersInATerm(sim))) {
+        // An old copy of a disk keeps its vote if its quorum cannot know. Demand proof.
+        if (sim.timesReached(EnvironmentFault.OLD_DISK.name()) == 0 || !electsUnsafely(seed)) {
           throw failure;
         }
         sim.reached("loss-reported");
@@ -51,13 +49,17 @@ class CoordinationSwarmTest {
     }
   }
 
-  private static boolean hadTwoLeadersInATerm(Simulation sim) {
-    var terms =
-        sim.events().stream()
-            .filter(it -> it.what().equals("leader-elected"))
-            .map(it -> it.text("group") + " " + it.number("generation"))
-            .toList();
-    return terms.stream().distinct().count() < terms.size();
+  /** Replays the seed with the protocol trace. */
+  private static boolean electsUnsafely(long seed) {
+    var audit = new ElectionAudit();
+    var swarm = Swarm.of(seed);
+    var cluster = new Cluster(audit.attach(Simulation.seeded(seed)), swarm);
+    try (var sim = cluster.simulation()) {
+      run(swarm, cluster, sim);
+    } catch (AssertionError expected) {
+      // The run ends as it did before.
+    }
+    return audit.foundUnavoidableUnsafeElection();
   }
 
   private static void run(Swarm swarm, Cluster cluster, Simulation sim) {

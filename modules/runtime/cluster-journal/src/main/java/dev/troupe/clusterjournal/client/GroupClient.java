@@ -295,7 +295,8 @@ public final class GroupClient {
           retryLinearizably(no.id());
       case ReplicatedLog.Refused no when no.lasting() && !no.why().contains(Journal.DAMAGED) ->
           end(no.id()).completeExceptionally(new IllegalArgumentException(no.why()));
-      case NotLeader(long id, var other) when other.isPresent() && !other.equals(leader) -> {
+      case NotLeader(long id, var other)
+          when other.isPresent() && !other.equals(pending.get(id).target()) -> {
         leader = other;
         send(id, leader);
       }

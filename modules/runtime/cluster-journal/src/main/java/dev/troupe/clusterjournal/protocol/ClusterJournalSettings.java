@@ -148,7 +148,7 @@ public record ClusterJournalSettings(
     if (config.getInt(LOG + ".max-waiting-bytes") < commandBytes) {
       own.put("max-waiting-bytes", commandBytes);
     }
-    // A follower that lags by more must copy files. With fewer groups, each can use more memory.
+    // A follower that lags by more is served from the disk. The groups share the memory.
     if (!config.hasPath(LOG + ".groups." + group(group) + ".trailing-entries")) {
       own.put("trailing-entries", Math.max(100, 400 / groups));
     }

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apiguardian.api.API;
 
 /**
@@ -49,6 +50,11 @@ public final class GroupFiles {
 
     /** Logs a warning. Any thread. */
     default void warn(String message) {}
+
+    /** Returns the setting {@code max-catch-up-log}. */
+    default long maxCatchUpBytes() {
+      return 0;
+    }
 
     /** Returns the number of the group. */
     default int group() {
@@ -93,6 +99,12 @@ public final class GroupFiles {
   private boolean isSnapshotRequested;
   private final AtomicBoolean isMergeQueued = new AtomicBoolean();
   private final AtomicBoolean hadRegularSnapshot = new AtomicBoolean();
+
+  /**
+   * Erased data must leave the log, so a compaction suspends its retention for this many snapshots.
+   */
+  private final AtomicInteger erasingSnapshots = new AtomicInteger();
+
   private volatile List<String> written = List.of();
   private volatile List<String> saved = List.of();
   private volatile long snapshotIndex;
@@ -114,6 +126,17 @@ public final class GroupFiles {
   /** Notes that this log entry deleted or replaced data. */
   void garbageAt(long index) {
     garbageIndex = index;
+  }
+
+  /** The log for lagging members never takes more space than it leaves free. */
+  long maxCatchUpBytes() {
+    try {
+      return erasingSnapshots.get() > 0
+          ? 0
+          : Math.min(helper.maxCatchUpBytes(), storage.usableBytes());
+    } catch (IOException e) {
+      return 0; // the next write reports the failure
+    }
   }
 
   // Taking snapshots
@@ -145,6 +168,7 @@ public final class GroupFiles {
   }
 
   public void snapshotSaved() throws IOException {
+    erasingSnapshots.updateAndGet(left -> Math.max(0, left - 1));
     retain(written);
     if (isAwaitingRepair) {
       return; // the repair is adding files that no snapshot names
@@ -293,6 +317,7 @@ public final class GroupFiles {
 
   /** Merges all files and drops their garbage. Never completes if the member stops meanwhile. */
   public CompletableFuture<List<String>> compact() {
+    erasingSnapshots.set(RETAINED_SNAPSHOTS);
     return inBackground(true);
   }
 

@@ -461,6 +461,11 @@ public final class JournalMachine implements StateMachine {
   }
 
   @Override
+  public long maxCatchUpBytes() {
+    return files.maxCatchUpBytes();
+  }
+
+  @Override
   public boolean wantsSnapshot() {
     return files.wantsSnapshot(applied);
   }

@@ -77,7 +77,7 @@ public final class Retention {
         (state, completed) -> {
           long snapshot = completed.metadata().sequenceNr();
           if (verify(snapshot, state, adapter)) {
-            saved(snapshot, snapshot);
+            saved(snapshot);
             verified.accept(snapshot);
           }
         });
@@ -114,15 +114,9 @@ public final class Retention {
     }
   }
 
-  /**
-   * Reports a snapshot that the actor saved by itself while it kept persisting events. The
-   * low-water mark moves to the previous snapshot; that snapshot and the events since then are kept
-   * as a fallback. A snapshot older than the last one is ignored.
-   *
-   * @param last the sequence number of the latest event
-   */
-  public void saved(long snapshot, long last) {
-    long before = last - events;
+  /** Moves the low-water mark to the previous snapshot, which is kept as a fallback. */
+  private void saved(long snapshot) {
+    long before = snapshot - events;
     if (snapshot <= before) {
       return;
     }
@@ -132,7 +126,7 @@ public final class Retention {
         deleteEvents(before);
       }
     }
-    events = last - snapshot;
+    events = 0;
   }
 
   /** Deletes all events up to this sequence number. The actor receives the result as a signal. */

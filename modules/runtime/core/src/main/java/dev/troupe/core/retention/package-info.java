@@ -5,10 +5,10 @@
  * snapshot that replaces them is durable, a crash loses them.
  *
  * <p><b>Guarantees.</b> The low-water mark is the sequence number up to which events may be
- * deleted. When a snapshot has been saved, {@link dev.troupe.core.retention.Retention#saved} moves
- * the mark to the <em>previous</em> snapshot. After snapshots at 100 and 200, both snapshots and
- * the events from 101 remain, so the actor can recover if one snapshot is corrupt. Each deletion
- * covers everything older, so the next one removes whatever a crash or failure left behind.
+ * deleted. When a snapshot has been saved, {@link dev.troupe.core.retention.Retention} moves the
+ * mark to the <em>previous</em> snapshot. After snapshots at 100 and 200, both snapshots and the
+ * events from 101 remain, so the actor can recover if one snapshot is corrupt. Each deletion covers
+ * everything older, so the next one removes whatever a crash or failure left behind.
  *
  * <p><b>Consumers.</b> This package does not wait for them. Troupe's journals keep deleted events
  * for a consumer that reports its offset ({@code dev.troupe.journal.query.ConsumerOffsets}).
