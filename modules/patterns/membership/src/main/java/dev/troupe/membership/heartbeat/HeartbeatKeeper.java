@@ -38,8 +38,8 @@ public final class HeartbeatKeeper {
   /**
    * Creates the actor, which announces itself under {@link Heartbeat#KEY}.
    *
-   * @param incarnation at least 1, and higher than every earlier incarnation of this node. Use a
-   *     persisted counter, or the start time if the wall clock cannot go back that far
+   * @param incarnation at least 1, and different at each start, such as the start time. If a peer
+   *     knows a higher one, the actor raises its own above that
    * @throws IllegalArgumentException if the node is not among the configured nodes, or the
    *     incarnation is below 1
    */

@@ -37,7 +37,7 @@ final class HeartbeatState {
   private static final int SENDINGS_KEPT = 64;
 
   private final NodeId self;
-  private final long incarnation;
+  private long incarnation;
   private final HeartbeatSettings settings;
   private final SortedMap<NodeId, Contact> contacts = new TreeMap<>();
   private final Health health;
@@ -88,6 +88,11 @@ final class HeartbeatState {
   List<Decision> receive(Beat beat, long now) {
     var decisions = new ArrayList<Decision>();
     Contact contact = contacts.get(beat.from());
+    // Even a stale heartbeat counts here, because the clocks of both nodes may have gone back.
+    if (contact != null && beat.echo().filter(it -> it.incarnation() > incarnation).isPresent()) {
+      incarnation = beat.echo().orElseThrow().incarnation() + 1;
+      decisions.add(new Report("incarnation-raised", "incarnation", incarnation));
+    }
     if (contact == null) {
       decisions.add(new Report("stranger-ignored", "from", beat.from().name()));
     } else if (contact.isOfThePast(beat)) {

@@ -24,10 +24,10 @@
  * {@code Describe} sets this node's metadata. Nodes exchange {@code Beat}.
  *
  * <p><b>Trace.</b> {@code level-changed}, {@code own-pause}, {@code cascade-halted}, {@code
- * peer-reborn}, {@code stale-beat}, {@code stranger-ignored}.
+ * peer-reborn}, {@code stale-beat}, {@code incarnation-raised}, {@code stranger-ignored}.
  *
- * <p><b>Persisted.</b> Nothing. The caller supplies the incarnation and must increase it at each
- * start.
+ * <p><b>Persisted.</b> Nothing. The caller supplies a new incarnation at each start. If a peer
+ * echoes a higher one, as after a clock was set back, the node raises its own above it.
  *
  * <p><b>Settings.</b> {@code troupe.heartbeat} in {@code reference.conf}, with three profiles.
  *

@@ -19,7 +19,7 @@ final class Watch {
     return Behaviors.setup(
         context -> {
           var settings = HeartbeatSettings.from(context.getSystem().settings().config());
-          long incarnation = node.wall().now().toEpochMilli(); // must increase at each start
+          long incarnation = node.wall().now().toEpochMilli(); // must differ at each start
           var me = new Heartbeat.Metadata(0, "shop", "1.0");
           var heartbeat =
               context.spawn(HeartbeatKeeper.create(node, settings, incarnation, me), "heartbeat");

@@ -78,6 +78,17 @@ class HeartbeatStateTest {
   }
 
   @Test
+  void nodeWhoseClockWentBackOvertakesItsEarlierIncarnation() {
+    state.receive(echoing(N2, 1, new Echo(60_000, 9, Duration.ZERO)), now);
+    assertThat(beatsTo(N2, run(0)).getFirst().incarnation()).isEqualTo(60_001);
+
+    state.receive(beat(N2, 5, 1), now); // the clock of n2 goes back too
+    state.receive(echoing(N2, 1, new Echo(70_000, 9, Duration.ZERO)), now);
+    state.receive(echoing(N2, 2, new Echo(70_001, 1, Duration.ZERO)), now);
+    assertThat(state.view(now).incarnation()).isEqualTo(70_001);
+  }
+
+  @Test
   void heartbeatsAreNumberedAndCarryTheMetadata() {
     var beats = beatsTo(N2, run(0));
     assertThat(beats)
