@@ -73,6 +73,6 @@ record RouteAccess(Tokens tokens, boolean loopback, boolean readOnly) {
   }
 
   private static Optional<Denial> forbid(String message) {
-    return Optional.of(new Denial(403, "Bearer", message));
+    return Optional.of(new Denial(403, Tokens.CHALLENGE, message));
   }
 }

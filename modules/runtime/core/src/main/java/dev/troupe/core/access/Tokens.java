@@ -1,6 +1,6 @@
 package dev.troupe.core.access;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.typesafe.config.Config;
@@ -29,6 +29,9 @@ public final class Tokens {
   /** The syntax of a token, for error messages. */
   public static final String SYNTAX =
       "a token has 16 or more letters, digits or -._~+/ and may end with =. Create one with: openssl rand -hex 32";
+
+  /** The challenge without an error code. RFC 6750 requires at least one parameter. */
+  public static final String CHALLENGE = "Bearer realm=\"troupe\"";
 
   private static final Pattern TOKEN = Pattern.compile("[\\w.~+/-]{16,}=*");
   private static final Pattern BEARER = Pattern.compile("(?i)Bearer +(\\S+) *");
@@ -78,7 +81,10 @@ public final class Tokens {
   public static List<String> read(String source, Path file) {
     List<String> lines;
     try {
-      lines = Files.readAllLines(file, ISO_8859_1);
+      byte[] bytes = Files.readAllBytes(file);
+      // Windows tools write a byte order mark, which in UTF-16 starts with 0xFE or 0xFF.
+      var charset = bytes.length > 0 && (bytes[0] & 0xff) >= 0xfe ? UTF_16 : UTF_8;
+      lines = new String(bytes, charset).replace("\uFEFF", "").lines().toList();
     } catch (IOException e) {
       throw new SettingsException(
           "%s: %s cannot be read (%s): name a readable file with one token per line"
@@ -123,7 +129,7 @@ public final class Tokens {
     if (!bearer.matches()) {
       return deny(
           401,
-          "Bearer",
+          CHALLENGE,
           "this request needs a token with the role %s: send the header Authorization: Bearer TOKEN"
               .formatted(required));
     }

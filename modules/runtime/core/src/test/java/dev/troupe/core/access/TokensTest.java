@@ -51,6 +51,21 @@ class TokensTest {
         .toList();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void byteOrderMarkIsIgnored(String charset) throws IOException {
+    Path file =
+        Files.write(folder.resolve("marked"), ("\uFEFF" + READER + "\r\n").getBytes(charset));
+    assertThat(Tokens.read("file", file)).containsExactly(READER);
+  }
+
+  @Test
+  void challengeHasARealm() throws IOException {
+    assertThat(
+            tokens(READER, null, null).check(Optional.empty(), READ).map(Tokens.Denial::challenge))
+        .contains("Bearer realm=\"troupe\"");
+  }
+
   @Test
   void eachRoleIncludesTheLowerOnes() throws IOException {
     var tokens = tokens(READER, WRITER, OPERATOR);
