@@ -112,3 +112,15 @@ tests:
         exp_samples:
           - {labels: '{alertname="TroupeEventNeedsAttention",instance="first"}', value: 1}
           - {labels: '{alertname="TroupeEventNeedsAttention",instance="later"}', value: 1}
+  - interval: 1m
+    input_series:
+      - {series: 'troupe_events_total{what="saga-parked",instance="restarted"}', values: 1x70 stale 0x9 1x20}
+      - {series: 'troupe_events_total{what="saga-parked",instance="new"}', values: _x80 0x20}
+      - {series: 'troupe_certificate_remaining_seconds{instance="expiring"}', values: 600000-60x100}
+      - {series: 'troupe_certificate_remaining_seconds{instance="renewed"}', values: 600000x50 7000000x50}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 90m
+        exp_samples:
+          - {labels: '{alertname="TroupeEventNeedsAttention",instance="restarted"}', value: 1}
+          - {labels: '{alertname="TroupeCertificateExpires",instance="expiring"}', value: 1}

@@ -85,11 +85,17 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} rejects calls to {{ $labels.dependency }}. Check that service."
+      - alert: TroupeCertificateExpires
+        expr: troupe_certificate_remaining_seconds < 7 * 86400
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The TLS certificate of {{ $labels.instance }} expires within 7 days. Check its renewal and the node's log."
       - alert: TroupeEventNeedsAttention
-        # A counter appears with its first event, which increase() cannot see.
+        # increase() cannot see an event before the first scrape.
         expr: >-
           increase(troupe_events_total{what=~"saga-parked|replica-damaged|replica-diverged|state-unreadable|state-unstorable|outbox-cut-off|clock-refused|two-leaders-in-one-term|two-values-chosen"}[1h]) > 0
-          or (troupe_events_total{what=~"saga-parked|replica-damaged|replica-diverged|state-unreadable|state-unstorable|outbox-cut-off|clock-refused|two-leaders-in-one-term|two-values-chosen"}
+          or (troupe_events_total{what=~"saga-parked|replica-damaged|replica-diverged|state-unreadable|state-unstorable|outbox-cut-off|clock-refused|two-leaders-in-one-term|two-values-chosen"} > 0
           unless troupe_events_total offset 1h)
         labels: {severity: warning}
         annotations:

@@ -3,6 +3,7 @@ package dev.troupe.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.troupe.core.monitoring.Meters;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,6 +54,13 @@ class MonitoringPageTest {
 
   private static String prometheusName(String[] metric) {
     return metric[0].replace('.', '_') + (metric[1].equals("counter") ? "_total" : "");
+  }
+
+  @Test
+  void eventsThatNeedAttentionAreCountedFromZero() {
+    String rule = ALERTS.substring(ALERTS.indexOf("TroupeEventNeedsAttention"));
+    assertThat(find("what=~\"(.*?)\"", rule).getFirst().split("\\|"))
+        .isSubsetOf(Meters.ALERTING_EVENTS);
   }
 
   @Test

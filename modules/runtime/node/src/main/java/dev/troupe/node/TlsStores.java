@@ -1,17 +1,21 @@
 package dev.troupe.node;
 
 import com.typesafe.config.Config;
+import dev.troupe.core.live.transport.PemEngineProvider;
+import dev.troupe.core.live.transport.PemKeys;
 import dev.troupe.core.settings.Keys;
 import dev.troupe.core.settings.SettingsException;
 import java.io.File;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.X509Certificate;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import org.apache.pekko.remote.artery.tcp.ConfigSSLEngineProvider;
 
 /**
  * Opens the TLS stores before startup. Artery opens its own only for its first connection, so a
@@ -33,9 +37,33 @@ final class TlsStores {
     if (!config.getString("pekko.remote.artery.transport").equals("tls-tcp")) {
       return;
     }
-    var keys = new Keys(config);
-    withKey(keys, ENGINE + "key-store", ENGINE + "key-password");
-    open(keys, ENGINE + "trust-store");
+    String provider = config.getString("pekko.remote.artery.ssl.ssl-engine-provider");
+    if (provider.equals(PemEngineProvider.class.getName())) {
+      PemKeys.read(config);
+    } else if (provider.equals(ConfigSSLEngineProvider.class.getName())) {
+      var keys = new Keys(config);
+      withKey(
+          keys,
+          ENGINE + "key-store",
+          ENGINE + "key-password",
+          keys.flag(ENGINE + "require-mutual-authentication"));
+      checkTrust(keys, ENGINE + "trust-store");
+    }
+  }
+
+  private static void checkTrust(Keys keys, String key) {
+    var store = open(keys, key);
+    try {
+      for (String alias : aliases(store)) {
+        if (store.getCertificate(alias) != null) {
+          return;
+        }
+      }
+    } catch (GeneralSecurityException e) {
+      throw keys.refuse(key, "it cannot be used for TLS: " + e);
+    }
+    throw keys.refuse(
+        key, "it holds no certificate that Java trusts: add the CA's with keytool -importcert");
   }
 
   /**
@@ -49,7 +77,7 @@ final class TlsStores {
     }
     var keys = new Keys(config);
     String password = HTTP_KEY_STORE + "-password";
-    var store = withKey(keys, HTTP_KEY_STORE, password);
+    var store = withKey(keys, HTTP_KEY_STORE, password, false);
     try {
       var managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
       managers.init(store, keys.text(password).toCharArray());
@@ -61,20 +89,29 @@ final class TlsStores {
     }
   }
 
-  /** Opens a store, and checks that it has a key that the setting {@code password} unlocks. */
-  private static KeyStore withKey(Keys keys, String key, String password) {
+  /**
+   * Opens a store, and checks that it has a usable key that the setting {@code password} unlocks.
+   */
+  private static KeyStore withKey(Keys keys, String key, String password, boolean isClient) {
     var store = open(keys, key);
+    SettingsException refusal =
+        keys.refuse(key, "it holds no key: add this node's key and certificate");
     try {
       for (String alias : aliases(store)) {
-        if (store.isKeyEntry(alias)) {
+        if (store.isKeyEntry(alias) && store.getCertificate(alias) instanceof X509Certificate own) {
           store.getKey(alias, keys.text(password).toCharArray());
-          return store;
+          try {
+            PemKeys.checkUsable(keys, key, own, isClient);
+            return store;
+          } catch (SettingsException e) {
+            refusal = e; // another entry may be usable
+          }
         }
       }
     } catch (GeneralSecurityException e) {
       throw keys.refuse(key, "its key cannot be read with %s: %s".formatted(name(password), e));
     }
-    throw keys.refuse(key, "it holds no key: add this node's key and certificate");
+    throw refusal;
   }
 
   private static KeyStore open(Keys keys, String key) {

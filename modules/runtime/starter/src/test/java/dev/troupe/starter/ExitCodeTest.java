@@ -62,6 +62,7 @@ class ExitCodeTest {
     "run, troupe.cluster-state-store.poll-interval = soon, 1, poll-interval",
     "job-in-guardian, troupe.replicated-log.groups.job.lease = 1h, 255, replicated-log.lease",
     "job-in-main, troupe.replicated-log.groups.job.lease = 1h, 1, replicated-log.lease",
+    "run, 'include \"troupe-tls.conf\", troupe.cluster.tls.directory = none', 1, none/tls.crt",
     "terminate, '', 0, single node"
   })
   void nodeExitsWithAFailureOnlyIfItCannotStart(

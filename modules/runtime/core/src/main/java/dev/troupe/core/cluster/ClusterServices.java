@@ -1,6 +1,7 @@
 package dev.troupe.core.cluster;
 
 import dev.troupe.core.extension.Troupe;
+import dev.troupe.core.live.transport.Transport;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
@@ -31,6 +32,9 @@ public final class ClusterServices extends ExtensionId<Extension> {
     }
     if (isOn(system, "troupe.cluster.watchdog")) {
       Watchdog.start(system, Troupe.get(system).node(), true);
+    }
+    if (system.address().hasGlobalScope()) {
+      Transport.start(system);
     }
     return new Extension() {};
   }

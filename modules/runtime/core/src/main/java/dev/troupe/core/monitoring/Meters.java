@@ -16,6 +16,19 @@ public final class Meters {
 
   static final int MAX_SERIES = 1000;
 
+  /** Events whose counters start at 0, so that an alert sees the first one after a restart. */
+  public static final List<String> ALERTING_EVENTS =
+      List.of(
+          "saga-parked",
+          "replica-damaged",
+          "replica-diverged",
+          "state-unreadable",
+          "state-unstorable",
+          "outbox-cut-off",
+          "clock-refused",
+          "two-leaders-in-one-term",
+          "two-values-chosen");
+
   /** A counter or a gauge. Its name has dots, as in Micrometer. */
   public record Metric(String name, boolean isCounter, List<String> tags, String help) {}
 
@@ -68,6 +81,8 @@ public final class Meters {
   Meters(BiConsumer<String, Details> log) {
     this.log = log;
     METRICS.forEach(metric -> series.put(metric.name(), new ConcurrentSkipListMap<>()));
+    Metric events = SOURCES.get("event").getFirst().metric();
+    ALERTING_EVENTS.forEach(event -> add(events, List.of(event), 0));
   }
 
   /** Returns the series that exist now, ordered by metric. */

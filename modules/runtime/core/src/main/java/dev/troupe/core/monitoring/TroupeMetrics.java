@@ -7,6 +7,9 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apiguardian.api.API;
 
@@ -30,23 +33,32 @@ public final class TroupeMetrics implements MeterBinder {
 
   @Override
   public void bindTo(MeterRegistry registry) {
+    var counted = new LinkedHashMap<Meter.Id, List<Series>>();
     Monitoring.get(system)
         .meters()
         .subscribe(
             series -> {
-              Meter meter = register(series, registry);
+              // A filter that drops a tag maps several series to the meter of the first.
+              List<Series> parts = new CopyOnWriteArrayList<>(List.of(series));
+              Meter meter = register(parts, registry);
+              List<Series> earlier = counted.putIfAbsent(meter.getId(), parts);
+              if (earlier != null) {
+                earlier.add(series);
+              }
               system.getWhenTerminated().thenRun(() -> registry.remove(meter));
             });
   }
 
-  private static Meter register(Series series, MeterRegistry registry) {
+  private static Meter register(List<Series> parts, MeterRegistry registry) {
+    Series series = parts.getFirst();
     var metric = series.metric;
     Tags tags = Tags.empty();
     for (int i = 0; i < metric.tags().size(); i++) {
       tags = tags.and(metric.tags().get(i), series.tagValues.get(i));
     }
     return metric.isCounter()
-        ? FunctionCounter.builder(metric.name(), series, Series::value)
+        ? FunctionCounter.builder(
+                metric.name(), parts, all -> all.stream().mapToDouble(Series::value).sum())
             .description(metric.help())
             .tags(tags)
             .register(registry)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.core.extension.Troupe;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +35,23 @@ class MonitoringTest {
 
   private double gauge(String name, String... tags) {
     return registry.get(name).tags(tags).gauge().value();
+  }
+
+  @Test
+  void counterKeepsItsTotalWhenAFilterDropsATag() {
+    registry.config().meterFilter(MeterFilter.ignoreTags("outcome"));
+    trace.measure("job-finished", "outcome", "failed");
+    bind();
+    trace.measure("job-finished", "outcome", "completed");
+    trace.measure("job-finished", "outcome", "completed");
+
+    assertThat(count("troupe.jobs")).isEqualTo(3);
+  }
+
+  @Test
+  void alertingEventIsCountedFromZero() {
+    bind();
+    assertThat(count("troupe.events", "what", "saga-parked")).isZero();
   }
 
   @Test
