@@ -1,21 +1,29 @@
 # An application on three pods, each of which runs entities and stores the journal.
-# Set the image, and create the admin token first:
+# Set the image, apply certificates.yaml, and create the admin token first:
 #   kubectl create secret generic app-tokens --from-file=admin=admin.tokens
 apiVersion: v1
 kind: ConfigMap
 metadata:
   name: app
 data:
+  # A restarted pod has a new address under its old name, so DNS is cached only briefly.
+  java.security: |
+    networkaddress.cache.ttl=2
+    networkaddress.cache.negative.ttl=1
   kubernetes.conf: |
     # The application's own settings, which include troupe.conf.
     include required(classpath("application.conf"))
+    include required(classpath("troupe-tls.conf"))
+    troupe.cluster.tls.directory = /etc/app-tls
     troupe.node-name = ${NODE_NAME}
     troupe.voters = [app-0.app, app-1.app, app-2.app]
+    # The other voters get the same suffix. Without it, a missing pod would be looked up in the public domain .app.
+    pekko.remote.artery.canonical.hostname = ${NODE_NAME}"."${NAMESPACE}".svc.cluster.local"
     troupe.data-directory = /var/lib/app
     troupe.management.admin-token-file = /etc/app-tokens/admin
     # A pod's DNS name resolves only some time after its start, so do not bind by name.
     pekko.remote.artery.bind.hostname = "0.0.0.0"
-    pekko.management.http { hostname = ${NODE_NAME}, bind-hostname = "0.0.0.0", port = 7626 }
+    pekko.management.http { hostname = ${pekko.remote.artery.canonical.hostname}, bind-hostname = "0.0.0.0", port = 7626 }
 ---
 # Gives each voter its DNS name. No pod is ready until the voters have found each other.
 apiVersion: v1
@@ -39,8 +47,8 @@ spec:
   replicas: 3
   # The default would wait for the first pod to be ready, which needs the others.
   podManagementPolicy: Parallel
-  # Time for a restarted voter to catch up before the next one is stopped.
-  minReadySeconds: 30
+  # A rolling update can stop a voter while another is down or catching up. Delete one pod at a time instead.
+  updateStrategy: {type: OnDelete}
   selector:
     matchLabels: {app: app, component: voter}
   template:
@@ -73,10 +81,12 @@ spec:
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
             - {name: NODE_NAME, value: $(POD_NAME).app}
-            # A restarted pod has a new address under its old name, so DNS is cached only briefly.
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef: {fieldPath: metadata.namespace}
             - name: JAVA_TOOL_OPTIONS
               value: >-
-                -Dconfig.file=/etc/app/kubernetes.conf -Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=1
+                -Dconfig.file=/etc/app/kubernetes.conf -Djava.security.properties=/etc/app/java.security
                 -XX:+UseG1GC -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError
           ports:
             - {name: artery, containerPort: 7355}
@@ -101,11 +111,14 @@ spec:
             timeoutSeconds: 2
           volumeMounts:
             - {name: settings, mountPath: /etc/app, readOnly: true}
+            - {name: tls, mountPath: /etc/app-tls, readOnly: true}
             - {name: tokens, mountPath: /etc/app-tokens, readOnly: true}
             - {name: data, mountPath: /var/lib/app}
       volumes:
         - name: settings
           configMap: {name: app}
+        - name: tls
+          secret: {secretName: app-tls, defaultMode: 288} # 0440
         - name: tokens
           secret: {secretName: app-tokens, defaultMode: 288} # 0440
   volumeClaimTemplates:
@@ -135,7 +148,7 @@ spec:
   ports:
     - {name: http, port: 80, targetPort: http}
 ---
-# Artery has no authentication here, so only the cluster's own pods may reach it. The kubelet's probes and
+# Only the cluster's own pods may reach Artery and Pekko Management. The kubelet's probes and
 # kubectl port-forward are not affected.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -33,7 +33,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reads the manifests into Kubernetes' model, and checks them against the settings they hold. */
 class KubernetesManifestsTest {
@@ -92,6 +92,7 @@ class KubernetesManifestsTest {
                     .getValueFrom()
                     .getFieldRef()
                     .getFieldPath()
+                    .replace("metadata.namespace", "shop")
                     .replace("metadata.name", podName)
                     .replace("status.podIP", "192.0.2.7");
         variables.put(variable.getName(), value);
@@ -119,13 +120,15 @@ class KubernetesManifestsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"statefulset.yaml", "journal-and-entities.yaml"})
-  void podsAreTheVotersAndCanFindEachOtherBeforeTheyAreReady(String file) throws IOException {
+  @CsvSource({"statefulset.yaml, .shop.svc.cluster.local", "journal-and-entities.yaml, ''"})
+  void podsAreTheVotersAndCanFindEachOtherBeforeTheyAreReady(String file, String domain)
+      throws IOException {
     var manifests = read(file);
     var set = manifests.first(StatefulSet.class);
     var template = set.getSpec().getTemplate();
     var service = manifests.first(Service.class);
     assertThat(set.getSpec().getPodManagementPolicy()).isEqualTo("Parallel");
+    assertThat(set.getSpec().getUpdateStrategy().getType()).isEqualTo("OnDelete");
     assertThat(set.getSpec().getServiceName()).isEqualTo(service.getMetadata().getName());
     assertThat(service.getSpec().getClusterIP()).isEqualTo("None");
     assertThat(service.getSpec().getPublishNotReadyAddresses()).isTrue();
@@ -144,7 +147,7 @@ class KubernetesManifestsTest {
     assertThat(settings.getStringList("troupe.cluster-journal.nodes")).isEqualTo(names);
     assertThat(settings.getString("troupe.cluster-journal.node")).isEqualTo(names.getLast());
     assertThat(settings.getString("pekko.remote.artery.canonical.hostname"))
-        .isEqualTo(names.getLast());
+        .isEqualTo(names.getLast() + domain);
     assertPodMatches(container(template), settings);
   }
 
@@ -165,6 +168,7 @@ class KubernetesManifestsTest {
 
   private static void assertPodMatches(Container container, Config settings) {
     KnownKeys.check(settings);
+    assertThat(settings.getString("pekko.remote.artery.transport")).isEqualTo("tls-tcp");
     assertThat(container.getPorts())
         .map(ContainerPort::getContainerPort)
         .startsWith(
@@ -179,6 +183,7 @@ class KubernetesManifestsTest {
         List.of(
             "troupe.cluster-journal.folder",
             "troupe.journal.folder",
+            "troupe.cluster.tls.key-file",
             "troupe.snapshot-store.folder",
             "troupe.management.admin-token-file")) {
       assertThat(container.getVolumeMounts())

@@ -75,6 +75,7 @@ final class Pods implements AutoCloseable {
     var hosts = new StringBuilder();
     addresses.forEach((name, address) -> hosts.append(address + " " + name + "\n"));
     replace("hosts", hosts.toString());
+    replace("java.security", "networkaddress.cache.ttl=2\nnetworkaddress.cache.negative.ttl=1\n");
   }
 
   void start(String name) throws IOException {
@@ -115,8 +116,7 @@ final class Pods implements AutoCloseable {
             "-Xms32m",
             "-Dconfig.file=node.conf",
             "-Djdk.net.hosts.file=hosts",
-            "-Dsun.net.inetaddr.ttl=2",
-            "-Dsun.net.inetaddr.negative.ttl=1",
+            "-Djava.security.properties=java.security",
             "-cp",
             classPath.joined(),
             LedgerNode.class.getName()));
