@@ -23,6 +23,7 @@ final class Load {
   private final Map<Order, Pending> pending = new ConcurrentHashMap<>();
   private final Map<Order, Boolean> completed = new ConcurrentHashMap<>();
   private final NavigableSet<Double> sales = new ConcurrentSkipListSet<>();
+  private final NavigableSet<Double> failures = new ConcurrentSkipListSet<>();
   private int placed;
 
   Load(List<ShopNode> nodes) {
@@ -60,6 +61,7 @@ final class Load {
     }
     boolean isCompleted = response.startsWith("COMPLETED");
     if (!isCompleted && !response.startsWith("COMPENSATED")) {
+      failures.add(now());
       pending.put(order, new Pending(now(), response));
       return false;
     }
@@ -98,6 +100,10 @@ final class Load {
       previous = sale;
     }
     return longest;
+  }
+
+  int failuresSince(double start) {
+    return failures.tailSet(start).size();
   }
 
   double timeToFirstSale(double start) {

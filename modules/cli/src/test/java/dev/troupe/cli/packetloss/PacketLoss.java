@@ -3,10 +3,13 @@ package dev.troupe.cli.packetloss;
 import static dev.troupe.cli.packetloss.Load.now;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +39,8 @@ public final class PacketLoss {
 
   private final List<ShopNode> nodes;
   private final Load load;
+  private final Path directory;
+  private int rotations;
   private final boolean wipes;
   private double lastProgress = now();
 
@@ -43,6 +48,7 @@ public final class PacketLoss {
     this.nodes = Stream.of(1, 2, 3).map(it -> new ShopNode(it, directory, classPath)).toList();
     this.load = new Load(nodes);
     this.wipes = wipes;
+    this.directory = directory;
   }
 
   /** Takes the run's directory, the shop's class path, whether to wipe the disks, and the cases. */
@@ -74,26 +80,52 @@ public final class PacketLoss {
     int startsBefore = starts();
     inject(fault);
     double start = now();
-    while (now() < start + fault.seconds) {
+    while (fault.percent > 0 && now() < start + fault.seconds) {
       placeOrder();
     }
     for (ShopNode node : nodes) {
       node.repair();
     }
-    double repair = now();
-    System.out.println("  the network is repaired");
+    double repair = fault.percent > 0 ? now() : start;
+    while (nodes.stream().anyMatch(it -> it.rotations() < rotations)) {
+      if (now() > start + AUDIT_SECONDS) {
+        throw new AssertionError("a node has not loaded the new certificate");
+      }
+      placeOrder();
+    }
+    System.out.println("  the fault is over");
     if (wipes) {
       nodes.forEach(ShopNode::wipe);
     }
     double healthy = awaitHealth();
     System.out.printf(
-        "%s: outage %.1f s; after the repair, service in %.1f s and healthy in %.1f s; exits: %d%n",
+        "%s: outage %.1f s; after the repair, all entities write in %.1f s, service in %.1f s and healthy in %.1f s; failed requests: %d; exits: %d%n",
         fault.name,
         load.outageSince(start),
+        timeUntilAllEntitiesWrite(repair),
         load.timeToFirstSale(repair),
         healthy - repair,
+        load.failuresSince(start),
         starts() - startsBefore);
+    if (fault.name.equals("rotate") && load.failuresSince(start) > 0) {
+      throw new AssertionError("requests failed during the rotation");
+    }
     audit();
+  }
+
+  private double timeUntilAllEntitiesWrite(double start) {
+    return IntStream.range(0, Counters.COUNT)
+        .mapToDouble(counter -> firstWrite(counter, start) - start)
+        .max()
+        .orElseThrow();
+  }
+
+  private double firstWrite(int counter, double start) {
+    return nodes.stream()
+        .flatMap(it -> it.writes(counter))
+        .filter(it -> it > start)
+        .min(Double::compare)
+        .orElseThrow(() -> new AssertionError("counter " + counter + " does not write"));
   }
 
   private void inject(Case fault) throws IOException, InterruptedException {
@@ -102,6 +134,22 @@ public final class PacketLoss {
     if (byRole.getFirst().termAsLeader() == 0) {
       throw new IllegalStateException("no node has logged that it leads the journal");
     }
+    switch (fault.name) {
+      case "kill" -> byRole.getFirst().kill();
+      case "rotate" -> rotate();
+      default -> drop(fault, byRole);
+    }
+  }
+
+  /** Replaces a symbolic link, as the kubelet does when a secret changes. */
+  private void rotate() throws IOException {
+    rotations++;
+    Path link =
+        Files.createSymbolicLink(directory.resolve("next"), Path.of("tls-" + rotations % 2));
+    Files.move(link, directory.resolve("tls"), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private void drop(Case fault, List<ShopNode> byRole) throws IOException, InterruptedException {
     System.out.printf(
         "== %s: dropping %d %% for %d s; the leader is %s%n",
         fault.name, fault.percent, fault.seconds, byRole.getFirst());

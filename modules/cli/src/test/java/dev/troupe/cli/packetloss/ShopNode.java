@@ -50,6 +50,7 @@ final class ShopNode {
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "-XX:-UsePerfData",
+            "-Dpekko.actor.typed.extensions.0=dev.troupe.cli.packetloss.Counters",
             "-Dconfig.file=" + directory.resolve("shop.conf"),
             "-Dtroupe.node-name=" + host,
             "-Dtroupe.data-directory=" + directory.resolve(name + "-disk-" + disk),
@@ -75,7 +76,21 @@ final class ShopNode {
   /** Kills the node, which restarts with an empty data directory. */
   synchronized void wipe() {
     disk++;
-    process.destroyForcibly();
+    kill();
+  }
+
+  synchronized void kill() {
+    process.destroyForcibly().onExit().join();
+  }
+
+  /** Returns the times in seconds at which one of the {@link Counters} wrote on this node. */
+  Stream<Double> writes(int counter) {
+    return logged("counter-" + counter + " wrote at (\\d+)").stream()
+        .map(it -> Long.parseLong(it) / 1e9);
+  }
+
+  int rotations() {
+    return logged("(use the new TLS certificate)").size();
   }
 
   /** Drops packets on arrival, so that the sender's kernel reports no error. */
