@@ -103,6 +103,36 @@ class StreamsTest {
     assertThat(notes).containsExactlyInAnyOrder("one", "two");
   }
 
+  /** The guardian's step is older than that of the second actor, which must not run first. */
+  @Test
+  void systemActorWaitsWhileAnotherStepStartsTheMaterializer() {
+    List<String> notes = new ArrayList<>();
+    Behavior<String> streaming =
+        Behaviors.receive(
+            (context, name) -> {
+              Source.single(name).runForeach(notes::add, context.getSystem());
+              return Behaviors.same();
+            });
+    List<ActorRef<String>> second = new ArrayList<>();
+    var world = Simulation.seeded(1).nodes(1, node -> Behaviors.empty());
+    try (Simulation sim = world.blockedAfter(Duration.ofSeconds(10)).start()) {
+      sim.node("n1")
+          .call(
+              "spawn", system -> second.add(system.systemActorOf(streaming, "two", Props.empty())));
+      sim.runFor(Duration.ofSeconds(1));
+      sim.node("n1")
+          .call(
+              "stream",
+              system -> {
+                system.systemActorOf(Behaviors.empty(), "other", Props.empty());
+                second.getFirst().tell("two");
+                Source.single("one").runForeach(notes::add, system);
+              });
+      sim.runFor(Duration.ofSeconds(1));
+    }
+    assertThat(notes).containsExactlyInAnyOrder("one", "two");
+  }
+
   /** Tasks submitted after the disk wait are scheduled for later, including the stream's actors. */
   @Test
   void aStreamStartsInAStepThatHasWaitedForItsDisk() {

@@ -1,5 +1,6 @@
 package dev.troupe.simulation.kernel;
 
+import java.util.function.Predicate;
 import org.apiguardian.api.API;
 
 /** A scheduled task. Alarms for the same time keep the order in which they were set. */
@@ -21,8 +22,8 @@ public final class Alarm {
     return taken;
   }
 
-  boolean isOf(Host host) {
-    return task != null && task.host() == host;
+  boolean matches(Predicate<Task> wanted) {
+    return task != null && wanted.test(task);
   }
 
   /** Cancels the task, and returns whether it was still pending. */

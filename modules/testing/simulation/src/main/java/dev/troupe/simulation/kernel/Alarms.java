@@ -1,6 +1,7 @@
 package dev.troupe.simulation.kernel;
 
 import java.util.Arrays;
+import java.util.function.Predicate;
 
 /**
  * A priority queue of alarms, ordered by time and then by insertion. It is a 4-ary heap whose keys
@@ -58,11 +59,11 @@ final class Alarms {
   }
 
   /** Takes the task of the host's first alarm that is due by this time, or returns {@code null}. */
-  Task takeDue(Host host, long until) {
+  Task takeDue(Predicate<Task> wanted, long until) {
     int first = -1;
     for (int i = 0; i < size; i++) {
       if (times[i] <= until
-          && alarms[i].isOf(host)
+          && alarms[i].matches(wanted)
           && (first < 0 || before(times[i], numbers[i], first))) {
         first = i;
       }

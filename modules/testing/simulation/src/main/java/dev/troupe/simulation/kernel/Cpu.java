@@ -3,6 +3,7 @@ package dev.troupe.simulation.kernel;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.apiguardian.api.API;
 
 /**
@@ -55,10 +56,11 @@ public final class Cpu {
    * Removes the queued step of a system actor, or returns {@code null}. A step that blocks until a
    * new system actor responds needs that actor's guardian, whose mailbox can be in this queue.
    */
-  public Task takeSystemActor() {
+  public Task takeSystemActor(Predicate<Task> wanted) {
     return due.values().stream()
         .filter(queued -> queued.alarm().isSet() && queued.task().kind().equals("actor"))
         .filter(queued -> queued.task().subject().toString().startsWith("/system"))
+        .filter(queued -> wanted.test(queued.task()))
         .min(GUARDIANS_FIRST)
         .map(
             first -> {

@@ -1,5 +1,6 @@
 package dev.troupe.simulation.kernel;
 
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
 
@@ -31,7 +32,7 @@ public interface Host {
   boolean admits(Task task);
 
   /** Removes a step that waits for the processor, for {@link Loop#await}, or returns null. */
-  default Task takeQueued() {
+  default Task takeQueued(Predicate<Task> wanted) {
     return null;
   }
 

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
 
@@ -251,12 +252,9 @@ public final class Loop {
   public void await(BooleanSupplier over) {
     Host waiting = host;
     while (waiting.alive() && !over.getAsBoolean()) {
-      Task task = takeReady(waiting);
+      Task task = takeNext(waiting, it -> it.host() == waiting && startsStreams(it));
       if (task == null) {
-        task = alarms.takeDue(waiting, nanos()); // submitted after this step spent time
-      }
-      if (task == null) {
-        task = waiting.takeQueued();
+        task = takeNext(waiting, it -> it.host() == waiting);
       }
       if (task == null) {
         return;
@@ -265,18 +263,32 @@ public final class Loop {
     }
   }
 
+  /** These come first: any other step may need the materializer that is being started. */
+  private static boolean startsStreams(Task task) {
+    String actor = task.subject().toString();
+    return actor.equals("/system") || actor.equals("/system/Materializers");
+  }
+
+  private Task takeNext(Host waiting, Predicate<Task> wanted) {
+    Task task = takeReady(wanted);
+    if (task == null) {
+      task = alarms.takeDue(wanted, nanos()); // submitted after this step spent time
+    }
+    return task == null ? waiting.takeQueued(wanted) : task;
+  }
+
   /**
    * Application actors come last: one that waits for the same thing, such as the start of streams,
    * would deadlock inside this step.
    */
-  private Task takeReady(Host owner) {
+  private Task takeReady(Predicate<Task> wanted) {
     int last = -1;
     for (int i = ready.size() - 1; i >= 0; i--) {
       Task task = ready.get(i);
-      if (task.host() == owner && !task.subject().toString().startsWith("/user")) {
+      if (wanted.test(task) && !task.subject().toString().startsWith("/user")) {
         return ready.remove(i);
       }
-      last = last < 0 && task.host() == owner ? i : last;
+      last = last < 0 && wanted.test(task) ? i : last;
     }
     return last < 0 ? null : ready.remove(last);
   }

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -390,8 +391,8 @@ public final class Incarnation extends Label implements Host {
   }
 
   @Override
-  public Task takeQueued() {
-    return cpu == null ? null : cpu.takeSystemActor();
+  public Task takeQueued(Predicate<Task> wanted) {
+    return cpu == null ? null : cpu.takeSystemActor(wanted);
   }
 
   /** Sets the duration of each further step; 0 is the default. */
