@@ -16,6 +16,7 @@ import dev.troupe.journal.tools.JournalMigration.Result;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Moves an application from JDBC to each of Troupe's journals, and back to an empty database. */
 @Tag("slow")
@@ -87,6 +89,40 @@ class JdbcMigrationTest {
     for (Plugins plugins : List.of(troupe, Plugins.JDBC)) {
       assertThat(run(entities(plugins), "all-deleted", persist(value(5))))
           .containsExactly("persisted 4");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void repeatedSyncFollowsARunningActorWithoutFencingIt(boolean fromJdbc) {
+    real = new RealSystem(CLUSTER_JOURNAL);
+    system = (ExtendedActorSystem) real.system();
+    Plugins from = fromJdbc ? Plugins.JDBC : Plugins.CLUSTER;
+    Plugins to = fromJdbc ? Plugins.CLUSTER : Plugins.JDBC;
+    Entities actors = entities(from);
+    var ids = Source.single("a");
+    var many = persist(Collections.nCopies(450, value(1)).toArray(Value[]::new));
+    var states = from.stateStore(system);
+    for (int round = 1; round <= 3; round++) {
+      run(actors, "a", many);
+      run(actors, "a", new SaveSnapshot(value(round), false), new DeleteEvents(Optional.empty()));
+      assertThat(run(actors, "a", persist(value(2)))).containsExactly("persisted " + 451 * round);
+      await(
+          round < 3
+              ? states.upsertObject("a", round, "state-" + round, TAG)
+              : states.deleteObject("a", fromJdbc ? round - 1 : round));
+
+      var events =
+          JournalMigration.syncEvents(
+              ids, from.forMigration(), to.forMigration(), (id, event) -> Set.of(), system);
+      assertThat(await(events)).isEqualTo(new Result(1, 1, 1));
+      await(
+          JournalMigration.syncStates(ids, from.states(), to.states(), (id, state) -> TAG, system));
+
+      assertThat(await(entities(to).inspect("a", Recovery.create())))
+          .isEqualTo(await(actors.inspect("a", Recovery.create())));
+      assertThat(await(to.stateStore(system).getObject("a")).value())
+          .isEqualTo(round < 3 ? Optional.of("state-" + round) : Optional.empty());
     }
   }
 

@@ -74,10 +74,98 @@ final class EntityMigration {
                 events -> copySnapshot().thenApply(snapshots -> new Result(1, events, snapshots))));
   }
 
+  /**
+   * Copies what has changed, while the source may be in use. The snapshot is read last, so that it
+   * covers every deletion that the earlier steps have met.
+   */
+  CompletionStage<Result> sync() {
+    return client.stopAfter(
+        client
+            .replay(target.journal(), id, 1, 1)
+            .thenCompose(
+                present ->
+                    syncEvents(
+                        Math.max(1, present.highest()), present.highest(), Long.MAX_VALUE, 0))
+            .thenCompose(
+                events ->
+                    syncDeletions()
+                        .thenCompose(done -> syncSnapshot())
+                        .thenApply(snapshots -> new Result(1, events, snapshots))));
+  }
+
+  /**
+   * Returns the number of events written. The first page overlaps the target by one event, which
+   * detects another writer.
+   *
+   * @param present the target's highest sequence number before this run
+   * @param end fixed by the first page, so that a busy actor cannot prolong the run
+   */
+  private CompletionStage<Long> syncEvents(long from, long present, long end, long copied) {
+    return readSource(from, PAGE_EVENTS)
+        .thenCompose(
+            page -> {
+              require(
+                  present <= page.highest(),
+                  "the target has more events than the source. If the id was erased in the source, erase it in the target too");
+              List<PersistentRepr> events = page.events();
+              if (events.isEmpty()) {
+                return copyHighest(Math.max(from, present + 1), page.highest())
+                    .thenApply(done -> copied);
+              }
+              long next = events.getLast().sequenceNr() + 1;
+              long last = Math.min(end, page.highest());
+              long total = copied + events.stream().filter(it -> it.sequenceNr() > present).count();
+              return copyPage(events.getFirst().sequenceNr(), events)
+                  .thenCompose(
+                      done ->
+                          next > last
+                              ? CompletableFuture.completedStage(total)
+                              : syncEvents(next, present, last, total));
+            });
+  }
+
+  private CompletionStage<Done> syncDeletions() {
+    return readSource(1, 1)
+        .thenCompose(
+            original ->
+                client
+                    .replay(target.journal(), id, 1, 1)
+                    .thenCompose(
+                        copy -> {
+                          long to = Math.min(deletedTo(original), copy.highest());
+                          return to > deletedTo(copy)
+                              ? client.deleteEvents(target.journal(), id, to)
+                              : DONE;
+                        }));
+  }
+
+  private static long deletedTo(Replayed start) {
+    return start.events().isEmpty() ? start.highest() : start.events().getFirst().sequenceNr() - 1;
+  }
+
+  private CompletionStage<Integer> syncSnapshot() {
+    return client
+        .latestSnapshot(source.snapshots(), id)
+        .thenCompose(
+            latest ->
+                client
+                    .latestSnapshot(target.snapshots(), id)
+                    .thenCompose(
+                        present ->
+                            isSame(latest, present)
+                                ? CompletableFuture.completedStage(0)
+                                : client
+                                    .deleteSnapshots(target.snapshots(), id)
+                                    .thenCompose(done -> copySnapshot())));
+  }
+
+  private CompletionStage<Replayed> readSource(long from, int max) {
+    return client.replay(source.journal(), id, from, max);
+  }
+
   /** Returns the number of events that the target has in the end. */
   private CompletionStage<Long> copyEvents(long from, long copied) {
-    return client
-        .replay(source.journal(), id, from, PAGE_EVENTS)
+    return readSource(from, PAGE_EVENTS)
         .thenCompose(
             page -> {
               List<PersistentRepr> events = page.events();

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -17,9 +18,10 @@ import org.apache.pekko.stream.javadsl.Source;
  * Copies persistent actors from any Pekko Persistence plugins to any others, and verifies the copy
  * by reading it back.
  *
- * <p>Stop the actors first. The ActorSystem needs both sets of plugins and the serializers. The
- * source is not changed. After a failure, run the migration again: it skips what the target has
- * already, and fails if the target has different data for an id.
+ * <p>The {@code copy} methods need stopped actors, compare everything, and never replace data of
+ * the target. The {@code sync} methods can run while the source is in use, and copy only what has
+ * changed. The ActorSystem needs both sets of plugins and the serializers. The source is not
+ * changed. After a failure, run the migration again.
  *
  * <p>The target assigns new query offsets, and orders events of different ids differently. Rebuild
  * views, and let outboxes finish before the migration.
@@ -73,6 +75,37 @@ public final class JournalMigration {
   }
 
   /**
+   * Copies the events, deletions and latest snapshot that the target lacks, while the source may be
+   * in use. Repeat it, the last time with the actors stopped, and only then start them on the
+   * target. An unchanged id costs a few reads, whatever its number of events. The parameters are
+   * those of {@link #copyEvents}.
+   *
+   * @param ids all ids at first; later at least those that have changed since the last successful
+   *     run started. No id may occur twice
+   * @return the numbers of ids visited, and of events and snapshots written; fails with {@link
+   *     IllegalStateException} if the last event of an id in the target is not the source's
+   */
+  public static CompletionStage<Result> syncEvents(
+      Source<String, ?> ids,
+      Plugins from,
+      Plugins to,
+      BiFunction<String, Object, Set<String>> tags,
+      ClassicActorSystemProvider system) {
+    var classic = (ExtendedActorSystem) system.classicSystem();
+    var source =
+        new Plugins(readOnly(from.journal(), classic), readOnly(from.snapshotStore(), classic));
+    return ids.mapAsyncUnordered(
+            PARALLEL_IDS, id -> new EntityMigration(id, source, to, tags, classic).sync())
+        .runFold(new Result(0, 0, 0), Result::plus, system);
+  }
+
+  /** Reading through the cluster journal's ordinary plugins would fence the running actors. */
+  private static String readOnly(String plugin, ExtendedActorSystem system) {
+    String variant = plugin + "-read-only";
+    return system.settings().config().hasPath(variant) ? variant : plugin;
+  }
+
+  /**
    * Copies the durable state of each id, except deleted ones. Each gets revision 1 in the target,
    * because stores accept no other first revision.
    *
@@ -89,6 +122,32 @@ public final class JournalMigration {
       String to,
       BiFunction<String, Object, String> tag,
       ClassicActorSystemProvider system) {
+    return transferStates(ids, from, to, tag, false, system);
+  }
+
+  /**
+   * Like {@link #copyStates}, but replaces or deletes each state of the target that differs from
+   * the source, which may be in use. Repeat it, the last time with the actors stopped. Never run it
+   * after actors have written to the target: a state does not show which side is newer.
+   *
+   * @param ids as for {@link #syncEvents}, including those of deleted states
+   */
+  public static CompletionStage<Long> syncStates(
+      Source<String, ?> ids,
+      String from,
+      String to,
+      BiFunction<String, Object, String> tag,
+      ClassicActorSystemProvider system) {
+    return transferStates(ids, from, to, tag, true, system);
+  }
+
+  private static CompletionStage<Long> transferStates(
+      Source<String, ?> ids,
+      String from,
+      String to,
+      BiFunction<String, Object, String> tag,
+      boolean replaces,
+      ClassicActorSystemProvider system) {
     var source = stateStore(from, system);
     var target = stateStore(to, system);
     return ids.mapAsyncUnordered(
@@ -96,31 +155,41 @@ public final class JournalMigration {
             id ->
                 source
                     .getObject(id)
-                    .thenCompose(found -> copyState(id, found.value(), target, tag, system)))
+                    .thenCompose(
+                        found -> copyState(id, found.value(), target, tag, replaces, system)))
         .runFold(0L, Long::sum, system);
   }
 
+  @SuppressWarnings("deprecation") // stores disagree about the revision of a deletion
   private static CompletionStage<Long> copyState(
       String id,
       Optional<Object> state,
       DurableStateUpdateStore<Object> target,
       BiFunction<String, Object, String> tag,
+      boolean replaces,
       ClassicActorSystemProvider system) {
     var serialization = SerializationExtension.get(system);
+    Predicate<Optional<Object>> isCopy =
+        copy ->
+            state.isPresent() && copy.isPresent()
+                ? EntityMigration.isSame(state.get(), copy.get(), serialization)
+                : state.isPresent() == copy.isPresent();
     return target
         .getObject(id)
         .thenCompose(
-            present ->
-                state.isPresent() && present.revision() == 0
-                    ? target.upsertObject(id, 1, state.get(), tag.apply(id, state.get()))
-                    : CompletableFuture.completedStage(Done.getInstance()))
+            present -> {
+              if (isCopy.test(present.value()) || !replaces && present.revision() > 0) {
+                return CompletableFuture.completedStage(Done.getInstance());
+              }
+              return state.isPresent()
+                  ? target.upsertObject(
+                      id, present.revision() + 1, state.get(), tag.apply(id, state.get()))
+                  : target.deleteObject(id);
+            })
         .thenCompose(done -> target.getObject(id))
         .thenApply(
             written -> {
-              Optional<Object> copy = written.value();
-              if (state.isPresent() != copy.isPresent()
-                  || state.isPresent()
-                      && !EntityMigration.isSame(state.get(), copy.get(), serialization)) {
+              if (!isCopy.test(written.value())) {
                 throw new IllegalStateException(
                     "cannot migrate %s: the target has another state for this id".formatted(id));
               }
