@@ -90,6 +90,8 @@ public final class JournalGroups implements Extension {
   /** Reserved for the id and the other fields of a change. */
   private static final int CHANGE_OVERHEAD_BYTES = 4096;
 
+  private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(1);
+
   private final ActorSystem<?> system;
   private final ClusterJournalSettings settings;
   private final int maxBytes;
@@ -311,9 +313,20 @@ public final class JournalGroups implements Extension {
     return random.nextLong(1, Long.MAX_VALUE);
   }
 
+  /** Outlasts a slow start of the cluster, since Pekko logs each failed recovery as an error. */
+  private CompletionStage<Integer> firstContact(Duration left, BooleanSupplier isWithdrawn) {
+    Duration rest = left.minus(timeout());
+    return initialGroups()
+        .exceptionallyCompose(
+            failure ->
+                rest.isPositive() && !isWithdrawn.getAsBoolean()
+                    ? firstContact(rest, isWithdrawn)
+                    : CompletableFuture.failedStage(failure));
+  }
+
   private CompletionStage<ActorClaim.Grant> claim(String id, BooleanSupplier isWithdrawn) {
     long writer = uniqueNumber();
-    return initialGroups()
+    return firstContact(STARTUP_TIMEOUT, isWithdrawn)
         .thenApply(groups -> new Claim(id, writer, groups, true))
         .thenCompose(
             claim ->

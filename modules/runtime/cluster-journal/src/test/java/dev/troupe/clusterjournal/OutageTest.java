@@ -7,6 +7,9 @@ import dev.troupe.simulation.SimulatedNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.junit.jupiter.api.Test;
 
 class OutageTest {
@@ -36,6 +39,25 @@ class OutageTest {
       carts.fill(sim, Duration.ofSeconds(6));
       sim.runFor(Duration.ofSeconds(10));
       before.forEach((cart, pieces) -> assertThat(carts.heard.get(cart)).isGreaterThan(pieces));
+    }
+  }
+
+  @Test
+  void recoveryOutlastsASlowFirstStart() {
+    try (var sim = SimulatedJournal.builder(1, 0, node -> {}).start()) {
+      var journal = new SimulatedJournal(sim);
+      journal.isolate(sim.node("app"));
+      sim.after(Duration.ofSeconds(25), () -> sim.network().healAll());
+      Done reply =
+          journal.await(
+              "app",
+              system ->
+                  AskPattern.<Notes.Add, Done>ask(
+                      system.systemActorOf(new Notes("a"), "notes", Props.empty()),
+                      to -> new Notes.Add(List.of("apple"), to),
+                      Duration.ofMinutes(1),
+                      system.scheduler()));
+      assertThat(reply).isEqualTo(Done.getInstance());
     }
   }
 }
