@@ -21,6 +21,7 @@ import dev.troupe.journal.EventCodec;
 import dev.troupe.journal.JournalReader;
 import dev.troupe.journal.query.AbstractReadJournal;
 import dev.troupe.journal.query.ConsumerOffsets;
+import dev.troupe.journal.query.JournalStreams;
 import dev.troupe.journal.query.Queries;
 import dev.troupe.journal.store.ConsumerCutOffException;
 import java.nio.charset.StandardCharsets;
@@ -126,7 +127,7 @@ public final class ClusterReadJournal extends AbstractReadJournal
                                     Math.min(to, ((Highest) it.answer()).number())))
                         .thenApply(Optional::of))
         .mapConcat(found -> found)
-        .mapAsync(1, event -> read(persistenceId, event))
+        .mapAsync(1, event -> read(persistenceId, event, event.number()))
         .mapConcat(found -> found)
         .map(JournalReader.Event::event);
   }
@@ -147,13 +148,13 @@ public final class ClusterReadJournal extends AbstractReadJournal
   }
 
   /** Returns nothing for a large event that was deleted before its chunks were read. */
-  private CompletionStage<List<JournalReader.Event>> read(String id, Event event) {
+  private CompletionStage<List<JournalReader.Event>> read(String id, Event event, long offset) {
     long number = event.number();
     return chunks
         .resolve(Owner.event(id, number), event.bytes())
         .thenApply(
             value ->
-                value.map(it -> adapted(number, codec.decode(id, number, it))).orElse(List.of()));
+                value.map(it -> adapted(offset, codec.decode(id, number, it))).orElse(List.of()));
   }
 
   private List<JournalReader.Event> adapted(long position, PersistentRepr stored) {
@@ -174,10 +175,28 @@ public final class ClusterReadJournal extends AbstractReadJournal
    * without consumer offsets, this method logs a warning and has no effect.
    *
    * @param consumer at most 200 bytes in UTF-8; a journal has at most 100 consumers
+   * @return fails with {@link IllegalArgumentException} if this journal has not issued the offset
    */
   @Override
   public CompletionStage<Done> seen(String consumer, Offset offset) {
-    return setConsumer(consumer, Optional.of(OrderedStreams.position(offset)));
+    return seen(consumer, Optional.empty(), offset);
+  }
+
+  /**
+   * {@inheritDoc}
+   *
+   * <p>Below feature level 3, the events of all slices are kept.
+   */
+  @Override
+  public CompletionStage<Done> seen(String consumer, int minSlice, int maxSlice, Offset offset) {
+    return seen(consumer, Optional.of(Slices.checked(minSlice, maxSlice)), offset);
+  }
+
+  private CompletionStage<Done> seen(String consumer, Optional<Slices> only, Offset offset) {
+    long position = JournalStreams.position(offset);
+    return streams
+        .requireIssued(position)
+        .thenCompose(issued -> setConsumer(consumer, Optional.of(position), only));
   }
 
   @Override
@@ -187,10 +206,11 @@ public final class ClusterReadJournal extends AbstractReadJournal
 
   @Override
   public CompletionStage<Done> forget(String consumer) {
-    return setConsumer(consumer, Optional.empty());
+    return setConsumer(consumer, Optional.empty(), Optional.empty());
   }
 
-  private CompletionStage<Done> setConsumer(String name, Optional<Long> position) {
+  private CompletionStage<Done> setConsumer(
+      String name, Optional<Long> position, Optional<Slices> only) {
     if (!StandardCharsets.UTF_8.newEncoder().canEncode(name)
         || name.getBytes(StandardCharsets.UTF_8).length > Consumers.MAX_NAME_BYTES) {
       return CompletableFuture.failedStage(
@@ -199,7 +219,7 @@ public final class ClusterReadJournal extends AbstractReadJournal
                   .formatted(name, Consumers.MAX_NAME_BYTES)));
     }
     return groups
-        .changeEach(Slices.ALL, slices -> new SetConsumer(name, position, slices))
+        .changeEach(Slices.ALL, slices -> new SetConsumer(name, position, slices, only))
         .handle(
             (done, failure) -> {
               if (failure != null && Journal.EVICTED.equals(Failures.cause(failure).getMessage())) {
@@ -227,7 +247,7 @@ public final class ClusterReadJournal extends AbstractReadJournal
             page ->
                 page.events().isEmpty()
                     ? CompletableFuture.completedStage(List.<JournalReader.Event>of())
-                    : read(id, page.events().getFirst()))
+                    : read(id, page.events().getFirst(), page.position()))
         .thenApply(found -> found.stream().findFirst());
   }
 }

@@ -178,7 +178,8 @@ final class JournalRestore {
             1,
             it ->
                 groups.changeEach(
-                    it.slices(), slices -> new SetConsumer(it.name(), it.position(), slices)))
+                    it.slices(),
+                    slices -> new SetConsumer(it.name(), it.position(), slices, it.only())))
         .run(system);
   }
 

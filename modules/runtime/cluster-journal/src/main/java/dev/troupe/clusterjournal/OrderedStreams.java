@@ -12,6 +12,7 @@ import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.protocol.Split.Share;
 import dev.troupe.clusterjournal.watch.Wakeups;
 import dev.troupe.clusterjournal.watch.Wakeups.Interest;
+import dev.troupe.journal.query.JournalStreams;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,7 +27,6 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.persistence.query.Offset;
-import org.apache.pekko.persistence.query.Sequence;
 import org.apache.pekko.stream.javadsl.Source;
 
 /**
@@ -135,21 +135,18 @@ final class OrderedStreams {
   }
 
   private List<Part> start(Wanted wanted, Offset offset) {
-    long after = position(offset);
+    long after = JournalStreams.position(offset);
     var all =
         new Share(0, new Slices(wanted.from(), wanted.to())); // the first read divides it by group
     return List.of(new Part(all, List.of(), after, Long.MAX_VALUE));
   }
 
-  static long position(Offset offset) {
-    if (offset instanceof Sequence sequence) {
-      return sequence.value();
-    }
-    if (offset.equals(Offset.noOffset())) {
-      return 0;
-    }
-    throw new IllegalArgumentException(
-        "%s is not an offset of this journal: use a Sequence or noOffset".formatted(offset));
+  /** Fails as a query would, unless the group of this position's slice can have issued it. */
+  CompletionStage<?> requireIssued(long position) {
+    int slice = Slices.slice(position);
+    return position == 0
+        ? CompletableFuture.completedStage(Done.getInstance())
+        : read(new Slices(slice, slice), position, Journal.Kind.EVENTS, Wanted.ALL);
   }
 
   private Source<Ordered, NotUsed> steps(At start, Journal.Kind kind, Wanted wanted) {

@@ -41,6 +41,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scrubbing, compaction and repair of one member's files, without a log. */
 class GroupFilesTest {
@@ -162,6 +164,18 @@ class GroupFilesTest {
     assertThat(((Page) member.ask(new ReadEvents("cart", 1, 5))).events()).isEmpty();
     member.apply(index + 1, new SetConsumer("slow", Optional.empty(), Slices.ALL));
     assertThat(member.consumable()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {FeatureLevel.LEVEL_2, FeatureLevel.LEVEL_3})
+  void compactionIgnoresConsumersOfOtherSlicesFromFeatureLevelThree(int level) throws IOException {
+    Member member = withFiveEvents();
+    member.machine.featureLevelIs(level);
+    member.apply(
+        6, new SetConsumer("view", Optional.of(0L), Slices.ALL, Optional.of(Slices.of("other"))));
+    member.apply(7, new DeleteEvents("cart", 0, 5));
+    member.maintain(7);
+    assertThat(member.bytes() < 2000).isEqualTo(level == FeatureLevel.LEVEL_3);
   }
 
   @Test

@@ -106,6 +106,39 @@ class QueriesTest {
   }
 
   @Test
+  void loadedEnvelopeHasTheOffsetOfTheQueryBySlices() {
+    add(notes("Cart|a"), "a", "b", "c");
+    var found = all(journal.currentEventsBySlices("Cart", 0, 1023, Offset.sequence(-2)));
+    assertThat(found).as("after a negative offset").hasSize(3);
+    assertThat(now(journal.loadEnvelope("Cart|a", 2)).offset()).isEqualTo(found.get(1).offset());
+  }
+
+  @Test
+  void consumerHoldsOnlyTheDeletedEventsOfItsSlices() {
+    now(journal.seen("low", 0, 511, Offset.noOffset()));
+    for (String id : List.of(LOW, HIGH)) {
+      var notes = notes(id);
+      for (int i = 0; i < 35; i++) {
+        add(notes, "apple");
+      }
+    }
+    assertThat(all(journal.currentEventsBySlices("Cart", 0, 511, Offset.noOffset()))).hasSize(35);
+    assertThat(all(journal.currentEventsBySlices("Cart", 512, 1023, Offset.noOffset())))
+        .hasSizeLessThan(35);
+  }
+
+  @Test
+  void seenRejectsAnOffsetThatTheJournalHasNotIssued() {
+    add(notes(HIGH), "a", "b", "c");
+    assertThatThrownBy(() -> now(journal.seen("view", Offset.sequence(Long.MAX_VALUE / 2))))
+        .hasRootCauseInstanceOf(IllegalArgumentException.class);
+    Offset aheadOfTheOtherGroup = now(journal.loadEnvelope(HIGH, 3)).offset();
+    now(journal.seen("view", aheadOfTheOtherGroup));
+    assertThat(now(ClusterJournalMaintenance.of(kit.system()).consumers()))
+        .containsEntry("view", aheadOfTheOtherGroup);
+  }
+
+  @Test
   void liveQueriesEmitNewEvents() {
     var ids = follow(journal.persistenceIds());
     var own = follow(journal.eventsByPersistenceId(LOW, 0, 3));

@@ -4,6 +4,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.journal.Committer.Command;
 import dev.troupe.journal.LiveQueries.Awaited;
 import dev.troupe.journal.store.JournalRecord;
+import dev.troupe.journal.store.JournalRecord.Head.OfWrite;
 import dev.troupe.journal.store.Offsets;
 import dev.troupe.journal.store.Page;
 import dev.troupe.journal.store.Selection;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -169,6 +171,22 @@ public final class JournalReader {
           try (LogReader reader = store.newReader()) {
             var write = (JournalRecord.Write) JournalRecord.decode(reader.read(found[0]));
             return EventCodec.tags(persistenceId, write.first(), write.events().getFirst());
+          }
+        });
+  }
+
+  /** Returns the offset that queries by tag and slice give an event, if it exists. */
+  public CompletionStage<Optional<Long>> offsetOf(String persistenceId, long sequenceNr) {
+    return query(
+        store -> {
+          long[] found = store.addresses(persistenceId, sequenceNr, sequenceNr, 1);
+          if (found.length == 0) {
+            return Optional.empty();
+          }
+          try (LogReader reader = store.newReader()) {
+            var write = (OfWrite) JournalRecord.decodeHead(reader.read(found[0]));
+            long first = write.position() == OfWrite.HERE ? found[0] : write.position();
+            return Optional.of(store.offsets().offsetOf(first + sequenceNr - write.first()));
           }
         });
   }

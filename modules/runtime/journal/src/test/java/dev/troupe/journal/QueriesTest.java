@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.journal.example.NewOrders;
 import dev.troupe.journal.query.LogReadJournal;
+import dev.troupe.journal.query.ScalaLogReadJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +27,8 @@ import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.query.TimeBasedUUID;
+import org.apache.pekko.stream.Attributes;
+import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.SinkQueueWithCancel;
 import org.apache.pekko.stream.javadsl.Source;
@@ -33,6 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import scala.jdk.javaapi.FutureConverters;
 
 /** Queries while actors write, and over restarts. */
 @Timeout(120)
@@ -149,6 +154,35 @@ class QueriesTest {
     assertThat(now(journal.currentLastSequenceNumberByPersistenceId("nobody"))).isEmpty();
     assertThat(now(journal.timestampOf("one", 2))).isPresent();
     assertThat(now(journal.<String>loadEnvelope("one", 2)).event()).isEqualTo("b");
+  }
+
+  @Test
+  void loadedEnvelopeHasTheOffsetOfTheQueryBySlices() {
+    add(recorder("Cart|a"), "a", "b", "c");
+    var found = all(journal.currentEventsBySlices("Cart", 0, 1023, Offset.sequence(-2)));
+    assertThat(found).as("after a negative offset").hasSize(3);
+    assertThat(now(journal.loadEnvelope("Cart|a", 2)).offset()).isEqualTo(found.get(1).offset());
+  }
+
+  @Test
+  void currentQueryCompletesWithoutFurtherDemand() {
+    add(recorder("one"), "a");
+    var running =
+        journal
+            .currentEventsByPersistenceId("one", 1, 9)
+            .watchTermination(Keep.right())
+            .toMat(
+                Sink.<EventEnvelope>queue().withAttributes(Attributes.inputBuffer(1, 1)),
+                Keep.left());
+    assertThat(now(running.run(kit.system()))).isEqualTo(Done.getInstance());
+  }
+
+  @Test
+  void scalaFutureFailsWithTheDocumentedException() {
+    ScalaLogReadJournal forScala =
+        PersistenceQuery.get(kit.system()).readJournalFor(LogReadJournal.IDENTIFIER);
+    assertThat(now(FutureConverters.asJava(forScala.loadEnvelope("nobody", 1).failed())))
+        .isInstanceOf(NoSuchElementException.class);
   }
 
   @Test

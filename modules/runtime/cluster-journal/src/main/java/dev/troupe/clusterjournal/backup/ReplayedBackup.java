@@ -141,7 +141,8 @@ public final class ReplayedBackup implements BackupSource {
           .forEach(
               it ->
                   consumers.add(
-                      new SetConsumer(it.name(), Optional.of(it.position()), slices.get(number))));
+                      new SetConsumer(
+                          it.name(), Optional.of(it.position()), slices.get(number), it.only())));
       token = Math.max(token, catalog.lastToken());
       ends.put(
           number,

@@ -220,14 +220,36 @@ public final class Journal {
    * Sets a consumer's offset in the group that has these slices. Requires feature level 1.
    *
    * @param position empty removes the consumer
+   * @param only the slices that the consumer reads; empty for all. Ignored below feature level 3
    */
-  public record SetConsumer(String name, Optional<Long> position, Slices slices)
-      implements Change, OfSlices {}
+  public record SetConsumer(
+      String name,
+      Optional<Long> position,
+      Slices slices,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Slices> only)
+      implements Change, OfSlices {
 
-  public record ConsumerOffset(String name, long position) {
+    public SetConsumer(String name, Optional<Long> position, Slices slices) {
+      this(name, position, slices, Optional.empty());
+    }
+  }
+
+  public record ConsumerOffset(
+      String name,
+      long position,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Slices> only) {
 
     /** The position of an evicted consumer: it has passed every event. */
     public static final long EVICTED = Long.MAX_VALUE;
+
+    public ConsumerOffset(String name, long position) {
+      this(name, position, Optional.empty());
+    }
+
+    /** Returns whether the consumer has yet to read the event at this position. */
+    public boolean needs(long event) {
+      return event > position && only.orElse(Slices.ALL).has(Slices.slice(event));
+    }
   }
 
   /** As {@code Consumers} stores it. */
@@ -365,12 +387,7 @@ public final class Journal {
     }
 
     public static Wanted slices(String type, int from, int to) {
-      if (from < 0 || from > to || to > ALL.to()) {
-        throw new IllegalArgumentException(
-            "invalid slice range %d to %d: slices go from 0 to %d, and sliceRanges(n) divides them into n ranges"
-                .formatted(from, to, ALL.to()));
-      }
-      return new Wanted(Optional.empty(), Optional.of(type), from, to);
+      return new Wanted(Optional.empty(), Optional.of(type), 0, 0).in(Slices.checked(from, to));
     }
 
     public Wanted in(Slices slices) {
@@ -412,8 +429,9 @@ public final class Journal {
 
   /**
    * @param isLast whether no requested events follow these
+   * @param position that of the first event; 0 from an older leader
    */
-  public record Page(List<Event> events, boolean isLast) {}
+  public record Page(List<Event> events, boolean isLast, long position) {}
 
   public record Highest(long number) {}
 

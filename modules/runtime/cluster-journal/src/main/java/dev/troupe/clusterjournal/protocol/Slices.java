@@ -12,9 +12,24 @@ public record Slices(int from, int to) {
 
   public static final Slices ALL = new Slices(0, COUNT - 1);
 
+  /** Validates a range that a caller has passed. */
+  public static Slices checked(int from, int to) {
+    if (from < 0 || from > to || to > ALL.to()) {
+      throw new IllegalArgumentException(
+          "invalid slice range %d to %d: slices go from 0 to %d, and sliceRanges(n) divides them into n ranges"
+              .formatted(from, to, ALL.to()));
+    }
+    return new Slices(from, to);
+  }
+
   /** Returns the same slice as Pekko does. */
   public static int slice(String persistenceId) {
     return Math.abs(persistenceId.hashCode() % COUNT);
+  }
+
+  /** Returns the slice of the write that has this position in the journal. */
+  public static int slice(long position) {
+    return (int) (position % COUNT);
   }
 
   /** Returns the single slice of this id. */

@@ -9,6 +9,8 @@ import dev.troupe.log.lsm.LsmTree.Survivors;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -30,7 +32,7 @@ final class Compaction implements Survivors {
   private int bits = MAX_BITS;
   private byte[] head = {};
   private long deletedTo;
-  private ConsumerOffset slowest = new ConsumerOffset("", Long.MAX_VALUE);
+  private List<ConsumerOffset> consumers = List.of();
   private long heldBytes;
   private boolean wasRestored;
   private boolean isRestoring;
@@ -54,7 +56,7 @@ final class Compaction implements Survivors {
           .given()
           .forEach(it -> given.set(it.slices().from(), it.slices().to() + 1));
     } else if (Arrays.equals(key, Consumers.KEY)) {
-      slowest = Consumers.slowest(value).orElse(slowest);
+      consumers = Consumers.decode(value);
     } else if (Arrays.equals(key, Restoring.KEY)) {
       wasRestored = true;
       isRestoring = Restoring.isInProgress(value);
@@ -66,10 +68,15 @@ final class Compaction implements Survivors {
       deletedTo = Head.of(value).deletedTo();
     } else if (EntityKeys.isEvent(key)) {
       if (EntityKeys.isDeletedEvent(key, head, deletedTo)) {
-        if (StoredEvent.position(value) <= slowest.position()) {
+        long position = StoredEvent.position(value);
+        var slowest =
+            consumers.stream()
+                .filter(it -> it.needs(position))
+                .min(Comparator.comparingLong(ConsumerOffset::position));
+        if (slowest.isEmpty()) {
           return false;
         }
-        held(value.length);
+        held(value.length, slowest.get());
       }
       events.set(bit(StoredEvent.position(value)));
     }
@@ -77,7 +84,7 @@ final class Compaction implements Survivors {
     return isRestoring || chunks.keeps(key, value);
   }
 
-  private void held(int bytes) {
+  private void held(int bytes, ConsumerOffset slowest) {
     if (heldBytes < WARN_AT_HELD_BYTES && (heldBytes += bytes) >= WARN_AT_HELD_BYTES) {
       warnings.accept(
           "more than %d MiB of deleted events are kept for consumer '%s', which is at offset %d. If it is gone, remove it with ClusterJournalMaintenance.evict"

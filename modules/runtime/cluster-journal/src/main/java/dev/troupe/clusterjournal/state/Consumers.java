@@ -6,13 +6,12 @@ import dev.troupe.clusterjournal.protocol.Journal.ConsumerOffset;
 import dev.troupe.clusterjournal.protocol.Journal.Done;
 import dev.troupe.clusterjournal.protocol.Journal.Refused;
 import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
+import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.log.lsm.LsmTree;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import org.apiguardian.api.API;
 
 /**
@@ -31,49 +30,53 @@ public final class Consumers {
   static final int MAX_CONSUMERS = 100;
   public static final int MAX_NAME_BYTES = 200;
 
+  /** What {@link #needed()} returns without consumers. */
+  static final LongPredicate NONE = position -> false;
+
   private final LsmTree tree;
 
   public Consumers(LsmTree tree) {
     this.tree = tree;
   }
 
-  private static List<ConsumerOffset> decode(byte[] stored) {
+  static List<ConsumerOffset> decode(byte[] stored) {
     return ((ConsumerList) Journal.CODEC.message(stored)).all();
   }
 
-  /** Returns the consumer that is furthest behind, given the stored list. */
-  static Optional<ConsumerOffset> slowest(byte[] stored) {
-    return decode(stored).stream().min(Comparator.comparingLong(ConsumerOffset::position));
-  }
-
-  /** Returns the position up to which deleted events may be dropped. */
-  long releasedTo() throws IOException {
-    return all().stream().mapToLong(ConsumerOffset::position).min().orElse(Long.MAX_VALUE);
+  /** Returns a test of whether a deleted event at a position is kept for some consumer. */
+  LongPredicate needed() throws IOException {
+    List<ConsumerOffset> all = all();
+    return all.isEmpty() ? NONE : position -> all.stream().anyMatch(it -> it.needs(position));
   }
 
   public List<ConsumerOffset> all() throws IOException {
     return tree.get(KEY).map(Consumers::decode).orElse(List.of());
   }
 
-  /** An offset never decreases, so a late retry cannot undo a newer one. */
-  public Object apply(SetConsumer change) throws IOException {
-    var offsets = new TreeMap<String, Long>();
-    all().forEach(it -> offsets.put(it.name(), it.position()));
-    if (change.position().isEmpty()) {
-      offsets.remove(change.name());
-    } else if (offsets.getOrDefault(change.name(), 0L) == ConsumerOffset.EVICTED
-        && change.position().get() != ConsumerOffset.EVICTED) {
-      return new Refused(Journal.EVICTED);
-    } else if (offsets.size() < MAX_CONSUMERS || offsets.containsKey(change.name())) {
-      offsets.merge(change.name(), change.position().get(), Math::max);
-    } else {
-      return new Refused(
-          "the journal already has %d consumers: forget one before you register '%s'"
-              .formatted(MAX_CONSUMERS, change.name()));
+  /** An offset for the same slices never decreases, so a late retry cannot undo a newer one. */
+  public Object apply(SetConsumer change, int featureLevel) throws IOException {
+    var offsets = new TreeMap<String, ConsumerOffset>();
+    all().forEach(it -> offsets.put(it.name(), it));
+    ConsumerOffset before = offsets.remove(change.name());
+    if (change.position().isPresent()) {
+      long position = change.position().get();
+      if (before != null
+          && before.position() == ConsumerOffset.EVICTED
+          && position != ConsumerOffset.EVICTED) {
+        return new Refused(Journal.EVICTED);
+      }
+      if (offsets.size() >= MAX_CONSUMERS) {
+        return new Refused(
+            "the journal already has %d consumers: forget one before you register '%s'"
+                .formatted(MAX_CONSUMERS, change.name()));
+      }
+      var only = change.only().filter(any -> featureLevel >= FeatureLevel.LEVEL_3);
+      boolean isStale =
+          before != null && before.only().equals(only) && before.position() > position;
+      offsets.put(
+          change.name(), isStale ? before : new ConsumerOffset(change.name(), position, only));
     }
-    var all = new ArrayList<ConsumerOffset>();
-    offsets.forEach((name, position) -> all.add(new ConsumerOffset(name, position)));
-    tree.put(KEY, Journal.CODEC.bytes(new ConsumerList(all)));
+    tree.put(KEY, Journal.CODEC.bytes(new ConsumerList(List.copyOf(offsets.values()))));
     return new Done();
   }
 }

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
 /**
  * Reads and writes whole entities, for a restore. Nodes of older builds also read their backups
@@ -77,23 +78,23 @@ final class EntityCopies {
   }
 
   /**
-   * @param releasedTo deleted events after this position are included, for the consumers
+   * @param needed see {@link Consumers#needed()}
    */
-  Entities read(ReadEntities question, long releasedTo) throws IOException {
+  Entities read(ReadEntities question, LongPredicate needed) throws IOException {
     var page = new Page();
     var next = Optional.of(question);
     for (int ids = 0; next.isPresent() && page.hasSpace() && ids < MAX_IDS; ids++) {
       String id = next.get().id();
       next =
           question.slices().overlap(Slices.of(id))
-              ? read(next.get(), releasedTo, page)
+              ? read(next.get(), needed, page)
               : next(new EntityKeys(id));
     }
     return new Entities(page.entities, next);
   }
 
   /** Adds an id to the page, and returns where to continue. */
-  private Optional<ReadEntities> read(ReadEntities from, long releasedTo, Page page)
+  private Optional<ReadEntities> read(ReadEntities from, LongPredicate needed, Page page)
       throws IOException {
     String id = from.id();
     var keys = new EntityKeys(id);
@@ -107,11 +108,11 @@ final class EntityCopies {
       return Optional.of(from);
     }
     var placed = new ArrayList<Placed>();
-    long last = Math.max(from.after(), releasedTo == Long.MAX_VALUE ? head.deletedTo() : 0);
+    long last = Math.max(from.after(), needed == Consumers.NONE ? head.deletedTo() : 0);
     for (Entries at = tree.family(keys.event(last + 1)); at.next(); ) {
       var stored = StoredEvent.of(at.value());
       long number = keys.number(at.key());
-      if (number <= head.deletedTo() && stored.position() <= releasedTo) {
+      if (number <= head.deletedTo() && !needed.test(stored.position())) {
         last = number; // garbage; it counts, to bound the work per page
         if (page.takes(FRAME_BYTES)) {
           continue;

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
 /** Reads the events of persistent actors from their group's tree. */
 final class EntityEvents {
@@ -31,15 +32,16 @@ final class EntityEvents {
   /**
    * Returns an event for a consumer, unless it was deleted and every consumer has passed it.
    *
-   * @param releasedTo see {@link Consumers#releasedTo()}
+   * @param needed see {@link Consumers#needed()}
    */
-  Optional<byte[]> find(String id, long number, long position, long releasedTo) throws IOException {
+  Optional<byte[]> find(String id, long number, long position, LongPredicate needed)
+      throws IOException {
     var keys = new EntityKeys(id);
     boolean isDeleted = number <= head(keys).deletedTo();
     return tree.get(keys.event(number))
         .map(StoredEvent::of)
         .filter(it -> it.position() == position) // otherwise the id was erased and used again
-        .filter(it -> !isDeleted || it.position() > releasedTo)
+        .filter(it -> !isDeleted || needed.test(position))
         .map(StoredEvent::bytes);
   }
 
@@ -47,6 +49,7 @@ final class EntityEvents {
     var keys = new EntityKeys(question.id());
     var events = new ArrayList<Event>();
     int bytes = 0;
+    long position = 0;
     byte[] first = keys.event(Math.max(question.from(), head(keys).deletedTo() + 1));
     for (Entries at = tree.family(first); at.next(); ) {
       long number = keys.number(at.key());
@@ -56,10 +59,13 @@ final class EntityEvents {
         break;
       }
       if (bytes > PAGE_BYTES && !events.isEmpty()) {
-        return new Page(events, false);
+        return new Page(events, false, position);
+      }
+      if (events.isEmpty()) {
+        position = StoredEvent.position(at.value());
       }
       events.add(new Event(number, List.of(), value));
     }
-    return new Page(events, true);
+    return new Page(events, true, position);
   }
 }

@@ -289,7 +289,7 @@ public final class JournalMachine implements StateMachine {
         snapshots.delete(keys, range);
         yield new Done();
       }
-      case SetConsumer it -> consumers.apply(it);
+      case SetConsumer it -> consumers.apply(it, featureLevel);
       case Restoration part -> restoring.apply(part);
       case Split.Expect first -> {
         Optional<Refused> other = layout.begin(first.groups());
@@ -427,7 +427,7 @@ public final class JournalMachine implements StateMachine {
           new Catalog(layout(), order.gaps(), consumers.all(), writers.lastToken());
       case Admin.ReadDowned any -> downed.read();
       case PlanErasure it -> erasure.plan(it);
-      case ReadEntities it -> copies.read(it, consumers.releasedTo());
+      case ReadEntities it -> copies.read(it, consumers.needed());
       case Admin.ReadUse any -> restoring.use();
       case ReadRestore(long backup) -> restoring.look(backup);
       case ReadState(var id) -> states.read(id);
@@ -446,8 +446,8 @@ public final class JournalMachine implements StateMachine {
       case IDS, STATE_IDS -> (id, number, position) -> Optional.of(new byte[0]);
       case STATES -> (id, number, position) -> Optional.of(states.read(id).bytes());
       case EVENTS -> {
-        long releasedTo = consumers.releasedTo();
-        yield (id, number, position) -> events.find(id, number, position, releasedTo);
+        var needed = consumers.needed();
+        yield (id, number, position) -> events.find(id, number, position, needed);
       }
     };
   }

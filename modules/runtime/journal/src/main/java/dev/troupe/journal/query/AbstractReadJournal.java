@@ -48,6 +48,12 @@ public abstract class AbstractReadJournal implements Queries {
     return ids(false);
   }
 
+  /** Returns a page of ids in lexicographic order. Each page scans all ids. */
+  @Override
+  public Source<String, NotUsed> currentPersistenceIds(Optional<String> afterId, long limit) {
+    return JournalStreams.page(ids(false), afterId, limit);
+  }
+
   @Override
   public Source<String, NotUsed> persistenceIds() {
     return ids(true);

@@ -21,6 +21,15 @@ public interface ConsumerOffsets extends CurrentEventsByTagQuery {
   CompletionStage<Done> seen(String consumer, Offset offset);
 
   /**
+   * Records the progress of a consumer that reads only this inclusive range of slices, so that the
+   * journal need not keep the events of other slices for it. Otherwise like {@link #seen(String,
+   * Offset)}.
+   */
+  default CompletionStage<Done> seen(String consumer, int minSlice, int maxSlice, Offset offset) {
+    return seen(consumer, offset);
+  }
+
+  /**
    * Returns an offset that is after all current events and before all future ones. A consumer that
    * has processed the current events of its tag can pass it to {@link #seen}, which releases the
    * events of other tags too.

@@ -5,6 +5,7 @@ import dev.troupe.journal.JournalReader.Waiting;
 import dev.troupe.journal.store.Selection;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -41,27 +42,38 @@ public final class JournalStreams {
             () -> {
               var waiting = new Waiting();
               return Source.unfoldAsync(
-                      Optional.of(start),
-                      (Optional<S> state) ->
-                          state.isEmpty()
-                              ? CompletableFuture.completedFuture(Optional.empty())
-                              : step.apply(state.get(), waiting)
-                                  .thenApply(
-                                      it ->
-                                          Optional.of(
-                                              Pair.create(
-                                                  it.isLast()
-                                                      ? Optional.<S>empty()
-                                                      : Optional.of(it.state()),
-                                                  it.found()))))
+                      start,
+                      (S state) ->
+                          step.apply(state, waiting)
+                              .thenApply(it -> Optional.of(Pair.create(it.state(), it))))
+                  .takeWhile(it -> !it.isLast(), true)
                   .watchTermination(
                       (none, end) -> {
                         end.whenComplete((done, failure) -> waiting.cancel());
                         return none;
                       })
-                  .mapConcat(found -> found);
+                  .mapConcat(Step::found);
             })
         .mapMaterializedValue(later -> NotUsed.getInstance());
+  }
+
+  /** Returns the lowest ids after one that need not exist any more, in lexicographic order. */
+  public static Source<String, NotUsed> page(
+      Source<String, NotUsed> ids, Optional<String> afterId, long limit) {
+    var later = ids.filter(id -> afterId.isEmpty() || id.compareTo(afterId.get()) > 0);
+    return Source.lazySingle(() -> new TreeSet<String>())
+        .flatMapConcat(
+            empty ->
+                later.fold(
+                    empty,
+                    (page, id) -> {
+                      page.add(id);
+                      if (page.size() > limit) {
+                        page.pollLast();
+                      }
+                      return page;
+                    }))
+        .mapConcat(page -> page);
   }
 
   /** Returns all current ids. */
@@ -180,7 +192,8 @@ public final class JournalStreams {
                 .thenApply(page -> new Step<>(page.seenTo(), page.events(), false)));
   }
 
-  static long position(Offset offset) {
+  /** Returns the number in an offset. A negative one means the start, as with JDBC. */
+  public static long position(Offset offset) {
     if (offset instanceof Sequence sequence) {
       return Math.max(0, sequence.value());
     }

@@ -93,8 +93,11 @@ public final class LogReadJournal extends AbstractReadJournal
   protected CompletionStage<Optional<Event>> event(String id, long sequenceNr) {
     return journal
         .events(id, sequenceNr, sequenceNr, 1)
-        .thenApply(
-            found -> found.events().stream().findFirst().map(it -> new Event(sequenceNr, it)));
+        .thenCombine(
+            journal.offsetOf(id, sequenceNr),
+            (found, offset) ->
+                offset.flatMap(
+                    at -> found.events().stream().findFirst().map(it -> new Event(at, it))));
   }
 
   /**

@@ -6,6 +6,7 @@ import org.apache.pekko.persistence.query.javadsl.CurrentLastSequenceNumberByPer
 import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
 import org.apache.pekko.persistence.query.javadsl.EventsByPersistenceIdQuery;
 import org.apache.pekko.persistence.query.javadsl.EventsByTagQuery;
+import org.apache.pekko.persistence.query.javadsl.PagedPersistenceIdsQuery;
 import org.apache.pekko.persistence.query.javadsl.PersistenceIdsQuery;
 import org.apache.pekko.persistence.query.javadsl.ReadJournal;
 import org.apache.pekko.persistence.query.typed.javadsl.CurrentEventsBySliceQuery;
@@ -20,6 +21,7 @@ public interface Queries
     extends ReadJournal,
         PersistenceIdsQuery,
         CurrentPersistenceIdsQuery,
+        PagedPersistenceIdsQuery,
         EventsByPersistenceIdQuery,
         CurrentEventsByPersistenceIdQuery,
         CurrentLastSequenceNumberByPersistenceIdQuery,

@@ -11,6 +11,7 @@ import org.apache.pekko.persistence.query.scaladsl.CurrentLastSequenceNumberByPe
 import org.apache.pekko.persistence.query.scaladsl.CurrentPersistenceIdsQuery;
 import org.apache.pekko.persistence.query.scaladsl.EventsByPersistenceIdQuery;
 import org.apache.pekko.persistence.query.scaladsl.EventsByTagQuery;
+import org.apache.pekko.persistence.query.scaladsl.PagedPersistenceIdsQuery;
 import org.apache.pekko.persistence.query.scaladsl.PersistenceIdsQuery;
 import org.apache.pekko.persistence.query.scaladsl.ReadJournal;
 import org.apache.pekko.persistence.query.typed.scaladsl.CurrentEventsBySliceQuery;
@@ -23,7 +24,6 @@ import scala.Option;
 import scala.collection.immutable.Range;
 import scala.collection.immutable.Seq;
 import scala.concurrent.Future;
-import scala.jdk.javaapi.FutureConverters;
 import scala.jdk.javaapi.OptionConverters;
 
 /** A read journal for Scala. */
@@ -31,6 +31,7 @@ public final class ScalaLogReadJournal
     implements ReadJournal,
         PersistenceIdsQuery,
         CurrentPersistenceIdsQuery,
+        PagedPersistenceIdsQuery,
         EventsByPersistenceIdQuery,
         CurrentEventsByPersistenceIdQuery,
         CurrentLastSequenceNumberByPersistenceIdQuery,
@@ -61,6 +62,11 @@ public final class ScalaLogReadJournal
   }
 
   @Override
+  public Source<String, NotUsed> currentPersistenceIds(Option<String> afterId, long limit) {
+    return java.currentPersistenceIds(OptionConverters.toJava(afterId), limit).asScala();
+  }
+
+  @Override
   public Source<EventEnvelope, NotUsed> eventsByPersistenceId(String id, long from, long to) {
     return java.eventsByPersistenceId(id, from, to).asScala();
   }
@@ -73,7 +79,7 @@ public final class ScalaLogReadJournal
 
   @Override
   public Future<Option<Object>> currentLastSequenceNumberByPersistenceId(String persistenceId) {
-    return FutureConverters.asScala(
+    return ScalaFutures.of(
         java.currentLastSequenceNumberByPersistenceId(persistenceId)
             .thenApply(last -> OptionConverters.toScala(last.map(Object.class::cast))));
   }
@@ -114,13 +120,13 @@ public final class ScalaLogReadJournal
 
   @Override
   public Future<Option<Instant>> timestampOf(String persistenceId, long sequenceNr) {
-    return FutureConverters.asScala(
+    return ScalaFutures.of(
         java.timestampOf(persistenceId, sequenceNr).thenApply(OptionConverters::toScala));
   }
 
   @Override
   public <E> Future<org.apache.pekko.persistence.query.typed.EventEnvelope<E>> loadEnvelope(
       String persistenceId, long sequenceNr) {
-    return FutureConverters.asScala(java.loadEnvelope(persistenceId, sequenceNr));
+    return ScalaFutures.of(java.loadEnvelope(persistenceId, sequenceNr));
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.journal.state;
 
+import dev.troupe.journal.query.JournalStreams;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -77,11 +78,7 @@ public abstract class AbstractStateStore<A> implements States<A> {
 
   @Override
   public Source<String, NotUsed> currentPersistenceIds(Optional<String> afterId, long limit) {
-    var ids = currentIds();
-    return afterId
-        .map(id -> ids.dropWhile(next -> !next.equals(id)).drop(1))
-        .orElse(ids)
-        .take(limit);
+    return JournalStreams.page(currentIds(), afterId, limit);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.troupe.journal.state;
 
+import dev.troupe.journal.query.ScalaFutures;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.persistence.Persistence;
@@ -16,7 +17,6 @@ import scala.Option;
 import scala.collection.immutable.Range;
 import scala.collection.immutable.Seq;
 import scala.concurrent.Future;
-import scala.jdk.javaapi.FutureConverters;
 import scala.jdk.javaapi.OptionConverters;
 
 /** A store of durable states for Scala, and for Pekko itself. */
@@ -38,24 +38,23 @@ public final class ScalaLogDurableStateStore<A>
   @Override
   public Future<org.apache.pekko.persistence.state.scaladsl.GetObjectResult<A>> getObject(
       String persistenceId) {
-    return FutureConverters.asScala(
-        java.getObject(persistenceId).thenApply(GetObjectResult::toScala));
+    return ScalaFutures.of(java.getObject(persistenceId).thenApply(GetObjectResult::toScala));
   }
 
   @Override
   public Future<Done> upsertObject(String persistenceId, long revision, A value, String tag) {
-    return FutureConverters.asScala(java.upsertObject(persistenceId, revision, value, tag));
+    return ScalaFutures.of(java.upsertObject(persistenceId, revision, value, tag));
   }
 
   @Override
   @Deprecated // by Pekko
   public Future<Done> deleteObject(String persistenceId) {
-    return FutureConverters.asScala(java.deleteObject(persistenceId));
+    return ScalaFutures.of(java.deleteObject(persistenceId));
   }
 
   @Override
   public Future<Done> deleteObject(String persistenceId, long revision) {
-    return FutureConverters.asScala(java.deleteObject(persistenceId, revision));
+    return ScalaFutures.of(java.deleteObject(persistenceId, revision));
   }
 
   @Override

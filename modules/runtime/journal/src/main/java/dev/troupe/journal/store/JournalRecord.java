@@ -127,7 +127,7 @@ public sealed interface JournalRecord {
      * @param position where the write was logged first; {@link #HERE}: where it is
      */
     record OfWrite(String persistenceId, long first, int count, long position) implements Head {
-      static final long HERE = -1;
+      public static final long HERE = -1;
     }
 
     record OfDeletion(Deletion deletion) implements Head {}

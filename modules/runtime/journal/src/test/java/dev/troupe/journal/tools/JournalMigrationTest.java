@@ -16,8 +16,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -28,6 +30,7 @@ import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.stream.javadsl.Sink;
@@ -189,6 +192,68 @@ class JournalMigrationTest {
     assertThat(add(SECOND, "some", "e")).isEqualTo("ab!cde");
     assertThat(add(SECOND, "all", "z")).isEqualTo("xy!z");
     assertThat(add(SECOND, "none", "")).hasSize(250);
+  }
+
+  private Result sync(Runnable duringCopy) {
+    return await(
+        JournalMigration.syncEvents(
+            Source.single("a"),
+            FIRST,
+            SECOND,
+            (id, event) -> {
+              duringCopy.run();
+              return Set.of();
+            },
+            kit.system()));
+  }
+
+  @Test
+  void syncCopiesOnlyNewEventsDeletionsAndSnapshots() {
+    add(FIRST, "a", "ab!");
+    assertThat(sync(() -> {})).isEqualTo(new Result(1, 3, 1));
+    assertThat(sync(() -> {})).isEqualTo(new Result(1, 0, 0));
+    add(FIRST, "a", "c!");
+    add(FIRST, "a", "d");
+    deleteEvents("a", 5);
+    assertThat(sync(() -> {})).isEqualTo(new Result(1, 1, 1));
+    assertThat(all(queries("second.queries").currentEventsByPersistenceId("a", 1, 9))).hasSize(1);
+    add(FIRST, "a", "!");
+    deleteEvents("a", 7);
+    assertThat(sync(() -> {})).isEqualTo(new Result(1, 0, 1));
+    assertThat(sync(() -> {})).isEqualTo(new Result(1, 0, 0));
+
+    assertThat(add(SECOND, "a", "e")).isEqualTo("ab!c!d!e");
+    assertThatThrownBy(() -> sync(() -> {})).hasMessageContaining("the target has more events");
+    add(FIRST, "a", "fg");
+    assertThatThrownBy(() -> sync(() -> {})).hasMessageContaining("the target has other events");
+  }
+
+  @Test
+  void syncSurvivesTheDeletionOfEventsThatItHasYetToRead() {
+    add(FIRST, "a", "z".repeat(250));
+    var isFirst = new AtomicBoolean(true);
+    sync(
+        () -> {
+          if (isFirst.getAndSet(false)) {
+            add(FIRST, "a", "!");
+            add(FIRST, "a", "y");
+            deleteEvents("a", 251);
+          }
+        });
+    assertThat(add(SECOND, "a", "")).isEqualTo("z".repeat(250) + "!y");
+  }
+
+  @Test
+  void pagingContinuesAfterAnErasedId() {
+    var states = states(LogDurableStateStore.IDENTIFIER);
+    for (String id : List.of("d", "a", "c", "b")) {
+      add(FIRST, id, "x");
+      await(states.upsertObject(id, 1, "x", ""));
+    }
+    await(JournalMaintenance.of(kit.system()).erase("a"));
+    assertThat(all(states.currentPersistenceIds(Optional.of("a"), 2))).containsExactly("b", "c");
+    assertThat(all(queries(LogReadJournal.IDENTIFIER).currentPersistenceIds(Optional.of("a"), 2)))
+        .containsExactly("b", "c");
   }
 
   @Test
