@@ -166,6 +166,30 @@ class RestoreTest {
   }
 
   @Test
+  void backupThatWasAwayContinuesFromTheLogOnDisk() {
+    String shortLog =
+        "troupe.replicated-log { snapshot-every-entries = 20, groups.cluster-journal-0.trailing-entries = 5 }";
+    try (var app = new Relay(1, shortLog)) {
+      for (String settings :
+          List.of(
+              continuous(folder),
+              "troupe.cluster-journal.backup.folder = \"\"",
+              continuous(folder))) {
+        app.audit();
+        app.sim.node("n1").configure(settings);
+        app.sim.node("n1").stop();
+        app.sim.runFor(ofSeconds(20));
+        app.run(60);
+        app.sim.runFor(ofSeconds(5));
+      }
+
+      assertThat(app.admin(it -> it.backupCoverage(folder)).periods()).hasSize(1);
+      app.loseAll(from(folder, ""));
+      assertThat(app.audit()).isEqualTo(180);
+    }
+  }
+
+  @Test
   void missingIncrementIsNamedAndOnlyEarlierTimesCanBeRestored() throws IOException {
     try (var app = new Relay(1, continuous(folder))) {
       app.audit();

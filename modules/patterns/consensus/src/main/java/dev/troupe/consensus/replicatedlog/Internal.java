@@ -57,4 +57,7 @@ sealed interface Internal extends ReplicatedLog.Command {
 
   /** A function of {@link LogAccess}, which gets the protocol state and the time. */
   record Run(BiConsumer<ReplicatedLogState, Long> function) implements Internal {}
+
+  /** Reads compacted entries for {@link LogAccess}. */
+  record Load(Effect.Load range, ActorRef<Loaded> replyTo) implements Internal {}
 }

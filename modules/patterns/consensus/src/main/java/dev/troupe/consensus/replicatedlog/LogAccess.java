@@ -8,9 +8,11 @@ import dev.troupe.core.Bytes;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -26,6 +28,9 @@ public record LogAccess(ActorSystem<?> system, ActorRef<ReplicatedLog.Command> m
 
   /** A query that the member answers by itself. */
   static final Bytes BARRIER = Bytes.of("\0troupe.replicated-log.barrier");
+
+  /** Stands for the backup among the members that need entries. */
+  static final NodeId BACKUP = new NodeId("troupe-continuous-backup");
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final Duration MAX_HOLD = Duration.ofMillis(500);
@@ -124,14 +129,41 @@ public record LogAccess(ActorSystem<?> system, ActorRef<ReplicatedLog.Command> m
    * @return fails with {@link EntriesGoneException} if the member has none
    */
   public CompletionStage<List<Entry>> entriesAfter(long index, long term, long upTo) {
-    return call(
-        (state, now) -> {
-          Server server = state.server();
-          if (!server.log.has(index, term) || upTo <= index || upTo > server.commit()) {
-            throw new EntriesGoneException(server.group);
-          }
-          return server.log.from(index + 1, (int) Math.min(upTo - index, BATCH_BYTES), BATCH_BYTES);
-        });
+    return call((state, now) -> entriesAfter(state.server(), index, term, upTo))
+        .thenCompose(it -> it);
+  }
+
+  private CompletionStage<List<Entry>> entriesAfter(
+      Server server, long index, long term, long upTo) {
+    Log log = server.log;
+    if (upTo <= index || upTo > server.commit() || index >= log.base() && !log.has(index, term)) {
+      throw new EntriesGoneException(server.group);
+    } else if (index >= log.base()) {
+      return completedStage(
+          log.from(index + 1, (int) Math.min(upTo - index, BATCH_BYTES), BATCH_BYTES));
+    }
+    var range = new Effect.Load(BACKUP, index + 1, Math.min(upTo, log.base()));
+    return Asks.get(system)
+        .<ReplicatedLog.Command, Internal.Loaded>ask(
+            member, replyTo -> new Internal.Load(range, replyTo), TIMEOUT)
+        .thenApply(
+            page -> {
+              if (page.entries().isEmpty() || page.previousTerm() != term) {
+                throw new EntriesGoneException(server.group);
+              }
+              return page.entries();
+            });
+  }
+
+  /** On a leader, makes all members keep the later entries, as they do for a lagging member. */
+  public void keepAfter(long index) {
+    member.tell(
+        new Internal.Run(
+            (state, now) -> {
+              var needed = new TreeMap<>(state.server().needed());
+              needed.put(BACKUP, index + 1);
+              state.server().needed(needed);
+            }));
   }
 
   /**

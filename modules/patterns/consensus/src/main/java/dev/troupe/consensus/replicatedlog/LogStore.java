@@ -78,7 +78,7 @@ final class LogStore {
     static final Retain NOTHING = new Retain(List.of(), 0);
   }
 
-  record Read(Effect.Load range) implements Message {}
+  record Read(Effect.Load range, ActorRef<? super Internal.Loaded> replyTo) implements Message {}
 
   private record Open() implements Message {}
 
@@ -225,9 +225,9 @@ final class LogStore {
   private Behavior<Object> receive(Object message) {
     switch (message) {
       case Store batch -> store(batch);
-      case Read(var range) ->
+      case Read(var range, var replyTo) ->
           context.watch(
-              context.spawn(pages.reader(range, id.id(), journal, replicator), READER + ++reads));
+              context.spawn(pages.reader(range, id.id(), journal, replyTo), READER + ++reads));
       case Retain next -> {
         retain = next;
         deleteEvents();

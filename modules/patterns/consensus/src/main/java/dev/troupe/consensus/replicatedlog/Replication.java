@@ -219,7 +219,8 @@ final class Replication {
 
   /** For a follower that has acknowledged nothing yet, the previous leader's index stays. */
   void updateNeeded() {
-    var needed = new TreeMap<NodeId, Long>();
+    var needed = new TreeMap<>(server.needed());
+    needed.keySet().retainAll(List.of(LogAccess.BACKUP));
     for (NodeId node : server.members().all()) {
       long has =
           Optional.ofNullable(of(node))

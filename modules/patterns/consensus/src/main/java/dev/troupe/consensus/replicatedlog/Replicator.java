@@ -277,6 +277,7 @@ public final class Replicator {
         wakeupAt = Long.MAX_VALUE;
         protocol.wakeup(now);
       }
+      case Internal.Load(var range, var replyTo) -> store.tell(new LogStore.Read(range, replyTo));
       case Internal.Loaded page -> protocol.loaded(page, now);
       case SnapshotSaved(long index) -> protocol.snapshotSaved(index);
       case SnapshotFailed(String why) -> {
@@ -336,7 +337,7 @@ public final class Replicator {
           keep = Optional.of(snapshot);
           retain();
         }
-        case Effect.Load range -> store.tell(new LogStore.Read(range));
+        case Effect.Load range -> store.tell(new LogStore.Read(range, context.getSelf()));
         case Effect.Send(var to, Letter letter) ->
             peers.tell(to, protocol.server().provenance.stamp(letter));
         case Effect.Answer answer -> answer(answer);

@@ -174,6 +174,7 @@ public final class ContinuousBackup {
             () -> {
               serial++;
               gone.clear();
+              step.cut().keepLaterEntries();
               last = Optional.of(step.point());
               if (step.isBase()) {
                 baseStartedAt = serial;

@@ -122,7 +122,7 @@ public final class Cut {
             (again, before) -> {
               if (!positions(again).equals(positions(before))) {
                 throw new UnavailableException(
-                    "the groups did not stand still: check the network's latency");
+                    "the groups changed between two reads: check the network's latency");
               }
               return before;
             })
@@ -131,6 +131,11 @@ public final class Cut {
 
   private static List<Exporter.Position> positions(List<Located> groups) {
     return groups.stream().map(Located::position).toList();
+  }
+
+  /** Asks the groups to keep the entries that follow this cut. */
+  void keepLaterEntries() {
+    groups.forEach(exports::keepAfter);
   }
 
   /** Returns a survey from after the cut. */

@@ -73,6 +73,9 @@ public final class Exporter {
   /** Reads the next {@link Page}, or repeats the last one. */
   record ReadPage(long export, long number, ActorRef<Reply> replyTo) implements Message, Wire {}
 
+  /** Reports the end of the last increment. */
+  record Keep(String group, long after) implements Message, Wire {}
+
   record Renew(long export) implements Message, Wire {}
 
   private record Opened(long export, Source<Data, NotUsed> data) implements Message {}
@@ -131,6 +134,8 @@ public final class Exporter {
       }
       case Opened(long export, var data) -> open(export, data);
       case ReadPage it -> reply(it.replyTo(), page(it.export(), it.number()));
+      case Keep it ->
+          LogAccess.of(system, node, it.group()).thenAccept(log -> log.keepAfter(it.after()));
       case Renew(long export) -> timers.startSingleTimer(new Expired(export), EXPIRY);
       case Expired(long export) ->
           Optional.ofNullable(exports.remove(export)).ifPresent(it -> it.queue().cancel());

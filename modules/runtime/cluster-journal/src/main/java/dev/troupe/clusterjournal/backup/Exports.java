@@ -75,6 +75,10 @@ public record Exports(ActorSystem<?> system, NodeContext node, LongSupplier numb
         .thenApply(it -> new Located(group, sources.getFirst(), (Position) it, export));
   }
 
+  void keepAfter(Located it) {
+    exporters().tell(it.node(), new Exporter.Keep(it.group().name(), it.position().index()));
+  }
+
   /** Returns whether a restore would overwrite data of the application in this group. */
   public CompletionStage<Boolean> hasData(GroupSurvey group) {
     return locate(group, false, false).thenApply(it -> it.position().hasData());
