@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,11 +49,18 @@ record Incidents(Run run) {
    */
   void prepare(SimulationBuilder builder) {
     if (run.has(Feature.NO_EXITS)) {
+      var withoutRegion = new HashSet<String>();
+      builder.onEvent(
+          event -> {
+            if (event.what().equals("no-region")) {
+              withoutRegion.add(event.node());
+            }
+          });
       builder.onExit(
           (node, reason) -> {
             // Pekko has then stopped a region permanently, and only a restart helps.
             boolean hasLostCoordinatorsLease =
-                run.isIn(Feature.UNEVEN_REPAIR) && run.sim.timesReached("no-region") > 0;
+                run.isIn(Feature.UNEVEN_REPAIR) && withoutRegion.remove(node.id().name());
             if (!hasLostCoordinatorsLease) {
               run.broken(Promise.HEALTHY_NODES_STAY_UP, node.toString(), reason);
             }
