@@ -359,10 +359,25 @@ class FailoverTest {
           .anyMatch(
               it ->
                   it.matches(".*Downing .*%s:\\d+ cannot reach \\S*%s:.*".formatted(leader, other)))
-          .anyMatch(it -> it.contains("This member was downed: this node exits"))
           .anyMatch(it -> it.matches(".*gets no reply from \\S*%s:.*".formatted(leader)));
+      assertThat(sim.log()).filteredOn(it -> it.contains("this node exits")).hasSize(1);
       cut.heal();
       sim.eventually(ofSeconds(5), "the cluster is whole", sim.cluster()::isWhole);
+    }
+  }
+
+  @Test
+  void memberWithoutFormationDelaysNoJoin() {
+    String seedNodes =
+        """
+        troupe.cluster.formation = off
+        pekko.cluster.seed-nodes = ["pekko://simulation@node-n1:25520"]
+        """;
+    try (var sim = carts.withFailover(1, 4, 3).nodeConfig("n4", seedNodes).start()) {
+      sim.eventually(ofSeconds(30), "the cluster is whole", sim.cluster()::isWhole);
+      sim.node("n2").kill();
+      sim.node("n2").restart();
+      sim.eventually(ofSeconds(10), "n2 has rejoined", sim.cluster()::isWhole);
     }
   }
 

@@ -9,8 +9,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ActorSelection;
 import org.apache.pekko.actor.AddressFromURIString;
+import org.apache.pekko.actor.Identify;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
@@ -44,7 +47,10 @@ public final class Formation {
     NEXT
   }
 
+  private record Identified(String address) implements Wire {}
+
   private final ActorContext<Wire> context;
+  private final ActorRef identities;
   private final Cluster cluster;
   private final LoggingAdapter log;
   private final List<String> contacts;
@@ -64,6 +70,10 @@ public final class Formation {
     this.cluster = Cluster.get(context.getSystem());
     this.log = Logging.getLogger(Adapter.toClassic(context.getSystem()), Formation.class);
     this.contacts = contacts;
+    this.identities =
+        Adapter.toClassic(
+            context.messageAdapter(
+                ActorIdentity.class, it -> new Identified(it.correlationId().toString())));
     this.joinCheck =
         new JoinCheck(
             cluster.selfMember().address().toString(),
@@ -104,6 +114,7 @@ public final class Formation {
           greet(greeting.address(), greeting(false));
         }
       }
+      case Identified(var address) -> joinCheck.identified(address);
       case Round next -> {
         preventSelfJoin(self);
         others(self).stream()
@@ -121,7 +132,8 @@ public final class Formation {
     }
     if (!awaited.isEmpty()) {
       if (message == Round.NEXT) {
-        awaited.stream().filter(it -> !contacts.contains(it)).forEach(it -> greet(it, self));
+        // Unlike a greeting, this also gets a reply from a member that runs no formation.
+        awaited.forEach(it -> formationAt(it).tell(new Identify(it), identities));
       }
       return Behaviors.same();
     }
@@ -211,9 +223,11 @@ public final class Formation {
   }
 
   private void greet(String address, Greeting greeting) {
-    Adapter.toClassic(context)
-        .actorSelection(address + "/system/" + NAME)
-        .tell(greeting, ActorRef.noSender());
+    formationAt(address).tell(greeting, ActorRef.noSender());
+  }
+
+  private ActorSelection formationAt(String address) {
+    return Adapter.toClassic(context).actorSelection(address + "/system/" + NAME);
   }
 
   private Duration now() {

@@ -37,6 +37,10 @@ final class JoinCheck {
     }
   }
 
+  void identified(String address) {
+    replied.add(address);
+  }
+
   /** Returns the members to wait for; none if the cluster lacks a majority without this node. */
   List<String> awaited(Duration now) {
     boolean hasMajority = 2 * members.stream().filter(contacts::contains).count() > contacts.size();
