@@ -67,7 +67,7 @@ final class LogTable extends Results {
     }
     line("\n## Configuration of each library\n");
     settings.forEach((name, setting) -> line("- **%s**: %s.", name, setting));
-    line("\nSee [what limits these rates](profile.md), and the [flame graph](log-flame.html).");
+    line("\nSee what limits these rates (profile.md), and the flame graph (log-flame.html).");
   }
 
   private static List<Round> at(int depth, List<Round> all) {

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The results of a benchmark in Markdown. Each line is also printed as soon as it is added. */
+/** The results of a benchmark: printed in Markdown as they are added, and saved as a data file. */
 public abstract class Results {
 
   private final StringBuilder text = new StringBuilder();
@@ -43,7 +43,7 @@ public abstract class Results {
 
   /** Adds a plot, which is written to its own file in the same folder. */
   protected final void plot(String title, String file, Plot plot) {
-    line("![%s](%s)", title, file);
+    line("Plot: %s (%s)", title, file);
     plots.put(file, plot);
   }
 
@@ -59,13 +59,20 @@ public abstract class Results {
   /** Replaces the file. Call it last, so that partial results never replace complete ones. */
   public final void write(Path file) throws IOException {
     Files.createDirectories(file.toAbsolutePath().getParent());
-    Files.writeString(file, toString());
+    Files.write(file, toString().lines().filter(it -> !it.startsWith("|---")).map(Results::dataLine).toList());
     System.out.println("The results are in " + file);
     plots.forEach(
         (name, plot) -> {
           PlotImage.write(plot, file.resolveSibling(name));
           System.out.println("A plot is in " + file.resolveSibling(name));
         });
+  }
+
+  /** Converts a table row to tab-separated values, and other text to a comment. */
+  private static String dataLine(String line) {
+    return line.startsWith("|")
+        ? line.replaceAll("^\\| *| *\\|$|(?<=\\d),(?=\\d{3})", "").replaceAll(" *\\| *", "\t")
+        : line.replaceFirst("^(?=[^#])", "# ");
   }
 
   @Override

@@ -53,9 +53,9 @@ class ElectionsSmokeTest {
 
   @Test
   void theTablesAndPlotsAreWritten(@TempDir Path folder) throws IOException {
-    Path file = folder.resolve("elections.md");
+    Path file = folder.resolve("elections.tsv");
     new ElectionsMain(file, 2, Duration.ofSeconds(1)).run();
-    assertThat(Files.readString(file)).contains("| 12–24 ms | on |", "> 1 s");
+    assertThat(Files.readString(file)).contains("\n12–24 ms\ton\t", "> 1 s");
     try (var written = Files.list(folder)) {
       assertThat(written.filter(path -> path.toString().endsWith(".svg"))).hasSize(4);
     }
