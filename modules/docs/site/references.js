@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 
 const REFERENCE = 'modules/docs/reference';
+const SCENARIOS = 'conf/scenarios';
 const MONITORING = 'modules/runtime/core/src/main/resources/dev/troupe/core/monitoring';
 
 export const read = file => fs.readFileSync(file, 'utf8');
@@ -26,6 +27,14 @@ function settings() {
       }),
     ])
     .join('\n\n');
+}
+
+function scenarios() {
+  const scripts = fs.readdirSync(SCENARIOS).filter(file => file.endsWith('.conf')).sort();
+  return table(['scenario', 'what it shows'], scripts.map(file => [
+    code(path.basename(file, '.conf')),
+    read(`${SCENARIOS}/${file}`).match(/^description = """([^]*?)"""/m)[1].replace(/\s+/g, ' '),
+  ]));
 }
 
 function routes(openApi) {
@@ -52,6 +61,7 @@ function metrics() {
 export const references = folder => ({
   settings,
   metrics,
+  scenarios,
   commands: () => read(`${folder}/commands.md`),
   routes: () => routes(JSON.parse(read(`${folder}/public/openapi.json`))),
 });

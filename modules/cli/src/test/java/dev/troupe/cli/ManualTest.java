@@ -363,10 +363,10 @@ class ManualTest {
   }
 
   @Test
-  void everyScenarioIsInTheTable() {
+  void everyScenarioIsListed() {
     String page = read(DOCS.resolve("test/scenarios.md"));
     assertThat(Scripts.names(HOME.resolve("conf/scenarios")))
-        .allSatisfy(name -> assertThat(page).contains("| [`" + name + "`]"));
+        .allSatisfy(name -> assertThat(page).contains("[`" + name + "`]"));
   }
 
   @Test
