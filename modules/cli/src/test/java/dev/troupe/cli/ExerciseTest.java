@@ -34,18 +34,23 @@ class ExerciseTest {
     machine.install("mvn", "");
     machine.environment.merge("PATH", ":" + System.getenv("PATH"), String::concat);
     machine.environment.put("JAVA_HOME", System.getProperty("java.home"));
-    for (String file : List.of("LICENSE", "pom.xml", "conf/logback.xml", "scripts/jdk", "scripts/exercise")) {
+    for (String file :
+        List.of("LICENSE", "pom.xml", "conf/logback.xml", "scripts/jdk", "scripts/exercise")) {
       copy(file);
     }
     page = copy("modules/docs/start/exercises.md");
-    program(checkout.resolve("scripts/test"), "#!/bin/sh\necho \"$@\"\ndiff -rq modules \"${0%/*}/../modules\"\n");
+    program(
+        checkout.resolve("scripts/test"),
+        "#!/bin/sh\necho \"$@\"\ndiff -rq modules \"${0%/*}/../modules\"\n");
     assertThat(machine.run(checkout, List.of("git", "init")).code()).isZero();
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
   void exerciseFailsUntilTheCopyIsFixed(int number) throws Exception {
-    String patch = copy("modules/" + find("(?s)## " + number + "\\. .*?\\(\\.\\./\\.\\./(\\S+\\.patch)", page));
+    String patch =
+        copy(
+            "modules/" + find("(?s)## " + number + "\\. .*?\\(\\.\\./\\.\\./(\\S+\\.patch)", page));
     String file = find("\\+\\+\\+ b/(\\S+)", patch);
     String original = copy(file);
     String planted = "target/exercises/" + number + "/" + file;

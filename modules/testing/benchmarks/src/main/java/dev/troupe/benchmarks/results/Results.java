@@ -59,7 +59,9 @@ public abstract class Results {
   /** Replaces the file. Call it last, so that partial results never replace complete ones. */
   public final void write(Path file) throws IOException {
     Files.createDirectories(file.toAbsolutePath().getParent());
-    Files.write(file, toString().lines().filter(it -> !it.startsWith("|---")).map(Results::dataLine).toList());
+    Files.write(
+        file,
+        toString().lines().filter(it -> !it.startsWith("|---")).map(Results::dataLine).toList());
     System.out.println("The results are in " + file);
     plots.forEach(
         (name, plot) -> {
