@@ -2,6 +2,7 @@ package dev.troupe.scenarios.diagrams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.harness.script.Script;
 import dev.troupe.scenarios.ScenarioRunner;
 import dev.troupe.scenarios.ScenarioRunner.CompletedRun;
 import dev.troupe.scenarios.Scripts;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -24,13 +26,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Regenerates the manual's sequence diagrams from simulated runs. {@code
  * src/test/diagrams/PAGE.txt} has three paragraphs: the scenario, and an {@link Excerpt} each of
- * the twin's and the pattern's run, under a caption. The logs to choose steps from are written to
- * {@code target/diagrams}.
+ * the twin's and the pattern's run, under a caption. A number after the scenario keeps only that
+ * many of its faults, for a shorter run. {@code -Dpages=REGEX} selects pages. The logs to choose
+ * steps from are written to {@code target/diagrams}.
  */
 @Tag("slow")
 class DiagramsTest {
 
-  private static final long SEED = 1;
+  private static final int MAX_SEED = 8;
+  private static final Duration SHORT_SETTLE = Duration.ofSeconds(15);
   private static final Path EXCERPTS = Path.of("src/test/diagrams");
   private static final Pattern DIAGRAMS =
       Pattern.compile("(?s)(?<=<!-- DiagramsTest -->\n).*(?=<!-- end -->)");
@@ -56,7 +60,11 @@ class DiagramsTest {
 
   static List<String> pages() throws IOException {
     try (var files = Files.list(EXCERPTS)) {
-      return files.map(file -> file.getFileName().toString().replace(".txt", "")).sorted().toList();
+      return files
+          .map(file -> file.getFileName().toString().replace(".txt", ""))
+          .filter(name -> name.matches(System.getProperty("pages", ".*")))
+          .sorted()
+          .toList();
     }
   }
 
@@ -64,16 +72,15 @@ class DiagramsTest {
   @MethodSource("pages")
   void pageShowsWhatTheSimulationDoes(String name) throws IOException {
     String[] parts = Files.readString(EXCERPTS.resolve(name + ".txt")).split("\n\n");
-    var script = Scripts.named(parts[0], ScriptsTest.FOLDER);
+    var script = script(parts[0].split(" "));
     var stage = new StageWithTraffic(SimulatedStage.fast());
-    var twin = log(name + ".twin", ScenarioRunner.twin(script, stage, SEED));
-    var pattern = log(name + ".pattern", ScenarioRunner.pattern(script, stage, SEED));
     String drawn =
         "\nExcerpts from a simulated run of `"
-            + parts[0]
+            + script.name()
             + "`. "
-            + draw(parts[1], twin)
-            + draw(parts[2], pattern);
+            + draw(parts[1], name + ".twin", seed -> ScenarioRunner.twin(script, stage, seed))
+            + draw(
+                parts[2], name + ".pattern", seed -> ScenarioRunner.pattern(script, stage, seed));
 
     Path page = Path.of("../../docs/patterns", name + ".md");
     var shown = DIAGRAMS.matcher(Files.readString(page));
@@ -87,6 +94,24 @@ class DiagramsTest {
     }
   }
 
+  private static Script script(String[] words) {
+    var whole = Scripts.named(words[0], ScriptsTest.FOLDER);
+    return words.length == 1
+        ? whole
+        : new Script(
+            whole.name(),
+            whole.patterns(),
+            whole.story(),
+            whole.nodes(),
+            whole.workload(),
+            whole.faults().subList(0, Integer.parseInt(words[1])),
+            SHORT_SETTLE,
+            whole.expect(),
+            whole.reached(),
+            whole.twin(),
+            whole.source());
+  }
+
   private static List<RunLog.Line> log(String name, CompletedRun run) throws IOException {
     var log = RunLog.of(run.result().recording());
     Files.write(
@@ -95,10 +120,26 @@ class DiagramsTest {
     return log;
   }
 
+  /** Draws the first seed's run that contains the steps, since some need a rare timing. */
+  private static String draw(String paragraph, String name, LongFunction<CompletedRun> run)
+      throws IOException {
+    var failure = new AssertionError(name + ": no seed up to " + MAX_SEED + " has the steps");
+    for (long seed = 1; seed <= MAX_SEED; seed++) {
+      var log = log(name + "." + seed, run.apply(seed));
+      try {
+        return draw(paragraph, log);
+      } catch (AssertionError missing) {
+        failure.addSuppressed(missing);
+      }
+    }
+    throw failure;
+  }
+
   private static String draw(String paragraph, List<RunLog.Line> log) {
     var lines = paragraph.lines().toList();
     String steps =
         Excerpt.draw(lines.subList(1, lines.size()), log)
+            .replace("; ", "\n  ")
             .replace("node-", "n")
             .replaceAll("client-\\d+/", "v");
     return lines.getFirst() + "\n\n```mermaid\nsequenceDiagram\n" + steps + "```\n\n";
