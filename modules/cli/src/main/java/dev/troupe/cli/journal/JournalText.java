@@ -174,7 +174,7 @@ final class JournalText {
     }
     return text
         + (applied
-            ? "Never start a node on one of the lost disks. Restore the redundancy with 'journal resize'.\n"
+            ? "Never start a node on one of the lost disks. Start those nodes with empty folders, or use 'journal resize'.\n"
             : "Nothing was done. To force the new cluster, repeat the command with --yes.\n");
   }
 

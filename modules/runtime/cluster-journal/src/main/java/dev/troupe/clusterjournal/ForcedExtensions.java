@@ -24,9 +24,7 @@ record ForcedExtensions(ActorSystem<?> system, JournalGroups groups) {
 
   CompletionStage<Recovery> run(List<String> lostNodes, boolean dryRun) {
     var journal = new ForcedRecovery(system, groups);
-    if (groups.placement().layout().extensions().isEmpty()) {
-      return journal.run(lostNodes, dryRun);
-    }
+
     return groups
         .surveyor()
         .survey(lostNodes)
@@ -35,12 +33,19 @@ record ForcedExtensions(ActorSystem<?> system, JournalGroups groups) {
               var forced = withoutQuorum(survey, lostNodes);
               CompletionStage<Recovery> result =
                   forced.isEmpty() || Plans.leaderless(survey).isPresent()
-                      ? journal.run(lostNodes, dryRun)
+                      ? journal.run(survey, lostNodes, dryRun)
                       : CompletableFuture.completedStage(new Recovery(!dryRun, List.of()));
               for (ForcedGroup group : forced) {
                 result = result.thenCompose(it -> dryRun ? with(it, group) : force(it, group));
               }
-              return result;
+              return dryRun
+                  ? result
+                  : result.thenCompose(
+                      it ->
+                          groups
+                              .resizer()
+                              .restoreRedundancy(survey, lostNodes)
+                              .thenApply(any -> it));
             });
   }
 

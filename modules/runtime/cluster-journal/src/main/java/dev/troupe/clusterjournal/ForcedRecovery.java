@@ -45,25 +45,18 @@ import org.apache.pekko.actor.typed.ActorSystem;
  */
 record ForcedRecovery(ActorSystem<?> system, JournalGroups groups) {
 
-  CompletionStage<Recovery> run(List<String> lostNodes, boolean dryRun) {
-    return groups
-        .surveyor()
-        .survey(lostNodes)
-        .thenCompose(
-            survey -> {
-              var forced = ForcedGroup.all(survey, lostNodes);
-              var result =
-                  new Recovery(!dryRun, forced.stream().map(it -> result(survey, it)).toList());
-              if (dryRun) {
-                return CompletableFuture.completedStage(result);
-              }
-              system.log().warn("Forcing a new cluster without {}: {}", lostNodes, result.groups());
-              var numbers = survey.existingGroups().stream().map(GroupSurvey::number).toList();
-              return all(forced, numbers)
-                  .thenCompose(any -> splits(numbers))
-                  .thenAccept(ForcedRecovery::requireAllSlices)
-                  .thenApply(any -> result);
-            });
+  CompletionStage<Recovery> run(Survey survey, List<String> lostNodes, boolean dryRun) {
+    var forced = ForcedGroup.all(survey, lostNodes);
+    var result = new Recovery(!dryRun, forced.stream().map(it -> result(survey, it)).toList());
+    if (dryRun) {
+      return CompletableFuture.completedStage(result);
+    }
+    system.log().warn("Forcing a new cluster without {}: {}", lostNodes, result.groups());
+    var numbers = survey.existingGroups().stream().map(GroupSurvey::number).toList();
+    return all(forced, numbers)
+        .thenCompose(any -> splits(numbers))
+        .thenAccept(ForcedRecovery::requireAllSlices)
+        .thenApply(any -> result);
   }
 
   /** Reports a rejection as such only if it is the outcome for every group. */

@@ -124,7 +124,8 @@ public final class JournalAdmin implements Extension {
   /**
    * Returns whether this node's actors can persist now. It commits a write without effect in every
    * group, completes within 800 ms, and does not fail. It is unhealthy until the cluster has
-   * formed, so the discovery of nodes must not depend on it.
+   * formed, so the discovery of nodes must not depend on it. Nearly full disks do not affect it, so
+   * that reads and deletions still arrive.
    */
   public CompletionStage<Health> readiness() {
     Health live = liveness();
@@ -191,8 +192,9 @@ public final class JournalAdmin implements Extension {
   /**
    * Makes the groups that have permanently lost their quorum continue on their surviving replicas.
    * <b>Acknowledged writes that no survivor has are lost.</b> Every actor of those groups has to
-   * recover again before it can write, and the lost disks are rejected if they return. Call {@link
-   * #resize} afterwards to restore the redundancy. If this is interrupted, call it again.
+   * recover again before it can write, and the lost disks are rejected if they return. The lost
+   * nodes get their replicas back once they all run with empty folders. If this is interrupted,
+   * call it again.
    *
    * <p>It is rejected while the reachable nodes have a quorum. It cannot tell a lost node from one
    * behind a partition, so make sure that every unreachable node is stopped. It fails, and names

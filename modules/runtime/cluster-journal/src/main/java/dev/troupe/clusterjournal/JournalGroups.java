@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.failedStage;
 import dev.troupe.clusterjournal.admin.Resizer;
 import dev.troupe.clusterjournal.admin.Surveyor;
 import dev.troupe.clusterjournal.backup.BackupSettings;
-import dev.troupe.clusterjournal.backup.Exporter;
 import dev.troupe.clusterjournal.backup.Exports;
 import dev.troupe.clusterjournal.client.ActorClaim;
 import dev.troupe.clusterjournal.client.Claims;
@@ -13,7 +12,6 @@ import dev.troupe.clusterjournal.client.GroupClients;
 import dev.troupe.clusterjournal.client.GroupCount;
 import dev.troupe.clusterjournal.client.Routes;
 import dev.troupe.clusterjournal.client.Routes.Answered;
-import dev.troupe.clusterjournal.failover.Failover;
 import dev.troupe.clusterjournal.protocol.Admin.Catalog;
 import dev.troupe.clusterjournal.protocol.Admin.ExpectRestore;
 import dev.troupe.clusterjournal.protocol.Admin.Gap;
@@ -31,12 +29,9 @@ import dev.troupe.clusterjournal.protocol.Journal.Question;
 import dev.troupe.clusterjournal.protocol.Journal.ReadGroups;
 import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.protocol.Split.Share;
-import dev.troupe.clusterjournal.replica.LocalCompaction;
 import dev.troupe.clusterjournal.replica.LocalNode;
-import dev.troupe.clusterjournal.replica.NodeAgent;
 import dev.troupe.clusterjournal.replica.Placement;
 import dev.troupe.clusterjournal.replica.Registrar;
-import dev.troupe.clusterjournal.replica.Splitter;
 import dev.troupe.clusterjournal.state.EntityKeys;
 import dev.troupe.clusterjournal.watch.Wakeups;
 import dev.troupe.consensus.extension.MovableGroups;
@@ -56,7 +51,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
@@ -137,14 +131,14 @@ public final class JournalGroups implements Extension {
     this.clients = new GroupClients(system, node, settings, placement);
     this.random = node.random("writers");
     this.claims = new Claims(system, this::claim);
-    this.count = new GroupCount(settings.groups(), new Counted());
+    this.count = new GroupCount(placement::groups, new Counted());
     this.local = new LocalNode(system, node, settings);
     this.resizer = new Resizer(system, clients, surveyor);
     var backups = BackupSettings.from(config);
     this.restore = new StartupRestore(system, this, backups);
     local.use(restore);
     MovableGroups.get(system).use(placement);
-    startReplicas();
+    new Replicas(system, node, settings, placement, clients, local, resizer, maxBytes).start();
     restore.start();
     BackupSchedule.start(system, this, backups);
   }
@@ -154,48 +148,6 @@ public final class JournalGroups implements Extension {
     return system.settings().config().getBoolean("troupe.replicated-log.protocol-trace")
         ? Troupe.get(system).node().trace()
         : Monitoring.get(system);
-  }
-
-  /**
-   * A listed node runs a member of every group, if only an idle one, and any node runs those that
-   * are on its disk. The logs, not the settings, therefore decide where the replicas are.
-   */
-  private void startReplicas() {
-    boolean isListed = settings.nodes().contains(node.id());
-    List<Integer> hosted =
-        IntStream.range(0, settings.groups())
-            .filter(group -> isListed || JournalNode.hasReplica(system, settings, group))
-            .boxed()
-            .toList();
-    Failover.start(system, node, clients, hosted);
-    if (!hosted.isEmpty()) {
-      Exporter.start(system, node);
-    }
-    if (!isListed) {
-      system
-          .log()
-          .info(
-              "{}.nodes does not list this node ({}), so it holds only the replicas on its disk: {}",
-              ClusterJournalSettings.PATH,
-              node.id(),
-              hosted.size());
-    }
-    var compaction = new LocalCompaction(system, clients);
-    var agent =
-        system.systemActorOf(
-            Behaviors.supervise(NodeAgent.create(node.id(), hosted, placement, compaction, local))
-                .onFailure(SupervisorStrategy.resume()),
-            "cluster-journal-agent",
-            Props.empty());
-    var shared =
-        new JournalNode.Shared(node, settings, placement, agent, compaction, local, resizer);
-    for (int group : hosted) {
-      settings.log(system.settings().config(), group); // rejects bad settings at the node's start
-      var splitter = new Splitter(clients, group, settings.groups(), maxBytes() / 4 * 3);
-      String name = ClusterJournalSettings.group(group);
-      var member = JournalNode.create(shared, splitter);
-      system.systemActorOf(JournalNode.watching(member, name), name + "-watcher", Props.empty());
-    }
   }
 
   /** Returns the extension, or throws if this journal is not configured. */
@@ -298,9 +250,9 @@ public final class JournalGroups implements Extension {
     return node.discovery().peers(ReplicatedLog.key(group));
   }
 
-  /** Returns the number of groups in this node's settings. */
+  /** Returns the number of groups, as {@link Placement#groups} does. */
   int count() {
-    return settings.groups();
+    return placement.groups();
   }
 
   /** Returns the number of groups that the journal was bootstrapped with. */
@@ -426,17 +378,7 @@ public final class JournalGroups implements Extension {
 
   private CompletionStage<Answered> route(
       Slices slices, Function<Share, CompletionStage<Object>> group) {
-    return count.routes().thenCompose(routes -> routes.ask(slices, group.compose(this::checked)));
-  }
-
-  /** Fails if {@code groups} was lowered here, which takes this node's replica offline. */
-  private Share checked(Share share) {
-    int group = share.group();
-    if (group >= count() && settings.membersOf(group).contains(node.id())) {
-      throw new IllegalStateException(
-          Journal.otherGroupCount(2 * Integer.highestOneBit(group), count()));
-    }
-    return share;
+    return count.routes().thenCompose(routes -> routes.ask(slices, group));
   }
 
   /** The requests that precede all routing. */

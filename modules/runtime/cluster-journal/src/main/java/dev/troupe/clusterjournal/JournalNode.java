@@ -5,6 +5,8 @@ import dev.troupe.clusterjournal.protocol.Admin.Layout;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.protocol.Journal.Pass;
 import dev.troupe.clusterjournal.replica.DiskFence;
+import dev.troupe.clusterjournal.replica.DiskSpace;
+import dev.troupe.clusterjournal.replica.GroupFolders;
 import dev.troupe.clusterjournal.replica.LayoutFile;
 import dev.troupe.clusterjournal.replica.LocalCompaction;
 import dev.troupe.clusterjournal.replica.LocalNode;
@@ -13,6 +15,7 @@ import dev.troupe.clusterjournal.replica.NodeAgent;
 import dev.troupe.clusterjournal.replica.Placement;
 import dev.troupe.clusterjournal.replica.Registrar;
 import dev.troupe.clusterjournal.replica.Repair;
+import dev.troupe.clusterjournal.replica.ScrubAge;
 import dev.troupe.clusterjournal.replica.SplitDriver;
 import dev.troupe.clusterjournal.replica.Splitter;
 import dev.troupe.clusterjournal.state.GroupFiles;
@@ -26,15 +29,11 @@ import dev.troupe.consensus.replicatedlog.Replicator;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.journal.JournalFailureSetup;
-import dev.troupe.journal.JournalStorageSetup;
 import dev.troupe.log.lsm.LsmTree;
-import dev.troupe.log.storage.FileStorage;
 import dev.troupe.log.storage.Storage;
 import dev.troupe.log.storage.StorageLock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -45,7 +44,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -133,7 +131,8 @@ final class JournalNode {
                   timers.startTimerWithFixedDelay(new Tick(), STATUS_INTERVAL);
                   try {
                     Storage storage =
-                        storage(context.getSystem(), shared.settings(), splitter.group());
+                        new GroupFolders(context.getSystem(), shared.settings())
+                            .open(splitter.group());
                     StorageLock lock = storage.lock();
                     return new JournalNode(context, shared, splitter, storage).run(lock);
                   } catch (IOException e) {
@@ -159,33 +158,6 @@ final class JournalNode {
                   .build();
             });
     return Behaviors.supervise(watcher).onFailure(SupervisorStrategy.resume());
-  }
-
-  private static Optional<JournalStorageSetup> setup(ActorSystem<?> system) {
-    return Adapter.toClassic(system).settings().setup().get(JournalStorageSetup.class);
-  }
-
-  private static Storage storage(ActorSystem<?> system, ClusterJournalSettings settings, int group)
-      throws IOException {
-    return storage(system, Path.of(settings.folder()), ClusterJournalSettings.group(group));
-  }
-
-  static Storage storage(ActorSystem<?> system, Path parent, String name) throws IOException {
-    var given = setup(system);
-    return given.isPresent()
-        ? given.get().journal(ClusterJournalSettings.PATH + "." + name)
-        : FileStorage.open(parent.resolve(name));
-  }
-
-  /** Returns whether this node's disk has a replica of the group. It creates no folder. */
-  static boolean hasReplica(ActorSystem<?> system, ClusterJournalSettings settings, int group) {
-    Path folder = Path.of(settings.folder(), ClusterJournalSettings.group(group));
-    try {
-      return (setup(system).isPresent() || Files.isDirectory(folder))
-          && LayoutFile.isMember(storage(system, settings, group));
-    } catch (IOException e) {
-      return true; // starting the replica reports the failure
-    }
   }
 
   private JournalNode(
@@ -222,7 +194,7 @@ final class JournalNode {
   }
 
   private Behavior<Message> run(StorageLock lock) throws IOException {
-    shared.local().opened(splitter.group(), storage);
+
     stored = LayoutFile.read(storage, splitter.group());
     fence.update(stored);
     shared.local().stored(stored);
@@ -325,18 +297,25 @@ final class JournalNode {
     var started = new JournalMachine(storage, helper, settings.spareLag());
     machine = started;
     shared.compaction().started(splitter.group(), started.files());
-    maintenance.set(
-        spawn(
-            Maintenance.create(started.files(), settings.scrubInterval(), this::checkpoint),
-            "merging",
-            DispatcherSelector.blocking()));
+    DiskSpace disk = shared.local().disk();
+    disk.add(splitter.group(), storage, started.files());
+    var upkeep =
+        new Maintenance(
+            started.files(),
+            new ScrubAge(storage, node.wall(), node.monotonic()),
+            settings.scrubInterval(),
+            this::checkpoint,
+            disk::needsSpace);
+    shared.local().report("the maintenance of " + group, upkeep::problem);
+    maintenance.set(spawn(upkeep.behavior(), "merging", DispatcherSelector.blocking()));
     var log = settings.log(context.getSystem().settings().config(), splitter.group());
     var replicator =
         spawn(
             fence.around(Replicator.create(node, group, () -> started, log, LOCAL_PLUGINS)),
             "member",
             ClusterJournalSettings.dispatcher(context.getSystem()));
-    var growth = spawn(SplitDriver.create(replicator, splitter), "growth", Props.empty());
+    var growth =
+        spawn(SplitDriver.create(replicator, splitter, shared.local()), "growth", Props.empty());
     var watches =
         spawn(
             WatchServer.create(node, splitter.group(), started, replicator),
@@ -346,9 +325,7 @@ final class JournalNode {
     member = new Member(replicator, started.files(), running);
   }
 
-  /**
-   * Any thread. A failure needs no handling, because a caller that needs a checkpoint asks again.
-   */
+  /** Any thread. A failure needs no handling: a caller that needs a checkpoint asks again. */
   private void checkpoint() {
     splitter.groups().change(splitter.group(), Pass.CHECKPOINT);
   }
@@ -394,6 +371,7 @@ final class JournalNode {
 
   private void damaged(IOException cause) {
     if (peers.isEmpty()) {
+      repairIs(Optional.of("is impossible, because its only replica is damaged. Restore a backup"));
       context
           .getLog()
           .error(
@@ -412,7 +390,8 @@ final class JournalNode {
           new Repair.Ports(
               request -> peers.forEach(peer -> members.tell(peer, request)),
               files -> exchange.tell(new FileExchange.Fetch(files)),
-              this::checkpoint);
+              this::checkpoint,
+              state -> repairIs(Optional.of(state)));
       repair =
           spawn(
               Repair.create(storage, member.files(), ports),
@@ -421,12 +400,17 @@ final class JournalNode {
     }
   }
 
+  private void repairIs(Optional<String> state) {
+    shared.local().report("the repair of " + group, () -> state);
+  }
+
   private Behavior<Message> terminated(Terminated signal) throws IOException {
     ActorRef<?> child = signal.getRef();
     Throwable cause = signal instanceof ChildFailed failed ? failed.cause() : null;
 
     if (cause == null && child.equals(repair)) {
       repair = null;
+      repairIs(Optional.empty());
       isRestarting = true;
       member.running().forEach(context::stop);
     } else {

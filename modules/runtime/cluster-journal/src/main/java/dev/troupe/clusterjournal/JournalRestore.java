@@ -31,6 +31,7 @@ import dev.troupe.clusterjournal.protocol.Journal.Refused;
 import dev.troupe.clusterjournal.protocol.Journal.Restorable;
 import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
 import dev.troupe.clusterjournal.protocol.Slices;
+import dev.troupe.clusterjournal.replica.GroupFolders;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.log.storage.Storage;
 import java.io.IOException;
@@ -117,7 +118,7 @@ final class JournalRestore {
   }
 
   private Storage temporaryFolder(String group) throws IOException {
-    return JournalNode.storage(
+    return GroupFolders.open(
         system,
         BackupSettings.from(system.settings().config()).temporaryFolder(),
         "restore-" + group);

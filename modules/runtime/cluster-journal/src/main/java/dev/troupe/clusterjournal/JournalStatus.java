@@ -46,8 +46,8 @@ public record JournalStatus(
    * A member of a group.
    *
    * @param lag the number of log entries that it lacks; -1 if that is not known
-   * @param bytes the size of its table files; 0 if its node is unreachable, or the group is an
-   *     extension's
+   * @param bytes the size of its table files and of the data that is not flushed to them yet; 0 if
+   *     its node is unreachable, or the group is an extension's
    */
   public record Replica(String node, State state, long lag, long bytes) {}
 

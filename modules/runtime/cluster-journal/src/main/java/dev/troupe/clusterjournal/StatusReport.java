@@ -45,6 +45,8 @@ final class StatusReport {
     var counted = deployed.allGroups().map(GroupSurvey::name).toList();
     var groups = all.stream().filter(it -> counted.contains(it.name())).toList();
     deployed.allGroups().filter(it -> !it.exists()).map(this::whyAbsent).forEach(problems::add);
+    checkReplicationFactor(groups);
+    survey.groups().forEach(it -> placement.spaceObstacle(it.number()).ifPresent(problems::add));
     var names = deployed.members();
     names.addAll(survey.nodes().keySet());
     var nodes = names.stream().map(name -> node(name, groups)).toList();
@@ -56,6 +58,28 @@ final class StatusReport {
         survey.layout().plan().filter(plan -> !plan.done()).map(this::progress),
         lastBackup(),
         List.copyOf(problems));
+  }
+
+  /** A resizing overrides the settings, but cannot hide from them that no failure is tolerated. */
+  private void checkReplicationFactor(List<Group> groups) {
+    int configured =
+        survey.nodes().values().stream().mapToInt(NodeInfo::replicationFactor).max().orElse(0);
+    int factor =
+        survey
+            .layout()
+            .plan()
+            .map(it -> Math.max(it.groups().getFirst().voters().size(), Math.min(configured, 3)))
+            .orElse(configured);
+    var lacking =
+        groups.stream()
+            .filter(it -> !it.voters().isEmpty() && it.voters().size() < factor)
+            .map(it -> it.name() + " has " + it.voters().size())
+            .toList();
+    if (!lacking.isEmpty()) {
+      problems.add(
+          "too few replicas: the replication factor is %d, but %s. Resize the journal, unless that is in progress"
+              .formatted(factor, String.join(", ", lacking)));
+    }
   }
 
   static List<String> notices(Survey survey) {
@@ -202,6 +226,7 @@ final class StatusReport {
       return new Node(name, false, 0, 0);
     }
     info.failure().ifPresent(failure -> problems.add(name + " has failed: " + failure));
+    info.problems().forEach(it -> problems.add("on " + name + ", " + it));
     info.backups()
         .flatMap(it -> it.task().failure())
         .ifPresent(it -> problems.add("the last scheduled backup on " + name + " failed: " + it));

@@ -60,9 +60,10 @@ class ForcedRecoveryTest {
       assertThat(cluster.admin(it -> it.forceNewCluster(names("n2", "n3"), false)).applied())
           .isTrue();
       cluster.audit();
+      assertThat(cluster.status().problems()).anyMatch(it -> it.contains("too few replicas"));
       cluster.startEmpty("n3");
       cluster.awaitRunning("n3");
-      cluster.admin(it -> it.resize(names("n1", "n2", "n3"), 3, TIMEOUT));
+
       assertThat(cluster.awaitRedundancy(3).problems()).isEmpty();
       cluster.crash("n1");
       cluster.audit();

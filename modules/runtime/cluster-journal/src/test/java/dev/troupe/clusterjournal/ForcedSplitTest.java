@@ -89,16 +89,21 @@ class ForcedSplitTest {
     awaitStanding(cluster, "n5", 1, Standing.NONE::equals);
   }
 
-  /** Crashes n4 once group 1 has received this many parcels. */
-  private static void crashN4DuringTheCopy(OperatedJournal cluster, int parcels) {
+  /** Crashes n4 when it has some of the parcels, but cannot have all. */
+  private static void crashN4DuringTheCopy(OperatedJournal cluster) {
     prepareSplit(cluster);
+    for (int slice = 600; slice < 630; slice++) {
+      String id = Character.toString(slice);
+      cluster.journal.await(
+          "app", on -> SwarmStates.store(on).upsertObject(id, 1, "x".repeat(30_000), ""));
+    }
     for (String node : List.of("n3", "n4")) { // makes each step of the copy long enough to be seen
       var disk = cluster.sim.node(node).disk();
       disk.settings(disk.settings().withForce(Latency.fixed(Duration.ofMillis(300))));
     }
     cluster.journal.transferLeadership("n2");
     awaitStanding(
-        cluster, "n5", 1, it -> it.taking().filter(copy -> copy.parcels() == parcels).isPresent());
+        cluster, "n5", 1, it -> it.taking().filter(copy -> copy.parcels() >= 3).isPresent());
     cluster.sim.node("n4").crash();
   }
 
@@ -117,7 +122,7 @@ class ForcedSplitTest {
   @Test
   void groupIsNotForcedWhileItsSlicesAreHalfCopied() {
     try (var cluster = new OperatedJournal(1, FOUR_NODES)) {
-      crashN4DuringTheCopy(cluster, 1);
+      crashN4DuringTheCopy(cluster);
       cluster.crash("n2", "n3", "n4");
       assertThat(failureOfForce(cluster, names("n2", "n3")))
           .hasMessageContainingAll("split", "restore a backup");
@@ -127,7 +132,7 @@ class ForcedSplitTest {
   @Test
   void forceFailsIfTheOnlyCompleteCopiesOfTheMovedSlicesAreLost() {
     try (var cluster = new OperatedJournal(1, FOUR_NODES)) {
-      crashN4DuringTheCopy(cluster, 1);
+      crashN4DuringTheCopy(cluster);
       awaitStanding(cluster, "n5", 0, it -> !it.given().isEmpty());
       cluster.pauseLoad();
       cluster.crash("n2", "n3", "n4");

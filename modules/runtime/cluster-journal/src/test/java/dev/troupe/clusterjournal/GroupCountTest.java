@@ -1,7 +1,6 @@
 package dev.troupe.clusterjournal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.typesafe.config.Config;
@@ -65,10 +64,10 @@ class GroupCountTest {
 
   @Tag("slow")
   @Test
-  void withMoreGroupsEverythingIsFoundAndFewerAreRefused() throws Exception {
+  void everythingIsFoundWithMoreOrFewerGroupsInTheSettings() throws Exception {
     var common = TckConfig.in("count");
     with(common, 2, GroupCountTest::add);
-    with(common, 1, kit -> assertRefused(kit, "groups = 2, not 1"));
+    with(common, 1, kit -> assertThat(events(kit)).containsExactly("a"));
     with(
         common,
         4,
@@ -77,21 +76,8 @@ class GroupCountTest {
           kit.createTestProbe()
               .awaitAssert(Duration.ofSeconds(30), () -> assertThat(group(kit)).isEqualTo(3));
         });
-    with(
-        common,
-        2,
-        kit -> {
-          assertRefused(kit, "groups = 4, not 2");
-          assertThat(JournalNodes.replace(kit.system(), "gone", "new", Duration.ofSeconds(4)))
-              .failsWithin(Duration.ofSeconds(30))
-              .withThrowableThat()
-              .withMessageMatching(".*has not yet joined.*cluster-journal-[23] has no leader.*");
-        });
+    with(common, 2, kit -> assertThat(events(kit)).containsExactly("a", "a"));
     with(common, 4, kit -> assertThat(events(kit)).containsExactly("a", "a"));
-  }
-
-  private static void assertRefused(ActorTestKit kit, String why) {
-    assertThatThrownBy(() -> events(kit)).hasStackTraceContaining(why);
   }
 
   private static int group(ActorTestKit kit) {
@@ -120,7 +106,7 @@ class GroupCountTest {
             return CompletableFuture.completedStage(count);
           }
         };
-    return new GroupCount(2, groups).routes().thenApply(Routes::initialGroups);
+    return new GroupCount(() -> 2, groups).routes().thenApply(Routes::initialGroups);
   }
 
   /** While nodes are upgraded. */

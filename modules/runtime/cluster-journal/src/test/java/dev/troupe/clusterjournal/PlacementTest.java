@@ -67,6 +67,19 @@ class PlacementTest {
   }
 
   @Test
+  void journalKeepsItsFourGroupsUnderTheDefaultOfOneAlsoOnAnEmptyDisk() {
+    try (var sim = builder(0, "troupe.cluster-journal.groups = 4").start()) {
+      var journal = withOneState(sim, 4);
+      sim.node("n3").kill();
+      sim.node("n3").disk().replace();
+      restart(sim, "troupe.cluster-journal.groups = 1", "app", "n1", "n2", "n3");
+      journal.awaitHealth(4, Duration.ofMinutes(1));
+      assertThat(read(journal, "app")).isEqualTo("state");
+      assertThat(read(journal, "n3")).isEqualTo("state");
+    }
+  }
+
+  @Test
   void listOfOnlyNewNodesFindsTheJournalOnTheOldOnes() {
     try (var sim = builder(3, "").start()) {
       var journal = withOneState(sim, 1);

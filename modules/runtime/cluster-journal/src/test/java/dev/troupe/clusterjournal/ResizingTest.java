@@ -26,7 +26,7 @@ class ResizingTest {
   }
 
   private static JournalStatus resize(OperatedJournal cluster, int factor, String... nodes) {
-    cluster.admin(it -> it.resize(names(nodes), factor, TIMEOUT));
+    assertThat(cluster.admin(it -> it.resize(names(nodes), factor, TIMEOUT)).resizing()).isEmpty();
     JournalStatus status = cluster.awaitRedundancy(factor);
     assertThat(voters(status)).containsExactlyElementsOf(names(nodes));
     cluster.audit();
@@ -39,6 +39,7 @@ class ResizingTest {
     try (var cluster = new OperatedJournal(seed, one)) {
       cluster.audit();
       list(cluster, FIVE + ", troupe.cluster-journal.replication-factor = 3", "n2", "n3");
+      assertThat(cluster.status().problems()).anyMatch(it -> it.contains("too few replicas"));
       assertThat(resize(cluster, 3, "n1", "n2", "n3").problems())
           .singleElement()
           .asString()

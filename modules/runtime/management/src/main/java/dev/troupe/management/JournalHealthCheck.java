@@ -68,7 +68,10 @@ public abstract sealed class JournalHealthCheck implements Supplier<CompletionSt
               } else if (health.healthy()) {
                 result.complete(true);
               } else {
-                result.completeExceptionally(new UnavailableException(health.reason()));
+                result.completeExceptionally(
+                    new UnavailableException(
+                        "%s check troupe-journal: %s"
+                            .formatted(getClass().getSimpleName(), health.reason())));
               }
             });
     return result;

@@ -1,10 +1,5 @@
 package com.example.market;
 
-import static com.example.market.Feature.LOST_QUORUM;
-import static com.example.market.Feature.MISTAKE_OMITS_RESIZE;
-import static com.example.market.Feature.MISTAKE_ROLLS_BACK_GROUPS;
-import static com.example.market.Feature.MORE_GROUPS;
-
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -15,15 +10,6 @@ import java.util.regex.Pattern;
  * {@code KnownDefectTest} fails once it no longer reproduces.
  */
 enum KnownDefect {
-  ONE_REPLICA_IS_REPORTED_HEALTHY(
-      Handling.COUNTED, "it has one replica, and no problem", 3, LOST_QUORUM, MISTAKE_OMITS_RESIZE),
-
-  ROLLBACK_OF_GROUPS_PASSES_READINESS(
-      Handling.AVOIDED,
-      "PROCEDURES_WORK .*voter of .cluster-journal-1",
-      3,
-      MISTAKE_ROLLS_BACK_GROUPS,
-      MORE_GROUPS),
   ;
 
   private enum Handling {

@@ -102,6 +102,9 @@ class GroupLifecycleTest {
       app.sim.nodes().forEach(node -> node.configure(voters));
       app.restart("n2");
       assertThat(rollOut(app, "n1")).hasSize(2).allMatch(it -> it.contains("delete-group"));
+      assertThatThrownBy(() -> app.admin(it -> it.resize(List.of("n1", "n4"), 2, TIMEOUT)))
+          .hasCauseInstanceOf(RejectedException.class)
+          .hasMessageContaining("would lose its quorum without [n2, n3]");
 
       release(app, true);
       restart(app, "n4", "n2", "n1");

@@ -3,6 +3,7 @@ package dev.troupe.starter;
 import static dev.troupe.starter.OperatedApplication.TIMEOUT;
 import static dev.troupe.starter.OperatedApplication.settings;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.clusterjournal.JournalAdmin;
 import dev.troupe.clusterjournal.JournalAdmin.RecoveredGroup;
@@ -138,7 +139,9 @@ class OperatingTest {
       app.hasJob = false;
       app.restart("n1");
       app.add("n2", settings("n1", "n2") + ", troupe.cluster-journal.replication-factor = 1");
-      app.admin(it -> it.replace("n1", "n2", TIMEOUT));
+      assertThatThrownBy(() -> app.admin(it -> it.replace("n1", "n2", TIMEOUT)))
+          .hasMessageContaining("no node runs the group job");
+      app.sim.runFor(Duration.ofSeconds(3));
       app.stop("n1");
       app.sim.node("n1").remove();
 
@@ -149,9 +152,7 @@ class OperatingTest {
 
       assertThat(app.tokens).hasSize(1);
       assertThat(app.awaitStatus(it -> it.toleratedFailures() < 0).problems())
-          .singleElement()
-          .asString()
-          .contains("job", "never started again empty");
+          .anyMatch(it -> it.contains("job has existed, and is never started again empty"));
     }
   }
 }

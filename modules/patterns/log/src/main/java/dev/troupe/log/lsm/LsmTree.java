@@ -67,6 +67,7 @@ public final class LsmTree implements Closeable {
   private volatile View view = new View(new Memtable(), List.of());
 
   private volatile long maxFileBytes = Long.MAX_VALUE;
+  private volatile long minFreeBytes;
 
   /** The ranges of the runs that are being written and are not in the view yet. */
   private final Set<String> inProgress = new TreeSet<>();
@@ -107,6 +108,16 @@ public final class LsmTree implements Closeable {
     maxFileBytes = bytes;
   }
 
+  /** Makes a merge fail rather than leave much less free space than this. */
+  public void keepFree(long bytes) {
+    minFreeBytes = bytes;
+  }
+
+  /** Returns about how many bytes are in no file yet. On any thread. */
+  public long unflushedBytes() {
+    return fresh.bytes + view.frozen().bytes;
+  }
+
   /** Returns those of the files that are not in the folder. */
   public List<String> lacks(Collection<String> files) throws IOException {
     var lacking = new ArrayList<>(files);
@@ -114,11 +125,7 @@ public final class LsmTree implements Closeable {
     return lacking;
   }
 
-  /**
-   * Replaces the content of the tree with that of these files.
-   *
-   * @param files as returned by {@link Writing#write}
-   */
+  /** Replaces the content of the tree with these files, as returned by {@link Writing#write}. */
   public void restore(List<String> files) throws IOException {
     List<SortedRun> opened = SortedRun.open(storage, files);
     synchronized (this) {
@@ -370,7 +377,11 @@ public final class LsmTree implements Closeable {
     boolean toTheOldest = view.runs().getLast() == some.getLast();
     String range = SortedRun.range(some.getLast().after(), some.getFirst().upTo());
     Entries needed = toTheOldest ? new LiveEntries(all, survivors.get()) : all;
-    var one = write(range, needed, files(some).mapToLong(TableFile::estimatedFamilies).sum());
+    var one =
+        write(
+            range,
+            new SpaceLimited(needed, storage, minFreeBytes),
+            files(some).mapToLong(TableFile::estimatedFamilies).sum());
     synchronized (this) {
       inProgress.remove(range);
       var runs = new ArrayList<>(view.runs());

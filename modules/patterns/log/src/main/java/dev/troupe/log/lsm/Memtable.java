@@ -42,12 +42,20 @@ final class Memtable {
   private final NavigableMap<byte[], Cell> sorted = new TreeMap<>(Arrays::compareUnsigned);
   private final Map<Key, Cell> read = new LinkedHashMap<>();
 
+  /** The size of the keys and values. Other threads may read a stale value. */
+  long bytes;
+
   void put(byte[] key, byte[] value) {
     Cell cell = read.get(new Key(key));
     if (cell == null) {
       cell = sorted.computeIfAbsent(key, absent -> new Cell());
     }
+    bytes += size(key, value) - size(key, cell.value);
     cell.value = value;
+  }
+
+  private static int size(byte[] key, byte[] value) {
+    return value == null ? 0 : key.length + value.length;
   }
 
   void putAll(Memtable other) {

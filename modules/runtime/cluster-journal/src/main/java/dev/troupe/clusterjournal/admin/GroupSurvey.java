@@ -75,6 +75,12 @@ public record GroupSurvey(
     return voterNames().stream().filter(nodes::contains).count() > voterNames().size() / 2;
   }
 
+  boolean mayHaveDisk(NodeId node, long identity) {
+    Status own = replies.get(node);
+    return own == null
+        || hasVote(node) && own.members().identities().getOrDefault(node, 0L) == identity;
+  }
+
   boolean canMoveTo(List<String> voters) {
     return leader().isPresent() && voters.stream().map(NodeId::new).allMatch(replies::containsKey);
   }

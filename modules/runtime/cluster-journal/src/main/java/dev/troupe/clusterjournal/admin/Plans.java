@@ -81,6 +81,16 @@ public record Plans(Survey survey, Optional<Plan> last) {
     return plan(description, voters);
   }
 
+  /** Returns the groups to the voters that they had before a new cluster was forced. */
+  Plan returning(List<String> lostNodes) {
+    var voters = new TreeMap<Integer, SortedSet<String>>();
+    survey.existingGroups().forEach(it -> voters.put(it.number(), new TreeSet<>(it.voterNames())));
+    survey.layout().lostDisks().orElse(List.of()).stream() // of an interrupted earlier attempt
+        .filter(it -> lostNodes.contains(it.node()))
+        .forEach(it -> voters.get(it.group()).add(it.node()));
+    return plan("restore the replicas on " + lostNodes, voters);
+  }
+
   /** Returns whether the group that stores plans has the feature level for them. */
   public boolean canRecord() {
     return survey.groups().getFirst().members().orElseThrow().featureLevel()
@@ -147,7 +157,43 @@ public record Plans(Survey survey, Optional<Plan> last) {
         voters.entrySet().stream()
             .map(it -> new Membership(it.getKey(), 0, List.copyOf(it.getValue())))
             .toList();
-    return new Plan(before + 1, description, groups, false);
+    var unmoved = unmoved(voters.values().stream().flatMap(Collection::stream).toList());
+    int level = survey.groups().getFirst().members().orElseThrow().featureLevel();
+    return new Plan(
+        before + 1,
+        description,
+        groups,
+        false,
+        Optional.of(unmoved).filter(it -> !it.isEmpty() && level >= FeatureLevel.LEVEL_3));
+  }
+
+  /**
+   * Returns the voters of the groups that cannot move, and rejects a plan that takes the quorum of
+   * one that no node runs. Such a group is where the last plan left it, or else with group 0.
+   */
+  private SortedMap<String, List<String>> unmoved(List<String> staying) {
+    var unmoved = new TreeMap<String, List<String>>();
+    for (String name : survey.layout().extensionNames()) {
+      String id = survey.layout().incarnation(name).id();
+      var running = survey.extensions().stream().filter(it -> it.name().equals(name)).findFirst();
+      if (running.isPresent()) {
+        running.filter(survey::isPartlyDeployed).ifPresent(it -> unmoved.put(id, it.voterNames()));
+        continue;
+      }
+      List<String> voters =
+          last.flatMap(Plan::unmoved)
+              .map(it -> it.get(id))
+              .orElse(survey.groups().getFirst().voterNames());
+      var leaving = voters.stream().filter(it -> !staying.contains(it)).toList();
+      if (2 * leaving.size() >= voters.size()
+          && leaving.stream().anyMatch(survey.members()::contains)) {
+        throw new RejectedException(
+            "no node runs the group %1$s, so it cannot move, and would lose its quorum without %2$s. Deploy a release that runs it, or use 'troupe journal delete-group %1$s'"
+                .formatted(name, leaving));
+      }
+      unmoved.put(id, voters);
+    }
+    return unmoved;
   }
 
   /** Changes the groups until each has that many of the nodes, and their loads differ by one. */

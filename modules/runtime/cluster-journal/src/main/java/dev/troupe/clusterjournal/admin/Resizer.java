@@ -77,6 +77,19 @@ public final class Resizer {
             });
   }
 
+  /**
+   * Records that the lost nodes get their replicas back once they run with empty folders. It does
+   * not fail: without this plan, the status asks for a resizing.
+   *
+   * @param before taken before the new cluster was forced
+   */
+  public CompletionStage<?> restoreRedundancy(Survey before, List<String> lostNodes) {
+    return recorded()
+        .thenCompose(last -> record(new Plans(before, last).returning(lostNodes)))
+        .thenAccept(plan -> surveyor.learn(Layout.of(plan)))
+        .exceptionally(failure -> null);
+  }
+
   private CompletionStage<Plans> plans(Survey survey) {
     Optional<String> obstacle = Plans.leaderless(survey);
     if (obstacle.isPresent()) {
@@ -128,6 +141,7 @@ public final class Resizer {
                     "the request to %s was superseded by one to %s: see the journal's status"
                         .formatted(plan.description(), newest.get().description()));
               }
+              newest.map(Layout::of).ifPresent(surveyor::learn);
               return newest.filter(Plan::done).isPresent();
             });
   }
@@ -171,6 +185,7 @@ public final class Resizer {
   public synchronized void observed(int group, Status status, Layout applied) {
     boolean isPending = applied.plan().filter(it -> !it.done()).isPresent();
     if (group == 0 && status.role() == Role.LEADER && isPending && round.isDone()) {
+      surveyor.learn(applied);
       boolean logs = rounds++ % ROUNDS_PER_LOG_LINE == 0;
       // The plan is read last, so that a deposed leader does not follow a superseded one.
       round =
@@ -203,6 +218,11 @@ public final class Resizer {
 
   /** Takes one step in each group, and returns what the incomplete ones are waiting for. */
   private CompletionStage<List<String>> step(Plan plan, Survey survey) {
+    var suspect =
+        survey.targets(plan).stream().flatMap(survey::mayHaveLostDisks).distinct().toList();
+    if (!suspect.isEmpty()) {
+      return CompletableFuture.completedStage(List.of(suspect + " must start with empty folders"));
+    }
     var steps =
         survey.targets(plan).stream()
             .map(

@@ -1,6 +1,7 @@
 package dev.troupe.clusterjournal.admin;
 
 import dev.troupe.clusterjournal.protocol.Admin.Layout;
+import dev.troupe.clusterjournal.protocol.Admin.LostDisk;
 import dev.troupe.clusterjournal.protocol.Admin.Plan;
 import dev.troupe.clusterjournal.replica.NodeInfo;
 import dev.troupe.consensus.replicatedlog.Members;
@@ -44,6 +45,16 @@ public record Survey(
             .filter(it -> !isPartlyDeployed(it) || it.canMoveTo(first) || !it.hasMajorityIn(first))
             .map(it -> new Target(it, first));
     return Stream.concat(own, others).toList();
+  }
+
+  /** Returns the joining nodes that have not shown that they are rid of a disk declared lost. */
+  Stream<String> mayHaveLostDisks(Target target) {
+    GroupSurvey group = target.group();
+    return layout.lostDisks().orElse(List.of()).stream()
+        .filter(it -> it.group() == group.number() && target.voters().contains(it.node()))
+        .filter(it -> !group.voterNames().contains(it.node()))
+        .filter(it -> group.mayHaveDisk(new NodeId(it.node()), it.identity()))
+        .map(LostDisk::node);
   }
 
   /** Returns the voters of an extension's group whose nodes have replied, but do not run it. */

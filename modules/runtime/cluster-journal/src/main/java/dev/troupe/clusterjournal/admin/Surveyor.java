@@ -1,7 +1,6 @@
 package dev.troupe.clusterjournal.admin;
 
 import dev.troupe.clusterjournal.protocol.Admin.Layout;
-import dev.troupe.clusterjournal.protocol.Admin.Membership;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.replica.NodeAgent;
 import dev.troupe.clusterjournal.replica.NodeInfo;
@@ -58,6 +57,7 @@ public final class Surveyor {
   private final ClusterJournalSettings settings;
   private final Placement placement;
   private final AtomicLong taken = new AtomicLong();
+  private volatile Layout learned = Layout.NONE;
 
   public Surveyor(
       ActorSystem<?> system,
@@ -68,6 +68,11 @@ public final class Surveyor {
     this.node = node;
     this.settings = settings;
     this.placement = placement;
+  }
+
+  /** Notes a layout that was read from the log. The nodes' reports have it up to a second later. */
+  synchronized void learn(Layout layout) {
+    learned = learned.with(layout);
   }
 
   private Peers<ReplicatedLog.Command> members(GroupSurvey group) {
@@ -105,7 +110,7 @@ public final class Surveyor {
 
   private final class Round {
     private final CompletableFuture<Survey> result = new CompletableFuture<>();
-    private final Layout layout = placement.layout();
+    private final Layout layout = placement.layout().with(learned);
     private final SortedSet<NodeId> asked = new TreeSet<>(settings.nodes());
     private final SortedMap<String, NodeInfo> nodes = new TreeMap<>();
 
@@ -113,8 +118,8 @@ public final class Surveyor {
     private final List<GroupSurvey> groups = new ArrayList<>();
 
     Round() {
-      int recorded = layout.groups().stream().mapToInt(Membership::group).max().orElse(0) + 1;
-      IntStream.range(0, Math.max(settings.groups(), recorded))
+
+      IntStream.range(0, placement.groups())
           .forEach(group -> groups.add(GroupSurvey.ofJournal(group, layout)));
       asked.add(node.id());
       placement.nodes().forEach(name -> asked.add(new NodeId(name)));

@@ -16,6 +16,7 @@ import dev.troupe.core.node.NodeContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -115,6 +116,10 @@ public final class GroupClients implements GroupRequests {
    * @param isWithdrawn see {@link Batches#change}
    */
   public CompletionStage<Object> change(int group, Change change, BooleanSupplier isWithdrawn) {
+    Optional<String> full = placement.spaceObstacle(group);
+    if (full.isPresent() && addsData(change)) {
+      return CompletableFuture.failedStage(new IllegalStateException(full.get()));
+    }
     Client client = client(group);
     byte[] encoded = Journal.CODEC.bytes(change);
     int allowance = change instanceof Journal.Restore ? ClusterJournalSettings.RESTORE_BYTES : 0;
@@ -135,6 +140,13 @@ public final class GroupClients implements GroupRequests {
               }
               return answer;
             });
+  }
+
+  private static boolean addsData(Change change) {
+    return change instanceof Journal.Append
+        || change instanceof Journal.SavePart
+        || change instanceof Journal.SaveChunk
+        || change instanceof Journal.SaveState state && !state.deletes();
   }
 
   private static CompletionStage<Object> proposeAlone(Client client, byte[] change) {

@@ -1,10 +1,10 @@
 package dev.troupe.clusterjournal.client;
 
 import dev.troupe.clusterjournal.protocol.Failures;
-import dev.troupe.clusterjournal.protocol.Journal;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntSupplier;
 import org.apiguardian.api.API;
 
 /**
@@ -27,36 +27,30 @@ public final class GroupCount {
     CompletionStage<Object> begin(int group, int count);
   }
 
-  private final int count;
+  private final IntSupplier expected;
   private final Groups groups;
 
   /** Null until the first request. */
   private CompletableFuture<Routes> known;
 
   /**
-   * @param count the number of groups in this node's settings
+   * @param expected the number of groups that this node knows of; it can rise
    */
-  public GroupCount(int count, Groups groups) {
-    this.count = count;
+  public GroupCount(IntSupplier expected, Groups groups) {
+    this.expected = expected;
     this.groups = groups;
   }
 
   public synchronized CompletionStage<Routes> routes() {
     if (known == null || known.isCompletedExceptionally()) {
-      known = initialGroups().thenApply(this::routes);
+      known = initialGroups().thenApply(Routes::new);
     }
     return known;
   }
 
-  private Routes routes(int initialGroups) {
-    if (initialGroups > count) {
-      throw new IllegalStateException(Journal.otherGroupCount(initialGroups, count));
-    }
-    return new Routes(initialGroups);
-  }
-
   /** One group that has recorded the number suffices. The journal is new only if none has. */
   private CompletableFuture<Integer> initialGroups() {
+    int count = expected.getAsInt();
     var first = new CompletableFuture<Integer>();
     var all = new CompletableFuture<?>[count];
     for (int group = 0; group < count; group++) {
@@ -64,7 +58,7 @@ public final class GroupCount {
           initialGroups(group).thenApply(it -> it != 0 && first.complete(it)).toCompletableFuture();
     }
     CompletableFuture.allOf(all)
-        .thenCompose(any -> first.isDone() ? first : begin())
+        .thenCompose(any -> first.isDone() ? first : begin(count))
         .handle(
             (it, failure) ->
                 failure == null ? first.complete(it) : first.completeExceptionally(failure));
@@ -77,14 +71,18 @@ public final class GroupCount {
         .exceptionally(
             failure -> {
               if (Failures.isOlderBuild(failure)) {
-                return count; // the leader runs an older build, which cannot report it
+                return expected
+                    .getAsInt(); // the leader runs an older build, which cannot report it
               }
               throw new CompletionException(Failures.cause(failure));
             });
   }
 
   /** If the settings of nodes differ, the first to write to group 0 wins. */
-  private CompletionStage<Integer> begin() {
+  private CompletionStage<Integer> begin(int count) {
+    if (expected.getAsInt() > count) {
+      return initialGroups(); // a group that was not asked may have data
+    }
     CompletionStage<?> begun = groups.identify(count);
     for (int i = 0; i < count; i++) {
       int group = i;

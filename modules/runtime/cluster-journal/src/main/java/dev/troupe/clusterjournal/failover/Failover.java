@@ -19,15 +19,18 @@ public final class Failover {
 
   private Failover() {}
 
-  /**
-   * @param hosted the groups of which this node runs a member
-   */
-  public static void start(
-      ActorSystem<?> system, NodeContext node, GroupRequests groups, List<Integer> hosted) {
+  /** Notes that this node runs a member of the group. */
+  public static void hosts(ActorSystem<?> system, NodeContext node, int group) {
+    if (!system.address().hasLocalScope()) {
+      LeadershipHandoff.install(system, node, List.of(group));
+    }
+  }
+
+  public static void start(ActorSystem<?> system, NodeContext node, GroupRequests groups) {
     if (system.address().hasLocalScope()) {
       return;
     }
-    LeadershipHandoff.install(system, node, hosted);
+
     var config = system.settings().config();
     String key = "pekko.cluster.downing-provider-class";
     if (config.hasPath(key) && config.getString(key).equals(PROVIDER)) {

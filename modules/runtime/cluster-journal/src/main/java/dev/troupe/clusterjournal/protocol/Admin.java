@@ -59,10 +59,18 @@ public final class Admin {
    *
    * @param number higher than that of every earlier plan
    * @param description completes the words "the request to"
+   * @param unmoved the voters of the extensions' groups that stay behind because too few nodes run
+   *     them, by incarnation. Needs feature level 3
    */
-  public record Plan(long number, String description, List<Membership> groups, boolean done) {
+  @JsonInclude(JsonInclude.Include.NON_ABSENT)
+  public record Plan(
+      long number,
+      String description,
+      List<Membership> groups,
+      boolean done,
+      Optional<SortedMap<String, List<String>>> unmoved) {
     public Plan completed() {
-      return new Plan(number, description, groups, true);
+      return new Plan(number, description, groups, true, unmoved);
     }
   }
 

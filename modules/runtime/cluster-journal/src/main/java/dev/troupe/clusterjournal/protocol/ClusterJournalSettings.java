@@ -22,7 +22,7 @@ import org.apiguardian.api.API;
  * @param nodes the nodes that store the journal; empty if this journal is not used
  * @param node this node's name; empty for its hostname
  * @param journalId the identity that the journal must have; 0 for any
- * @param groups the number of Raft groups
+ * @param groups the least number of Raft groups
  * @param copies the replication factor
  * @param timeout the request timeout
  * @param spareLag how long entries may be held back from replicas that no majority needs
@@ -37,6 +37,7 @@ public record ClusterJournalSettings(
     Duration timeout,
     Duration spareLag,
     Duration scrubInterval,
+    long reserve,
     String folder) {
 
   public static final String PATH = "troupe.cluster-journal";
@@ -91,6 +92,7 @@ public record ClusterJournalSettings(
         keys.duration(PATH + ".timeout", Duration.ofMillis(1)),
         keys.duration(PATH + ".spare-lag", Duration.ZERO),
         scrubInterval,
+        config.getBytes(PATH + ".reserve"),
         keys.text(PATH + ".folder"));
   }
 

@@ -34,9 +34,9 @@ public final class Journal {
 
   private Journal() {}
 
-  /** Returns the error for a wrong setting of {@code groups}. */
+  /** Returns the error for a request that was routed by a wrong number of groups. */
   public static String otherGroupCount(int has, int count) {
-    return "this journal has used troupe.cluster-journal.groups = %d, not %d, so events would not be found. Set the highest number that it has used. To have fewer groups, restore a backup into a new cluster (JournalBackup)"
+    return "this journal has used troupe.cluster-journal.groups = %d, not %d, so events would not be found. Retry, and restart this node if that fails too"
         .formatted(has, count);
   }
 

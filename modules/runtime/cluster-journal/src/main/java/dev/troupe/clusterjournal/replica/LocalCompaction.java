@@ -55,7 +55,7 @@ public final class LocalCompaction {
     GroupFiles files = replicas.get(group);
     if (files == null) {
       throw new IllegalStateException(
-          "the node runs no replica of %s: check its troupe.cluster-journal.groups"
+          "the node runs no replica of %s: see the journal's status"
               .formatted(ClusterJournalSettings.group(group)));
     }
     return files;

@@ -5,12 +5,7 @@ import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.consensus.extension.MovableGroups;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.journal.JournalStorageSetup;
-import dev.troupe.log.storage.FileStorage;
-import dev.troupe.log.storage.Storage;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Map;
@@ -23,7 +18,6 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apiguardian.api.API;
 
 /** Collects the state of this node's replicas for its {@link NodeInfo}. Thread-safe. */
@@ -52,7 +46,8 @@ public final class LocalNode {
   private final ActorSystem<?> system;
   private final NodeContext node;
   private final ClusterJournalSettings settings;
-  private final Map<Integer, Storage> folders = new ConcurrentSkipListMap<>();
+  private final DiskSpace disk;
+  private final Map<String, Supplier<Optional<String>>> activities = new ConcurrentSkipListMap<>();
   private final Map<Integer, Long> lastContacts = new ConcurrentSkipListMap<>();
   private final AtomicReference<String> failure = new AtomicReference<>();
   private volatile Optional<Supplier<CompletionStage<NodeInfo.Backups>>> backups = Optional.empty();
@@ -63,10 +58,20 @@ public final class LocalNode {
     this.node = node;
     this.startedAt = node.monotonic().nanos();
     this.settings = settings;
+    this.disk = new DiskSpace(new GroupFolders(system, settings));
   }
 
-  public void opened(int group, Storage folder) {
-    folders.put(group, folder);
+  public DiskSpace disk() {
+    return disk;
+  }
+
+  /**
+   * Sets the source of an activity's problem.
+   *
+   * @param problem completes a sentence that starts with the activity; called on any thread
+   */
+  public void report(String activity, Supplier<Optional<String>> problem) {
+    activities.put(activity, problem);
   }
 
   /** Erases the groups that a layout on this node's disk has as deleted. */
@@ -113,26 +118,24 @@ public final class LocalNode {
   }
 
   private NodeInfo info(Optional<NodeInfo.Backups> backupReport) {
-    var replicas = new ArrayList<NodeInfo.Replica>();
-    long used = 0;
-    long free = Long.MAX_VALUE;
+    var usage = DiskSpace.Usage.NONE;
     Optional<String> problem = failure();
     try {
-      for (var it : folders.entrySet()) {
-        long bytes = bytes(it.getValue());
-        replicas.add(
-            new NodeInfo.Replica(it.getKey(), bytes, lastContacts.getOrDefault(it.getKey(), 0L)));
-        used += bytes;
-        free = Math.min(free, it.getValue().usableBytes());
-      }
-      if (!replicas.isEmpty()) {
-        Storage logs = raftLogs();
-        used += bytes(logs);
-        free = Math.min(free, logs.usableBytes());
-      }
+      usage = disk.measure();
     } catch (IOException e) {
       problem = problem.or(() -> Optional.of("its folders cannot be read: " + e));
     }
+    var replicas = new ArrayList<NodeInfo.Replica>();
+    usage
+        .replicas()
+        .forEach(
+            (group, bytes) ->
+                replicas.add(
+                    new NodeInfo.Replica(group, bytes, lastContacts.getOrDefault(group, 0L))));
+    var problems = new ArrayList<String>();
+    disk.problem(usage).ifPresent(problems::add);
+    activities.forEach(
+        (name, source) -> source.get().ifPresent(it -> problems.add(name + " " + it)));
     var listed = settings.nodes().stream().map(NodeId::name).toList();
     var extensions = MovableGroups.get(system);
     return new NodeInfo(
@@ -142,30 +145,13 @@ public final class LocalNode {
         extensions.clients(),
         extensions.erased(),
         node.monotonic().nanos() - startedAt < STARTUP.toNanos(),
-        used,
-        replicas.isEmpty() ? 0 : free,
+        usage.used(),
+        usage.free(),
         listed,
+        settings.copies(),
+        problems,
         problem,
         backupReport,
         restores.report());
-  }
-
-  private Storage raftLogs() throws IOException {
-    var setup = Adapter.toClassic(system).settings().setup().get(JournalStorageSetup.class);
-    return setup.isPresent()
-        ? setup.get().journal()
-        : FileStorage.open(Path.of(system.settings().config().getString("troupe.journal.folder")));
-  }
-
-  private static long bytes(Storage folder) throws IOException {
-    long bytes = 0;
-    for (String file : folder.list()) {
-      try {
-        bytes += folder.size(file);
-      } catch (NoSuchFileException deleted) {
-        // A compaction has removed it since the listing.
-      }
-    }
-    return bytes;
   }
 }

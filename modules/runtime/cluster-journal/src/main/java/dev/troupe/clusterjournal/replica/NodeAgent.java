@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ObjIntConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -49,11 +50,15 @@ public final class NodeAgent {
   /** What one local replica knows. A node reports nothing until all of them have sent this. */
   public record Local(int group, Layout layout) implements Message {}
 
+  /**
+   * @param full whether its disk is nearly full; false from an older build
+   */
   public record Report(
       String node,
       ActorRef<Message> agent,
       Layout layout,
       boolean wantsReply,
+      boolean full,
       boolean expectsRestore)
       implements Message, Wire {}
 
@@ -77,7 +82,9 @@ public final class NodeAgent {
   private final Placement placement;
   private final LocalCompaction compaction;
   private final LocalNode local;
-  private final List<Integer> hosted;
+  private final Set<Integer> hosted;
+  private final ObjIntConsumer<ActorRef<Message>> host;
+  private final Set<String> full = new TreeSet<>();
   private final Set<Integer> starting;
   private final SortedMap<String, ActorRef<Message>> reported = new TreeMap<>();
 
@@ -91,10 +98,12 @@ public final class NodeAgent {
 
   /**
    * @param hosted the groups of which this node runs a member
+   * @param host starts a member of a further group
    */
   public static Behavior<Message> create(
       NodeId self,
       List<Integer> hosted,
+      ObjIntConsumer<ActorRef<Message>> host,
       Placement placement,
       LocalCompaction compaction,
       LocalNode local) {
@@ -108,7 +117,8 @@ public final class NodeAgent {
                           Receptionist.Listing.class,
                           it -> new Discovered(it.getAllServiceInstances(KEY)));
                   context.getSystem().receptionist().tell(Receptionist.subscribe(KEY, listings));
-                  var agent = new NodeAgent(context, self, hosted, placement, compaction, local);
+                  var agent =
+                      new NodeAgent(context, self, hosted, host, placement, compaction, local);
                   return Behaviors.receiveMessage(agent::receive);
                 }));
   }
@@ -117,12 +127,14 @@ public final class NodeAgent {
       ActorContext<Message> context,
       NodeId self,
       List<Integer> hosted,
+      ObjIntConsumer<ActorRef<Message>> host,
       Placement placement,
       LocalCompaction compaction,
       LocalNode local) {
     this.context = context;
     this.self = self;
-    this.hosted = hosted;
+    this.hosted = new TreeSet<>(hosted);
+    this.host = host;
     this.starting = new TreeSet<>(hosted);
     this.placement = placement;
     this.compaction = compaction;
@@ -143,6 +155,11 @@ public final class NodeAgent {
       case Report it -> {
         all = all.with(it.layout());
         reported.put(it.node(), it.agent());
+        if (it.full()) {
+          full.add(it.node());
+        } else {
+          full.remove(it.node());
+        }
         expectsRestore.put(it.node(), it.expectsRestore());
         if (hosted.isEmpty()
             && it.layout().journal() != 0
@@ -170,8 +187,15 @@ public final class NodeAgent {
             all,
             new TreeMap<>(reported),
             members,
+            List.copyOf(full),
             isComplete,
             local.restores().isExpected() || members.stream().anyMatch(expectsRestore::get)));
+    for (int group : placement.groupsOf(self)) {
+      if (hosted.add(group)) {
+        starting.add(group);
+        host.accept(context.getSelf(), group);
+      }
+    }
     // A survey must find the members without a majority too, in order to force a new cluster.
     if (ticks >= TICKS_TO_OPEN
         || starting.isEmpty() && (placement.knowsDeletions() || message instanceof Inspect)) {
@@ -184,7 +208,12 @@ public final class NodeAgent {
     if (starting.isEmpty()) {
       to.tell(
           new Report(
-              self.name(), context.getSelf(), own, wantsReply, local.restores().isExpected()));
+              self.name(),
+              context.getSelf(),
+              own,
+              wantsReply,
+              local.disk().isFull(),
+              local.restores().isExpected()));
     }
   }
 
@@ -202,6 +231,9 @@ public final class NodeAgent {
 
   /** Reports can be lost, and one that a group is new must be recent. */
   private void tick() {
+    local.disk().measureSoon();
+    boolean isAnyFull =
+        local.disk().isFull() || placement.clusterMembers().stream().anyMatch(full::contains);
     local.restores().tick();
     boolean awaitsRestore = placement.expectsRestore() && all.restored().isEmpty();
     boolean isRefreshDue = ++ticks % TICKS_PER_WARNING == 0;
@@ -210,6 +242,7 @@ public final class NodeAgent {
         .filter(
             agent ->
                 isRefreshDue
+                    || isAnyFull
                     || awaitsRestore
                     || !unknown.isEmpty()
                     || !reported.containsValue(agent))

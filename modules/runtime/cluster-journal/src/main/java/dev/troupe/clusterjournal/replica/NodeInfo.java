@@ -16,6 +16,8 @@ import org.apiguardian.api.API;
  * @param usedBytes the size of its table files and Raft logs
  * @param freeBytes the least free space of their folders
  * @param listed its setting {@code nodes}
+ * @param replicationFactor its setting; 0 from an older build
+ * @param problems what is degraded on it, each with its remedy
  * @param failure why one of its members has stopped
  * @param backups empty unless it takes scheduled backups
  * @param restore empty unless it has the setting {@code restore-from}
@@ -31,6 +33,8 @@ public record NodeInfo(
     long usedBytes,
     long freeBytes,
     List<String> listed,
+    int replicationFactor,
+    List<String> problems,
     Optional<String> failure,
     Optional<Backups> backups,
     Optional<Restore> restore)
@@ -39,6 +43,7 @@ public record NodeInfo(
   public NodeInfo {
     extensions = extensions == null ? List.of() : extensions; // absent from an older build
     clients = clients == null ? List.of() : clients;
+    problems = problems == null ? List.of() : problems;
     erased = erased == null ? List.of() : erased;
   }
 

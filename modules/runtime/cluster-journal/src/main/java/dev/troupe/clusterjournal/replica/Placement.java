@@ -1,6 +1,7 @@
 package dev.troupe.clusterjournal.replica;
 
 import dev.troupe.clusterjournal.protocol.Admin.Layout;
+import dev.troupe.clusterjournal.protocol.Admin.Membership;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.consensus.extension.MovableGroups;
 import dev.troupe.consensus.replicatedlog.Incarnation;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apiguardian.api.API;
 
@@ -26,6 +28,7 @@ public final class Placement implements MovableGroups.Directory {
    * @param layout everything that any node has reported since this node started
    * @param agents the nodes that have reported
    * @param members those of them that are still members of the cluster
+   * @param full those whose disks were nearly full when they last reported
    * @param isComplete whether all nodes that were discovered have had time to report
    * @param expectsRestore whether one of the members has {@code restore-from}, and has not seen
    *     that the journal began without it
@@ -34,11 +37,13 @@ public final class Placement implements MovableGroups.Directory {
       Layout layout,
       SortedMap<String, ActorRef<NodeAgent.Message>> agents,
       List<String> members,
+      List<String> full,
       boolean isComplete,
       boolean expectsRestore) {}
 
   private final ClusterJournalSettings settings;
-  private volatile View view = new View(Layout.NONE, new TreeMap<>(), List.of(), false, false);
+  private volatile View view =
+      new View(Layout.NONE, new TreeMap<>(), List.of(), List.of(), false, false);
 
   /** The extensions whose members on this node have been told of the restore. */
   private final Set<String> informed = new ConcurrentSkipListSet<>();
@@ -61,6 +66,39 @@ public final class Placement implements MovableGroups.Directory {
 
   public Layout layout() {
     return view.layout();
+  }
+
+  /**
+   * Returns the number of groups. The setting can raise it, but cannot hide a group that exists.
+   */
+  public int groups() {
+    int highest = layout().groups().stream().mapToInt(Membership::group).max().orElse(0);
+    return Math.max(settings.groups(), 2 * Integer.highestOneBit(highest));
+  }
+
+  /** Returns the groups of which a node must run a member: all if it is listed, or else its own. */
+  List<Integer> groupsOf(NodeId node) {
+    return IntStream.range(0, groups())
+        .filter(group -> settings.nodes().contains(node) || voters(group).contains(node))
+        .boxed()
+        .toList();
+  }
+
+  /** Returns why the group takes no new data: it has no majority without a nearly full disk. */
+  public Optional<String> spaceObstacle(int group) {
+    View now = view;
+    if (now.full().isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> voters = now.layout().voters(group).orElse(List.of());
+    var full = voters.stream().filter(now.full()::contains).toList();
+    long others =
+        voters.stream().filter(it -> !full.contains(it) && now.members().contains(it)).count();
+    return full.isEmpty() || others > voters.size() / 2
+        ? Optional.empty()
+        : Optional.of(
+            "%s rejects writes, because the disks of %s are nearly full. Reads and deletions continue. Delete data, or enlarge the disks"
+                .formatted(ClusterJournalSettings.group(group), full));
   }
 
   /** Returns the names of the nodes that have reported. They may have stopped since. */

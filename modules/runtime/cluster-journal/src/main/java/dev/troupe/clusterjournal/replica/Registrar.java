@@ -77,7 +77,7 @@ public final class Registrar {
 
   /** As many groups as there are nodes suffice: they started on all of them. */
   private CompletionStage<?> registerEverywhere(long journal, List<Membership> own) {
-    int count = Math.min(settings.groups(), settings.nodes().size());
+    int count = Math.min(Math.max(settings.groups(), group), settings.nodes().size());
     return register(groups, group, journal, own)
         .thenCompose(
             found -> {

@@ -44,9 +44,13 @@ public final class Repair {
    * @param peers sends a request to the other members
    * @param fetch has files copied from them
    * @param checkpoint makes them take a snapshot soon
+   * @param state receives the text for the status
    */
   public record Ports(
-      Consumer<ReplicatedLog.Command> peers, Consumer<List<String>> fetch, Runnable checkpoint) {}
+      Consumer<ReplicatedLog.Command> peers,
+      Consumer<List<String>> fetch,
+      Runnable checkpoint,
+      Consumer<String> state) {}
 
   public sealed interface Message {}
 
@@ -138,6 +142,12 @@ public final class Repair {
               "{} is damaged, and no other member offers a healthy copy. Start the other nodes of this group, or restore a backup",
               storage.describe());
     }
+    ports
+        .state()
+        .accept(
+            offers.isEmpty() && ticks > TICKS_PER_CHECKPOINT
+                ? "has no source: no other member offers a healthy copy. Start the other nodes of this group, or restore a backup"
+                : "is replacing damaged files. Check the disk, and stop no other node yet");
     offers.clear();
     var query = new Bytes(Journal.CODEC.bytes(new Journal.ReadFiles()));
     ports.peers().accept(new Read(0, ReadPolicy.LOCAL, query, replies));

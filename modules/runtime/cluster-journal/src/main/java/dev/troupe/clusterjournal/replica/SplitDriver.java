@@ -36,19 +36,24 @@ public final class SplitDriver {
   private boolean leads;
   private boolean isBusy;
 
+  /** Read by the status. */
+  private volatile Optional<String> state = Optional.empty();
+
   private SplitDriver(ActorContext<Object> context, Splitter splitter) {
     this.context = context;
     this.splitter = splitter;
     this.group = ClusterJournalSettings.group(splitter.group());
   }
 
-  public static Behavior<Object> create(ActorRef<ReplicatedLog.Command> member, Splitter splitter) {
+  public static Behavior<Object> create(
+      ActorRef<ReplicatedLog.Command> member, Splitter splitter, LocalNode local) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers -> {
                   timers.startTimerWithFixedDelay(new Tick(), PACE);
                   var growth = new SplitDriver(context, splitter);
+                  local.report("the split of " + growth.group, () -> growth.state);
                   return Behaviors.receiveMessage(message -> growth.receive(member, message));
                 }));
   }
@@ -58,16 +63,27 @@ public final class SplitDriver {
       case Tick tick -> member.tell(new GetStatus(0, context.getSelf().narrow()));
       case Status status -> {
         leads = status.role() == Role.LEADER;
+        state = state.filter(any -> leads);
         if (leads && !isBusy) {
           await(splitter.begin());
         }
       }
       case Stepped(var taking) -> {
         isBusy = false;
+        state =
+            taking.map(
+                it ->
+                    "has copied %d batches. Erasure and compaction wait for it. If this lasts, reduce the rate of writes"
+                        .formatted(it.parcels()));
         taking.filter(any -> leads).ifPresent(this::proceed);
       }
       case Failed(var cause) -> {
         isBusy = false;
+        if (Failures.isOlderBuild(cause)) {
+          state =
+              Optional.of(
+                  "waits for feature level 2. Upgrade all nodes, and check troupe.replicated-log.max-feature-level");
+        }
         context.getLog().info("The split of {} is delayed: {}", group, cause.getMessage());
       }
       default -> {

@@ -110,6 +110,10 @@ public final class GroupFiles {
   private volatile long snapshotIndex;
   private volatile long cleanedIndex;
   private volatile long garbageIndex;
+
+  /** The garbage up to this log index was reclaimed. Used by the helper's thread. */
+  private long reclaimedIndex = -1;
+
   private volatile boolean isAwaitingRepair;
 
   public GroupFiles(Storage storage, LsmTree tree, Helper helper) {
@@ -194,7 +198,8 @@ public final class GroupFiles {
     }
   }
 
-  private void queueMerge() {
+  /** Has the newest files merged, if that is due. Any thread. */
+  public void queueMerge() {
     if (isMergeQueued.compareAndSet(false, true)) {
       helper.merge(
           () -> {
@@ -350,6 +355,33 @@ public final class GroupFiles {
   /** Returns the size of the files in use. */
   public long bytes() {
     return tree.bytes();
+  }
+
+  public long unflushedBytes() {
+    return tree.unflushedBytes();
+  }
+
+  /** See {@link LsmTree#keepFree}. */
+  public void keepFree(long bytes) {
+    tree.keepFree(bytes);
+  }
+
+  /**
+   * Takes a step towards freeing the space of all garbage, however little there is.
+   *
+   * @return whether the next step needs a snapshot
+   */
+  public boolean reclaim() throws IOException {
+    if (isAwaitingRepair) {
+      return false;
+    }
+    long flushed = LsmTree.lastIndex(saved);
+    if (Math.min(garbageIndex, flushed) > reclaimedIndex
+        && tree.obsoleteBytes() <= MIN_OBSOLETE_BYTES) {
+      reclaimedIndex = flushed;
+      tree.compact();
+    }
+    return garbageIndex > flushed || tree.obsoleteBytes() > MIN_OBSOLETE_BYTES;
   }
 
   /** Verifies all files in use, and merges them into one if much of them is garbage. */
