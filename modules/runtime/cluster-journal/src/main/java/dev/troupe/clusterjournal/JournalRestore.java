@@ -17,6 +17,7 @@ import dev.troupe.clusterjournal.protocol.Admin.Gap;
 import dev.troupe.clusterjournal.protocol.Admin.Layout;
 import dev.troupe.clusterjournal.protocol.Admin.RestoreGaps;
 import dev.troupe.clusterjournal.protocol.Archive.Point;
+import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.protocol.Concurrently;
 import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.clusterjournal.protocol.Journal;
@@ -32,6 +33,7 @@ import dev.troupe.clusterjournal.protocol.Journal.Restorable;
 import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
 import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.replica.GroupFolders;
+import dev.troupe.clusterjournal.state.ReplayedGroup;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.log.storage.Storage;
 import java.io.IOException;
@@ -44,6 +46,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.stream.javadsl.Source;
 
@@ -61,6 +64,8 @@ final class JournalRestore {
 
   /** The number of records in flight. */
   private static final int MAX_IN_FLIGHT = 64;
+
+  private static final String TEMPORARY = "restore-";
 
   private final ActorSystem<?> system;
   private final JournalGroups groups;
@@ -121,7 +126,19 @@ final class JournalRestore {
     return GroupFolders.open(
         system,
         BackupSettings.from(system.settings().config()).temporaryFolder(),
-        "restore-" + group);
+        TEMPORARY + group);
+  }
+
+  /** Deletes the copy of a restore that was interrupted here, and completed by another node. */
+  static Done deleteTemporaryFiles(ActorSystem<?> system) throws IOException {
+    Path parent = BackupSettings.from(system.settings().config()).temporaryFolder();
+    for (int group = 0; ; group++) {
+      String name = TEMPORARY + ClusterJournalSettings.group(group);
+      if (!GroupFolders.exists(system, parent.resolve(name))
+          || !ReplayedGroup.empty(GroupFolders.open(system, parent, name))) {
+        return Done.getInstance();
+      }
+    }
   }
 
   private CompletionStage<Content> restore(

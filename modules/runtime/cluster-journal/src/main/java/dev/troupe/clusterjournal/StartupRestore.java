@@ -251,6 +251,7 @@ final class StartupRestore implements LocalNode.Restores {
     isSkipped = catalog.layout().restored().isEmpty();
     wasNeverRestored =
         isSkipped && catalog.gaps().size() == 1 && catalog.gaps().getFirst().after() == 0;
+    Blocking.call(system, () -> JournalRestore.deleteTemporaryFiles(system));
     return true;
   }
 

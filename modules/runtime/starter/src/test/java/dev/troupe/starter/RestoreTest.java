@@ -1,16 +1,20 @@
 package dev.troupe.starter;
 
+import static dev.troupe.simulation.network.LinkSettings.LOCAL_NETWORK;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.clusterjournal.JournalAdmin;
 import dev.troupe.clusterjournal.backup.BackupFolder;
 import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
+import dev.troupe.simulation.network.Latency;
+import dev.troupe.simulation.network.LinkSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,22 +43,28 @@ class RestoreTest {
 
   @TempDir private Path folder;
 
-  private static String continuous(Path to) {
+  static String continuous(Path to) {
     return "troupe.cluster-journal.backup { folder = \"%s\", increment-interval = 2s }\n"
         .formatted(to);
   }
 
-  private static String from(Path backup, Object until) {
+  static String from(Path backup, Object until) {
     return "restore-from = \"%s\", restore-until = \"%s\", backup.folder = \"\""
         .formatted(backup, until);
   }
 
-  private static long lockToken(Relay app) {
+  static long lockToken(Relay app) {
     return app.await(
         "n3",
         it ->
             CoordinationService.get(it)
                 .withLock("lock", ofSeconds(5), lock -> completedStage(lock.token())));
+  }
+
+  private static void link(Relay app, String from, LinkSettings settings) {
+    app.sim.nodes().stream()
+        .filter(to -> to != app.sim.node(from))
+        .forEach(to -> app.sim.network().link(app.sim.node(from).id(), to.id(), settings));
   }
 
   @Test
@@ -66,7 +76,11 @@ class RestoreTest {
       while (before.size() < 4) {
         Path file = folder.resolve(before.size() + ".gz");
         long lap = app.lap;
-        app.admin(it -> it.backup(file));
+        // From a distant node, the reads of two groups are several writes apart.
+        String node = Relay.VOTERS.get(before.size() % 3);
+        link(app, node, LOCAL_NETWORK.withLatency(Latency.fixed(ofMillis(20))));
+        app.await(node, it -> JournalAdmin.get(it).backup(file));
+        link(app, node, LOCAL_NETWORK);
         before.put(file, lap);
       }
       assertThat(app.await(load)).isPositive();
@@ -252,7 +266,7 @@ class RestoreTest {
   }
 
   @Test
-  void nodeWithTheNewestFilesRestores() {
+  void nodeWithTheNewestFilesRestores() throws IOException {
     try (var app = new Relay(1, "")) {
       app.audit();
       for (String node : List.of("n1", "n3", "n2")) {
@@ -262,8 +276,12 @@ class RestoreTest {
 
       Relay.VOTERS.forEach(node -> app.lose(List.of(node), from(folder.resolve(node), "")));
       app.lose(List.of("n4"), "");
+      var leftover =
+          app.sim.node("n1").disk().folder("troupe.cluster-journal.restore-cluster-journal-0");
+      leftover.openForAppend("table").close();
 
       assertThat(app.audit()).isEqualTo(3);
+      assertThat(leftover.list()).as("of an interrupted attempt on n1").isEmpty();
     }
   }
 

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
+import org.apache.pekko.stream.AbruptStreamTerminationException;
 import org.apiguardian.api.API;
 
 /**
@@ -78,7 +79,8 @@ public final class SingleRunner {
   }
 
   private synchronized Done end(Throwable failure) {
-    if (failure == null) {
+    // The streams of a node that shuts down end abruptly.
+    if (failure == null || Failures.cause(failure) instanceof AbruptStreamTerminationException) {
       state = Task.IDLE;
     } else {
       String reason = Failures.message(failure);

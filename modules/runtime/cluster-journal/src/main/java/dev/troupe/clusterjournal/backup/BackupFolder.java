@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -129,6 +130,14 @@ public record BackupFolder(Path path, long journal) {
     matching(incrementFolder(), INCREMENT)
         .forEach(it -> all.put(Long.valueOf(it.group(1)), incrementFolder().resolve(it.group())));
     return all;
+  }
+
+  /** Returns whether there is a base, and every increment from the newest one to this number. */
+  boolean reaches(long serial) throws IOException {
+    var bases = list();
+    return !bases.isEmpty()
+        && LongStream.rangeClosed(bases.getLast().serial(), serial)
+            .allMatch(increments()::containsKey);
   }
 
   Path base(long serial, Instant time) {

@@ -3,10 +3,10 @@ package dev.troupe.clusterjournal.backup;
 import dev.troupe.clusterjournal.protocol.Archive.Point;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
@@ -20,6 +20,9 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public record Chain(List<Path> files, Optional<Point> target) {
 
+  /** An increment that seems longer may end at the time of a wrong clock. */
+  private static final long PLAUSIBLE_MILLIS = 600_000;
+
   /**
    * The result of a verification.
    *
@@ -28,15 +31,28 @@ public record Chain(List<Path> files, Optional<Point> target) {
    */
   public record Verified(long bytes, long ids, long events, List<List<Point>> periods) {}
 
-  /** An increment that is needed is missing or damaged. */
+  /** A file that is needed is missing or damaged. */
   public static final class DamagedException extends IllegalArgumentException {
     private static final long serialVersionUID = 1;
     private final long reaches;
 
-    DamagedException(String damage, Instant intactUntil) {
-      super(
-          "%s. Copy that file again, or restore to a time until %s".formatted(damage, intactUntil));
-      this.reaches = intactUntil.toEpochMilli();
+    private DamagedException(String message, Instant reaches) {
+      super(message);
+      this.reaches = reaches.toEpochMilli();
+    }
+
+    static DamagedException ofIncrement(Exception damage, Instant intactUntil) {
+      return new DamagedException(
+          "%s. Copy that file again, or restore to a time until %s"
+              .formatted(damage.getMessage(), intactUntil),
+          intactUntil);
+    }
+
+    static DamagedException ofBase(Exception damage, Instant time) {
+      return new DamagedException(
+          damage.getMessage()
+              + ". Copy that file again, or move it out of the folder: a restore of the folder then starts from the previous base",
+          time);
     }
 
     /** Returns the end of the intact files, in epoch milliseconds. */
@@ -63,19 +79,23 @@ public record Chain(List<Path> files, Optional<Point> target) {
     if (until.isEmpty()) {
       return from(folder.get(), bases.getLast(), Long.MAX_VALUE, Instant.MAX);
     }
-    // By time and not by order, so that a base with a wrong time misleads no other request.
-    for (var base :
-        bases.stream()
-            .sorted(Comparator.comparing(BackupFolder.Entry::startedAt).reversed())
-            .toList()) {
-      if (!base.startedAt().isAfter(until.get())
-          && BackupReader.firstPoint(base.file())
-              .filter(it -> !it.time().isAfter(until.get()))
-              .isPresent()) {
-        return from(folder.get(), base, Long.MAX_VALUE, until.get());
+    BackupFolder.Entry chosen = null;
+    for (var base : bases) {
+      Instant time = base.startedAt();
+      if (time.getEpochSecond() == until.get().getEpochSecond()) { // a name has no milliseconds
+        time = BackupReader.firstPoint(base.file()).map(Point::time).orElse(time);
+      }
+      if (!time.isAfter(until.get())) {
+        chosen = chosen == null || !time.isBefore(chosen.startedAt()) ? base : chosen;
+      } else if (chosen != null && !base.startedAt().isAfter(bases.getLast().startedAt())) {
+        break; // a later base can only seem older, by a clock that was set back
       }
     }
-    throw notCovered(path, until.get(), "no base is that old");
+    Chain chain = chosen == null ? null : from(folder.get(), chosen, Long.MAX_VALUE, until.get());
+    if (chain == null || chain.target.isEmpty()) {
+      throw notCovered(path, until.get(), "no base is that old");
+    }
+    return chain;
   }
 
   private static Chain ofFile(Path file) throws IOException {
@@ -90,20 +110,36 @@ public record Chain(List<Path> files, Optional<Point> target) {
   private static Chain from(
       BackupFolder folder, BackupFolder.Entry base, long lastSerial, Instant until)
       throws IOException {
-    Chain alone = ofFile(base.file());
+    Chain alone;
+    try {
+      alone = ofFile(base.file());
+    } catch (IllegalArgumentException e) {
+      throw DamagedException.ofBase(e, base.startedAt());
+    }
     if (alone.target.isEmpty()) {
       return alone;
     }
     var files = new ArrayList<>(alone.files);
-    var later = folder.increments().subMap(base.serial(), false, lastSerial, true);
+    var increments = folder.increments();
+    long newest = increments.isEmpty() ? 0 : increments.lastKey();
     Point start = alone.target.get();
     int count = 1;
-    Optional<String> damage = Optional.empty();
+    Optional<Exception> damage = Optional.empty();
     try {
-      for (long serial = base.serial() + 1; later.ceilingKey(serial) != null; serial++) {
-        Point first = BackupReader.firstPoint(folder.increment(serial)).orElseThrow();
-        if (first.origin() != start.origin()) {
+      if (newest < base.serial()) { // it was written before the base, so the copy is partial
+        throw BackupReader.damaged(
+            folder.increment(base.serial()), "it and all later increments are missing");
+      }
+      for (long serial = base.serial() + 1; serial <= Math.min(newest, lastSerial); serial++) {
+        Point first = BackupReader.firstPoint(folder.increment(serial)).orElse(null);
+        if (first == null || first.origin() != start.origin()) {
+          // Only its checksum distinguishes a break from damage.
+          new Replay().read(folder.increment(serial));
           break;
+        } else if (count == files.size()
+            && !first.time().isBefore(until)
+            && first.at() - start.at() < PLAUSIBLE_MILLIS) {
+          break; // a clock that is set back passes this time again
         }
         files.add(folder.increment(serial));
         if (until == Instant.MAX || first.at() >= start.at() && first.time().isBefore(until)) {
@@ -112,24 +148,26 @@ public record Chain(List<Path> files, Optional<Point> target) {
         }
       }
     } catch (IllegalArgumentException e) {
-      damage = Optional.of(e.getMessage());
+      damage = Optional.of(e);
     }
     List<Point> points = List.of(start);
     try {
       points = count == 1 ? points : new Replay().read(files.get(count - 1));
     } catch (IllegalArgumentException e) {
-      damage = Optional.of(e.getMessage());
+      damage = Optional.of(e);
     }
     Instant end = points.getLast().time();
     if (end.isBefore(until) && damage.isPresent()) {
-      throw new DamagedException(damage.get(), end);
+      throw DamagedException.ofIncrement(damage.get(), end);
     } else if (end.isBefore(until) && until != Instant.MAX) {
       throw notCovered(folder.path(), until, "the last point before it is " + end);
     }
     Point target =
         points.stream()
             .takeWhile(it -> !it.time().isAfter(until))
-            .reduce(start, (earlier, it) -> it);
+            .reduce(
+                start,
+                (earlier, it) -> until != Instant.MAX && it.at() < earlier.at() ? earlier : it);
     return new Chain(
         files.subList(0, target == start ? Math.max(1, count - 1) : count), Optional.of(target));
   }
@@ -148,16 +186,32 @@ public record Chain(List<Path> files, Optional<Point> target) {
     }
     var bases = folder.get().list();
     var all = new Verified(0, 0, 0, new ArrayList<>());
-    for (int i = 0; i < bases.size(); i++) {
-      long next = i + 1 < bases.size() ? bases.get(i + 1).serial() : Long.MAX_VALUE;
-      Verified one = from(folder.get(), bases.get(i), next, Instant.MAX).verify();
+    // The newest first: it matters most, and retention may delete the oldest meanwhile.
+    long next = Long.MAX_VALUE;
+    for (var base : bases.reversed()) {
+      Verified one;
+      try {
+        one = from(folder.get(), base, next, Instant.MAX).verify();
+      } catch (IllegalArgumentException | NoSuchFileException e) {
+        if (all.periods.isEmpty()) {
+          throw e;
+        } else if (Files.notExists(base.file())) {
+          break;
+        }
+        throw new IllegalArgumentException(
+            "%s. The backups from %s on are intact"
+                .formatted(e.getMessage(), all.periods.getFirst().getFirst().time()),
+            e);
+      }
       for (List<Point> period : one.periods) {
         boolean continues =
-            !all.periods.isEmpty() && all.periods.getLast().getLast().equals(period.getFirst());
-        all.periods.add(
-            List.of((continues ? all.periods.removeLast() : period).getFirst(), period.getLast()));
+            !all.periods.isEmpty() && all.periods.getFirst().getFirst().equals(period.getLast());
+        all.periods.addFirst(
+            List.of(period.getFirst(), (continues ? all.periods.removeFirst() : period).getLast()));
       }
-      all = new Verified(all.bytes + one.bytes, one.ids, one.events, all.periods);
+      Verified newest = next == Long.MAX_VALUE ? one : all;
+      all = new Verified(all.bytes + one.bytes, newest.ids, newest.events, all.periods);
+      next = base.serial();
     }
     return all;
   }
@@ -168,13 +222,21 @@ public record Chain(List<Path> files, Optional<Point> target) {
       return new Verified(bytes(), tally.ids(), tally.events(), List.of());
     }
     var replay = new Replay();
-    Point first = replay.read(files.getFirst()).getFirst();
-    var result =
-        new Verified(bytes(), replay.ids, replay.events, List.of(List.of(first, target.get())));
-    for (Path increment : files.subList(1, files.size())) {
-      replay.read(increment);
+    Point intact = null;
+    try {
+      intact = replay.read(files.getFirst()).getFirst();
+      var result =
+          new Verified(bytes(), replay.ids, replay.events, List.of(List.of(intact, target.get())));
+      for (Path increment : files.subList(1, files.size())) {
+        intact = replay.read(increment).getLast();
+      }
+      return result;
+    } catch (IllegalArgumentException e) {
+      if (intact != null) {
+        throw DamagedException.ofIncrement(e, intact.time());
+      }
+      throw files.size() == 1 ? e : DamagedException.ofBase(e, target.get().time());
     }
-    return result;
   }
 
   public long bytes() throws IOException {

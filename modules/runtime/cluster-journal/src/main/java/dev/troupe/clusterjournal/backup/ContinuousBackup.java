@@ -12,8 +12,10 @@ import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.consensus.replicatedlog.LogAccess.EntriesGoneException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -38,6 +40,9 @@ import org.apiguardian.api.API;
 public final class ContinuousBackup {
 
   private static final int POINTS_PER_INCREMENT = 10;
+
+  /** A week has 60,000 increments, so they are not listed each time. */
+  private static final int INCREMENTS_PER_LISTING = 30;
 
   /** A base is large, so while the increments can do without it, it is not retried at once. */
   private static final int INCREMENTS_PER_BASE_RETRY = 30;
@@ -81,9 +86,12 @@ public final class ContinuousBackup {
     var increments = folder.check(settings.reserve()).increments();
     long newestBase = folder.list().stream().mapToLong(BackupFolder.Entry::serial).max().orElse(0);
     serial = Math.max(newestBase, increments.isEmpty() ? 0 : increments.lastKey());
-    if (increments.tailMap(newestBase).size() == serial - newestBase + 1) {
+    if (folder.reaches(serial)) {
       try {
-        last = Optional.of(new Replay().read(folder.increment(serial)).getLast());
+        // After a rollback, the newest base can be of format version 4, which nothing continues.
+        if (BackupReader.firstPoint(folder.list().getLast().file()).isPresent()) {
+          last = Optional.of(new Replay().read(folder.increment(serial)).getLast());
+        }
       } catch (IllegalArgumentException damaged) {
         system.log().warn("The backup starts again with a base: {}", damaged.getMessage());
       }
@@ -118,13 +126,10 @@ public final class ContinuousBackup {
                     && gone.stream()
                         .allMatch(name -> ClusterJournalSettings.numberOf(name).isEmpty()));
     boolean isIdle = base.isDone(); // before the listing, which must show a base that is done
-    return Blocking.call(system, () -> folder.check(settings.reserve()).list())
+    return Blocking.call(system, this::checkFolder)
         .thenCompose(
             bases -> {
-              var newest =
-                  bases.reversed().stream()
-                      .findFirst()
-                      .filter(it -> last.isPresent() && it.serial() >= last.get().origin());
+              var newest = newestOf(bases);
               boolean waits =
                   baseFailure.isPresent() && serial - baseStartedAt < INCREMENTS_PER_BASE_RETRY;
               boolean wantsBase = isIdle && (newest.isEmpty() || isDue(newest.get()) && !waits);
@@ -141,6 +146,29 @@ public final class ContinuousBackup {
               }
               return failedStage(failure);
             });
+  }
+
+  /**
+   * Returns the bases. If an increment was deleted, later ones would be useless without a break.
+   */
+  private List<BackupFolder.Entry> checkFolder() throws IOException {
+    var bases = folder.check(settings.reserve()).list();
+    boolean isCheckDue =
+        serial % INCREMENTS_PER_LISTING == 0 || Files.notExists(folder.increment(serial - 1));
+    if (isCheckDue && newestOf(bases).isPresent() && !folder.reaches(serial)) {
+      system
+          .log()
+          .warn("The backup starts again with a base: increments are missing in {}", folder.path());
+      last = Optional.empty();
+    }
+    return bases;
+  }
+
+  /** Returns the newest base, unless it precedes a break. */
+  private Optional<BackupFolder.Entry> newestOf(List<BackupFolder.Entry> bases) {
+    return bases.reversed().stream()
+        .findFirst()
+        .filter(it -> last.isPresent() && it.serial() >= last.get().origin());
   }
 
   /** A base from the far future means that a clock was wrong, so it does not count. */

@@ -80,7 +80,11 @@ final class Replay {
   }
 
   List<Point> read(Path file) throws IOException {
-    return read(file, any -> false);
+    try {
+      return read(file, any -> false);
+    } catch (NullPointerException e) { // records are decoded before the checksum is read
+      throw BackupReader.damaged(file, "a record lacks a field");
+    }
   }
 
   private void count(Data data) {

@@ -18,6 +18,11 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public record GroupFolders(ActorSystem<?> system, ClusterJournalSettings settings) {
 
+  /** Returns whether opening this folder would create none. */
+  public static boolean exists(ActorSystem<?> system, Path folder) {
+    return setup(system).isPresent() || Files.isDirectory(folder);
+  }
+
   private static Optional<JournalStorageSetup> setup(ActorSystem<?> system) {
     return Adapter.toClassic(system).settings().setup().get(JournalStorageSetup.class);
   }
@@ -49,7 +54,7 @@ public record GroupFolders(ActorSystem<?> system, ClusterJournalSettings setting
 
   private boolean hasReplica(int group) {
     Path folder = Path.of(settings.folder(), ClusterJournalSettings.group(group));
-    if (setup(system).isEmpty() && !Files.isDirectory(folder)) {
+    if (!exists(system, folder)) {
       return false;
     }
     try {

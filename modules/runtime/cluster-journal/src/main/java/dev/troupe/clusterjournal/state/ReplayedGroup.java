@@ -100,9 +100,12 @@ public final class ReplayedGroup implements Closeable {
     empty(folder);
   }
 
-  private static void empty(Storage folder) throws IOException {
-    for (String file : folder.list()) {
+  /** Deletes the files, and returns whether there were any. */
+  public static boolean empty(Storage folder) throws IOException {
+    List<String> files = folder.list();
+    for (String file : files) {
       folder.delete(file);
     }
+    return !files.isEmpty();
   }
 }
