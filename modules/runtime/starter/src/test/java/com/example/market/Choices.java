@@ -10,20 +10,18 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The features of one run, and the known defects that may fail it.
+ * The features of one run.
  *
  * @param only the names of all enabled features, standard stages and faults; if empty, the seed
  *     chooses them
  */
-record Choices(long seed, Swarm swarm, Optional<Set<String>> only, Set<KnownDefect> exposed) {
+record Choices(long seed, Swarm swarm, Optional<Set<String>> only) {
   private static final String FEATURES = "troupe.swarm.only";
-  static final String DEFECTS = "troupe.swarm.defects";
 
-  /** Returns the choices of the seed, as the two system properties modify them. */
+  /** Returns the choices of the seed, as the system property modifies them. */
   static Choices of(long seed) {
     var known =
         Stream.<Enum<?>[]>of(
@@ -36,19 +34,12 @@ record Choices(long seed, Swarm swarm, Optional<Set<String>> only, Set<KnownDefe
             Downstream.Site.values());
 
     var only = names(FEATURES, known.flatMap(Stream::of).map(Choices::nameOf).toList());
-    return new Choices(seed, Swarm.of(seed), only, exposedDefects());
+    return new Choices(seed, Swarm.of(seed), only);
   }
 
-  static Set<KnownDefect> exposedDefects() {
-    var exposed = EnumSet.noneOf(KnownDefect.class);
-    names(DEFECTS, Stream.of(KnownDefect.values()).map(Enum::name).toList())
-        .ifPresent(names -> names.forEach(it -> exposed.add(KnownDefect.valueOf(it))));
-    return exposed;
-  }
-
-  static Choices of(long seed, List<? extends Enum<?>> features, Set<KnownDefect> exposed) {
+  static Choices of(long seed, List<? extends Enum<?>> features) {
     var names = Set.copyOf(features.stream().map(Choices::nameOf).toList());
-    return new Choices(seed, Swarm.of(seed), Optional.of(names), exposed);
+    return new Choices(seed, Swarm.of(seed), Optional.of(names));
   }
 
   /**
@@ -61,7 +52,7 @@ record Choices(long seed, Swarm swarm, Optional<Set<String>> only, Set<KnownDefe
     var chosen = variants.stream().filter(it -> swarm.enabled(nameOf(it), 0.5));
     Stream<Enum<?>> fixed =
         seed % 10 == 0 ? Stream.of(stage) : Stream.of(stage, swarm.pick("area", areas));
-    return of(seed, Stream.concat(fixed, chosen).toList(), exposedDefects());
+    return of(seed, Stream.concat(fixed, chosen).toList());
   }
 
   static Choices deploys(long seed) {
@@ -83,7 +74,7 @@ record Choices(long seed, Swarm swarm, Optional<Set<String>> only, Set<KnownDefe
     if (seed % 500 != 100) {
       features.add(Feature.ONLY_ENTITIES);
     }
-    return of(seed, features, exposedDefects());
+    return of(seed, features);
   }
 
   static Choices restores(long seed) {
@@ -137,21 +128,11 @@ record Choices(long seed, Swarm swarm, Optional<Set<String>> only, Set<KnownDefe
 
   boolean enables(Enum<?> feature, double probability) {
     String name = nameOf(feature);
-    return only.map(it -> it.contains(name))
-        .orElseGet(
-            () -> hidden(it -> it.disables(feature)).isEmpty() && swarm.enabled(name, probability));
+    return only.map(it -> it.contains(name)).orElseGet(() -> swarm.enabled(name, probability));
   }
 
   /** Some standard stages have the name of a fault. */
   private static String nameOf(Enum<?> feature) {
     return feature instanceof ClusterStage ? "STAGE_" + feature : feature.name();
-  }
-
-  /** Returns a matching defect that must not fail this run. */
-  Optional<KnownDefect> hidden(Predicate<KnownDefect> matches) {
-    return Stream.of(KnownDefect.values())
-        .filter(it -> !exposed.contains(it))
-        .filter(matches)
-        .findFirst();
   }
 }

@@ -26,7 +26,6 @@ import dev.troupe.transactions.outbox.OutboxBuilder;
 import dev.troupe.transactions.typedsaga.SagaParticipant;
 import dev.troupe.transactions.typedsaga.Sagas;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,7 +60,7 @@ class MarketTest {
           JournalAdmin.class);
 
   private static void check(long seed, Enum<?>... features) {
-    Run.check(Choices.of(seed, List.of(features), Set.of()));
+    Run.check(Choices.of(seed, List.of(features)));
   }
 
   @Test

@@ -192,15 +192,12 @@ public final class Run implements AutoCloseable {
         || isIn(Feature.DOWNSTREAM_OUTAGE) && !has(Feature.DAY_LONG_OUTAGE);
   }
 
-  /** Fails the run, unless the failure is a known defect. */
+  /** Fails the run. */
   void broken(Promise promise, String subject, String details) {
     String name =
         "%s of %s in %s"
             .formatted(promise, subject, stage.map(Enum::name).orElse("a standard stage"));
-    var known = choices.hidden(it -> it.explains(name + ": " + details, features));
-    if (known.isPresent()) {
-      sim.reached(known.get().name());
-    } else if (Loop.running() != null && Loop.running().inStep()) {
+    if (Loop.running() != null && Loop.running().inStep()) {
       // An exception would only reach the code that has called the application.
       sim.always(
           promise.name(),

@@ -9,7 +9,6 @@
  *   <li>{@code Feature} lists what a seed can enable, and {@code Promise} what must hold.
  *   <li>{@code v1} is the first release's code; {@code v2} and {@code v3} have the files that
  *       change. {@code Releases} gives them the same class names.
- *   <li>{@code KnownDefect} names the checks that fail today.
  * </ul>
  */
 package com.example.market;
