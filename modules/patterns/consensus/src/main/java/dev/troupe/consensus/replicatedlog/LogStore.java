@@ -103,6 +103,9 @@ final class LogStore {
   /** The batch in flight. The replicator sends the next one after the acknowledgement. */
   private Store writing;
 
+  /** The log is compacted between batches, so that this delays no acknowledgement in flight. */
+  private final List<Saved> deferred = new ArrayList<>();
+
   /** The sequence number of the last event that was replayed or sent to the journal. */
   private long sequenceNr;
 
@@ -233,6 +236,7 @@ final class LogStore {
         deleteEvents();
       }
       case WriteMessageSuccess written -> written(written.persistent());
+      case Saved saved when writing != null -> deferred.add(saved);
       case Saved saved -> {
         log.compactTo(saved.snapshot());
         deleteBefore(saved.sequenceNr());
@@ -275,6 +279,8 @@ final class LogStore {
       replicator.tell(new Stored(writing.upTo()));
       toSave(writing).ifPresent(this::save);
       writing = null;
+      deferred.forEach(this::receive);
+      deferred.clear();
     }
   }
 

@@ -119,15 +119,13 @@ class DiskSimulationTest {
   void commandsAreAnsweredWhileASnapshotIsSaved() {
     var meanwhile = new Meanwhile();
     try (var sim = one(6, "snapshot-every-entries = 20", meanwhile).start()) {
-
       sim.runFor(Duration.ofMillis(450));
       for (int i = 1; i <= 400; i++) {
         assertThat(propose(sim, i)).containsInstanceOf(Applied.class);
       }
     }
     assertThat(meanwhile.snapshots).isGreaterThan(15);
-    // A command and a snapshot race for the disk. A store that waited would answer none.
-    assertThat(meanwhile.answers).isPositive();
+    assertThat(meanwhile.answers).isGreaterThanOrEqualTo(meanwhile.snapshots);
   }
 
   @Test
