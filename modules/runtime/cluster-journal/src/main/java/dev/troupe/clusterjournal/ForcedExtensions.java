@@ -54,9 +54,9 @@ record ForcedExtensions(ActorSystem<?> system, JournalGroups groups) {
     var leaderless =
         survey.fullyDeployed().extensions().stream()
             .filter(it -> it.leader().isEmpty())
-            .filter(it -> it.replies().keySet().stream().anyMatch(it::hasVote))
+            .filter(it -> it.replies().keySet().stream().anyMatch(it::hasLog))
             .toList();
-    var only = new Survey(survey.layout(), survey.nodes(), leaderless, List.of());
+    var only = new Survey(survey.layout(), survey.nodes(), leaderless, survey.allGroups().toList());
     return leaderless.isEmpty()
         ? List.of()
         : ForcedGroup.all(only, lostNodes.stream().filter(only.members()::contains).toList());

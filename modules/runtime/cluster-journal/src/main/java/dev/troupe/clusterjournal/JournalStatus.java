@@ -55,7 +55,7 @@ public record JournalStatus(
   public enum State {
     UP,
 
-    /** It is copying the group's files from another replica. */
+    /** It is far behind, and replays the leader's log from disk or copies the group's files. */
     CATCHING_UP,
 
     /** A voter whose disk is empty or was replaced. A leader re-admits it once it has caught up. */

@@ -46,7 +46,6 @@ final class StartupRestore implements LocalNode.Restores {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   private static final int SECONDS_PER_PROGRESS_LINE = 10;
-  private static final Duration REPLICA_START_TIMEOUT = Duration.ofSeconds(30);
 
   private final ActorSystem<?> system;
   private final JournalGroups groups;
@@ -134,9 +133,6 @@ final class StartupRestore implements LocalNode.Restores {
                   .takeWhile(isSettled -> !isSettled)
                   .run(system);
       system.scheduler().scheduleOnce(POLL_INTERVAL, checking, system.executionContext());
-      system
-          .scheduler()
-          .scheduleOnce(REPLICA_START_TIMEOUT, this::avoidDeadlock, system.executionContext());
     }
   }
 
@@ -154,13 +150,6 @@ final class StartupRestore implements LocalNode.Restores {
     }
     synchronized (this) {
       return defersRecoveries && recoveries.add(() -> plugin.tell(request, sender));
-    }
-  }
-
-  /** Waiting actors may hold all of Pekko's recovery permits, which the Raft logs need too. */
-  private void avoidDeadlock() {
-    if (groups.placement().agent(groups.node().id().name()).isEmpty()) {
-      releaseRecoveries();
     }
   }
 

@@ -204,7 +204,7 @@ final class StatusReport {
     if (leader.missing().stream().anyMatch(it -> it.node().equals(follower.node()))) {
       return State.NO_VOTE;
     }
-    return follower.by().equals("snapshot") ? State.CATCHING_UP : State.UP;
+    return List.of("snapshot", "disk").contains(follower.by()) ? State.CATCHING_UP : State.UP;
   }
 
   private Node node(String name, List<Group> groups) {
@@ -247,10 +247,12 @@ final class StatusReport {
     Optional<String> text =
         switch (state) {
           case UP -> Optional.empty();
-          case CATCHING_UP -> Optional.of("%s is copying the files of %s. Stop no other node yet");
+          case CATCHING_UP ->
+              Optional.of(
+                  "%s is catching up with %s. Stop no other node yet. If this lasts, check its disk and network");
           case NO_VOTE ->
               Optional.of(
-                  "%s has no vote in %s, because its disk is empty or its version too old. A leader re-admits an empty disk once it has caught up");
+                  "%s has no vote in %s, because its disk is empty or has lost data, or its version is too old. A leader re-admits such a disk once it has caught up");
           case UNREACHABLE ->
               Optional.of(
                   isStarting

@@ -11,7 +11,10 @@ import dev.troupe.clusterjournal.protocol.Journal.Pass;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.journal.tools.JournalFolder;
+import dev.troupe.simulation.disk.DiskImage;
 import dev.troupe.simulation.junit.SimulationTest;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -251,6 +254,48 @@ class ForcedRecoveryTest {
         cluster.audit();
       }
       assertThat(voters(cluster.status())).containsExactly("node-n1");
+    }
+  }
+
+  @Test
+  void journalWhoseLogsWereAllRepairedKeepsItsData() throws IOException {
+    try (var cluster = new OperatedJournal(1, TWO_GROUPS)) {
+      cluster.audit();
+      cluster.crash("n1", "n2", "n3");
+      for (String node : List.of("n1", "n2", "n3")) {
+        JournalFolder.markRaftLogsTruncated(cluster.sim.node(node).disk().folder("journal"));
+        cluster.sim.node(node).restart();
+      }
+      cluster.awaitRunning("n1", "n2", "n3");
+      cluster.admin(it -> it.forceNewCluster(names("n1", "n2", "n3"), false));
+      assertThat(cluster.awaitRedundancy(3).problems()).isEmpty();
+      cluster.audit();
+      assertThat(cluster.exits).isEmpty();
+    }
+  }
+
+  @Test
+  void volumeOfASingleNodeJournalStopsNoOtherNode() {
+    DiskImage foreign;
+    try (var single =
+        new OperatedJournal(
+            2,
+            "troupe.cluster-journal { nodes = [node-n3], replication-factor = 1, groups = 2 }")) {
+      single.audit();
+      foreign = single.sim.node("n3").disk().backup();
+    }
+    var builder =
+        SimulatedJournal.builder(1, 2, node -> {}).allowFailure(IllegalStateException.class);
+    try (var cluster = new OperatedJournal(builder)) {
+      cluster.audit();
+      cluster.crash("n3");
+      cluster.sim.node("n3").disk().restore(foreign);
+      cluster.sim.node("n3").restart();
+      cluster.sim.runFor(Duration.ofSeconds(15));
+      cluster.audit();
+      assertThat(cluster.exits).containsOnlyKeys("n3");
+      assertThat(cluster.journal.await("n1", on -> JournalAdmin.get(on).status()).groups())
+          .hasSize(1);
     }
   }
 }

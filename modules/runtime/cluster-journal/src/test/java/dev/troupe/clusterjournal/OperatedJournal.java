@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.clusterjournal.JournalStatus.Replica;
 import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.simulation.Simulation;
+import dev.troupe.simulation.SimulationBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,11 +52,11 @@ final class OperatedJournal implements AutoCloseable {
   private boolean isPaused;
 
   OperatedJournal(long seed, String settings) {
-    sim =
-        SimulatedJournal.builder(seed, 2, node -> {})
-            .config(settings)
-            .onExit((node, reason) -> exits.put(node.id().name(), reason.toString()))
-            .start();
+    this(SimulatedJournal.builder(seed, 2, node -> {}).config(settings));
+  }
+
+  OperatedJournal(SimulationBuilder builder) {
+    sim = builder.onExit((node, reason) -> exits.put(node.id().name(), reason.toString())).start();
     journal = new SimulatedJournal(sim);
     sim.always("each acknowledged event follows the last one", violations::isEmpty);
     IDS.forEach(id -> acknowledged.put(id, 0L));

@@ -162,7 +162,7 @@ final class Bootstrap {
     if (leader.isPresent()) {
       throw new IllegalArgumentException(leader.get() + " leads: change the members instead");
     }
-    if (server.isBlank() || !server.isVoter()) {
+    if (server.isBlank() || !members.isVoter(server.self)) {
       throw new IllegalArgumentException(
           server.self + " has no vote or no log: send this to another surviving member");
     }
@@ -174,19 +174,20 @@ final class Bootstrap {
             "%s is not another voter of this group, which has %s".formatted(node, members));
       }
     }
-    if (server.electing().isMetBy(left)) {
+    var voting = new TreeSet<>(left);
+    var identities = new TreeMap<>(members.identities());
+    if (!server.isVoter()) { // its log is incomplete, but may be the best that is left
+      voting.remove(server.self);
+      identities.put(server.self, server.identity());
+    }
+    if (server.electing().isMetBy(voting)) {
       throw new IllegalArgumentException(
-          left + " are still a quorum: start them instead of forcing a new cluster");
+          voting + " are still a quorum: start them instead of forcing a new cluster");
     }
     var learners = new ArrayList<>(members.learners());
     learners.removeAll(gone);
     return new Members(
-        List.copyOf(left),
-        List.of(),
-        learners,
-        members.identities(),
-        members.rules(),
-        Optional.empty());
+        List.copyOf(left), List.of(), learners, identities, members.rules(), Optional.empty());
   }
 
   /** The initial voters that this member is waiting for, with the reasons. */

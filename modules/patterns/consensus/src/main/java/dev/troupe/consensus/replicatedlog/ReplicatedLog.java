@@ -212,7 +212,8 @@ public final class ReplicatedLog {
    *
    * @param match the last index known to be on the follower's disk
    * @param lag the number of entries that it lacks
-   * @param by the replication mode: {@code probe}, {@code replicate} or {@code snapshot}
+   * @param by the replication mode: {@code probe}, {@code replicate}, {@code snapshot}, or {@code
+   *     disk} if it lacks entries that are no longer in memory
    * @param roundTrip the smoothed round-trip time, including the follower's disk write; empty if it
    *     has responded to no message sent within {@code min-election-timeout}
    */

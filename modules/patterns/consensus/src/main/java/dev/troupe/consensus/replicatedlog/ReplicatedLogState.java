@@ -210,10 +210,7 @@ final class ReplicatedLogState {
   /** Returns whether the protocol may act on this message. */
   private boolean checkProvenance(Letter letter, long now) {
     if (server.provenance.isForeign(letter)) {
-      boolean isLeaderless = role.leader().isEmpty() && !server.isBoundAt(now);
-      if (isLeaderless
-          && letter.message() instanceof Append
-          && server.members().contains(letter.from())) {
+      if (isOutvotedBy(letter, now)) {
         throw new IllegalStateException(
             "this node's data of group %s belongs to another cluster than that of the leader %s, or predates a restore. Give the node its own volume, or an empty one"
                 .formatted(server.group, letter.from()));
@@ -235,6 +232,20 @@ final class ReplicatedLogState {
       return false;
     }
     return true;
+  }
+
+  /**
+   * Whether this foreign message is from a leader of several voters that this member should follow.
+   */
+  private boolean isOutvotedBy(Letter letter, long now) {
+    if (!(letter.message() instanceof Append) || letter.context().marks().size() < 2) {
+      return false;
+    }
+    return server.journal.isOnlyVoter()
+        ? server.settings.founders().isVoter(letter.from())
+        : role.leader().isEmpty()
+            && !server.isBoundAt(now)
+            && server.members().contains(letter.from());
   }
 
   /** After a pause, a leader checks its quorum before it handles any message. */

@@ -407,12 +407,16 @@ final class Replication {
   List<Follower> figures(long now) {
     var figures = new ArrayList<Follower>();
     for (Progress follower : followers.values()) {
+      boolean isFromDisk =
+          follower.by() != By.SNAPSHOT
+              && follower.next() <= server.log.base()
+              && server.machine.maxCatchUpBytes() > 0;
       figures.add(
           new Follower(
               follower.node(),
               follower.match(),
               server.log.lastIndex() - follower.match(),
-              follower.by().name().toLowerCase(Locale.ROOT),
+              isFromDisk ? "disk" : follower.by().name().toLowerCase(Locale.ROOT),
               follower.roundTrip(lately(now))));
     }
     return figures;

@@ -115,6 +115,10 @@ class CatchUpSimulationTest {
                   usual.read(),
                   usual.capacityBytes()));
       assertThat(write(sim, 250)).isLessThan(without.multipliedBy(11).dividedBy(10));
+      assertThat(
+              new GroupProbe(sim).status(member(sim, true).id().name()).orElseThrow().followers())
+          .extracting(ReplicatedLog.Follower::by)
+          .containsExactlyInAnyOrder("disk", "replicate");
       assertThat(read(sim, slow)).contains(new NotLeader(1, Optional.of(member(sim, true).id())));
       sim.eventually(TIMEOUT, "a warning", () -> sim.timesReached("follower-lagging") > 0);
       slow.disk().settings(usual);

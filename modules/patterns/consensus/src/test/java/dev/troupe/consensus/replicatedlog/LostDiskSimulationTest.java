@@ -14,8 +14,10 @@ import dev.troupe.core.node.NodeId;
 import dev.troupe.journal.tools.JournalFolder;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
+import dev.troupe.simulation.disk.DiskImage;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -327,6 +329,104 @@ class LostDiskSimulationTest {
       assertThatThrownBy(() -> sim.runFor(Duration.ofSeconds(3)))
           .hasMessageContaining("belongs to another cluster");
       assertThat(count(sim, "voter-readmitted")).isZero();
+    }
+  }
+
+  @Test
+  void groupWhoseLogsWereAllRepairedIsForcedWithItsData() throws IOException {
+    try (var sim = start("")) {
+      write(sim);
+      String newest = leader(sim).id().name();
+      var others = followers(sim).stream().map(SimulatedNode::id).toList();
+      for (SimulatedNode node : sim.nodes()) {
+        node.crash();
+        JournalFolder.markRaftLogsTruncated(node.disk().folder("journal"));
+      }
+      sim.nodes().forEach(SimulatedNode::restart);
+      sim.runFor(Duration.ofSeconds(2));
+      assertThat(new GroupProbe(sim).leader()).isEmpty();
+      new GroupProbe(sim).ask(newest, to -> new ReplicatedLog.FoundAnew(1, others, to));
+      write(sim);
+    }
+  }
+
+  @Test
+  void groupThatLostWritesThroughRelaxedFsyncWaitsToBeForced() {
+    var settings = Settings.small("");
+    try (var sim =
+        Simulation.seeded(1)
+            .nodes(3, node -> Replicator.create(node, "test", Words::new, settings))
+            .config("troupe.journal { fsync = interval, fsync-interval = 1s }")
+            .start()) {
+      sim.runFor(Duration.ofSeconds(3));
+      for (int i = 0; i < 15; i++) {
+        write(sim);
+      }
+      sim.runFor(Duration.ofMillis(100));
+      sim.nodes().forEach(SimulatedNode::crash);
+      sim.nodes().forEach(SimulatedNode::restart);
+      sim.runFor(Duration.ofSeconds(3));
+      var probe = new GroupProbe(sim);
+      assertThat(probe.leader()).isEmpty();
+      var byLog =
+          sim.nodes().stream()
+              .map(it -> probe.status(it.id().name()).orElseThrow())
+              .sorted(Comparator.comparingLong(ReplicatedLog.Status::last))
+              .map(ReplicatedLog.Status::node)
+              .toList();
+      probe.ask(
+          byLog.getLast().name(), to -> new ReplicatedLog.FoundAnew(1, byLog.subList(0, 2), to));
+      probe.retryUntil(
+          Applied.class,
+          Duration.ofSeconds(3),
+          to -> new Propose(Propose.NO_SESSION, 1, Bytes.of("word"), to));
+    }
+  }
+
+  /**
+   * Returns a group whose n3 is down, with the disk of a cluster in which it was the only voter.
+   */
+  private Simulation startWithDiskOfAnOnlyVoter(NodeId... learners) {
+    DiskImage foreign;
+    try (var other = start("voters = [n3]")) {
+      new GroupProbe(other)
+          .retryUntil(
+              ReplicatedLog.MembersChanged.class,
+              Duration.ofSeconds(5),
+              to ->
+                  new ReplicatedLog.ChangeMembers(
+                      1, List.of(new NodeId("n3")), List.of(learners), to));
+      other.runFor(Duration.ofSeconds(2));
+      foreign = other.node("n3").disk().backup();
+    }
+    var sim = start("");
+    write(sim);
+    sim.runFor(Duration.ofMillis(200));
+    sim.node("n3").crash();
+    sim.node("n3").disk().restore(foreign);
+    return sim;
+  }
+
+  @Test
+  void foreignOnlyVoterStops() {
+    try (var sim = startWithDiskOfAnOnlyVoter()) {
+      sim.node("n3").restart();
+      assertThatThrownBy(() -> sim.runFor(Duration.ofSeconds(3)))
+          .hasMessageContaining("belongs to another cluster");
+    }
+  }
+
+  @Test
+  void foreignOnlyVoterStopsNoMemberThatLacksALeader() {
+    try (var sim = startWithDiskOfAnOnlyVoter(new NodeId("n1"))) {
+      sim.node("n2").crash();
+      sim.runFor(Duration.ofSeconds(1));
+      sim.node("n3").restart();
+      sim.runFor(Duration.ofSeconds(2));
+      assertThat(count(sim, "foreign-member")).isPositive();
+      sim.node("n3").crash();
+      sim.node("n2").restart();
+      write(sim);
     }
   }
 }

@@ -53,8 +53,8 @@ public record ForcedGroup(
   private static ForcedGroup of(Survey survey, GroupSurvey group, List<String> lostNodes) {
     Status source =
         group.replies().values().stream()
-            .filter(it -> group.hasVote(it.node()) && !wasRemoved(survey, group, it))
-            .max(GroupSurvey.BY_LOG)
+            .filter(it -> group.hasLog(it.node()) && !wasRemoved(survey, group, it))
+            .max(GroupSurvey.BY_LOG.thenComparing(it -> group.hasVote(it.node())))
             .orElseThrow(
                 () ->
                     new RejectedException(
@@ -70,7 +70,10 @@ public record ForcedGroup(
               .formatted(survivors, group.name()));
     }
     for (NodeId node : voters) {
-      if (survivors.contains(node) == lostNodes.contains(node.name())) {
+      // A disk that has lost data may still have the best log of some groups.
+      boolean isIncomplete =
+          survey.allGroups().anyMatch(it -> it.hasLog(node) && !it.hasVote(node));
+      if (!isIncomplete && survivors.contains(node) == lostNodes.contains(node.name())) {
         throw new RejectedException(
             (survivors.contains(node)
                     ? "%s is running and has its replica of %s: do not name it as lost"
@@ -91,8 +94,10 @@ public record ForcedGroup(
                 .formatted(other.node(), group.name()));
       }
     }
-    var lost = voters.stream().filter(it -> !survivors.contains(it)).toList();
-    return new ForcedGroup(group, source, survivors, lost);
+    var kept =
+        voters.stream().filter(it -> survivors.contains(it) || it.equals(source.node())).toList();
+    var lost = voters.stream().filter(it -> !kept.contains(it)).toList();
+    return new ForcedGroup(group, source, kept, lost);
   }
 
   /** A removed member is not notified, and keeps an outdated log in which it is a voter. */

@@ -91,10 +91,13 @@ public record GroupSurvey(
 
   /** Returns whether this node has replied, and has a log that its vote counts for. */
   public boolean hasVote(NodeId node) {
+    return hasLog(node)
+        && replies.get(node).missing().stream().noneMatch(it -> it.node().equals(node));
+  }
+
+  /** Returns whether this node has replied, and has a voter's log, which may be incomplete. */
+  public boolean hasLog(NodeId node) {
     Status own = replies.get(node);
-    return own != null
-        && own.last() > 0
-        && own.members().isVoter(node)
-        && own.missing().stream().noneMatch(it -> it.node().equals(node));
+    return own != null && own.last() > 0 && own.members().isVoter(node);
   }
 }

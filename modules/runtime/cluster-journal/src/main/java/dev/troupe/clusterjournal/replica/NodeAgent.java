@@ -153,7 +153,10 @@ public final class NodeAgent {
         }
       }
       case Report it -> {
-        all = all.with(it.layout());
+        long theirs = it.layout().journal();
+        if (own.journal() == 0 || theirs == 0 || theirs == own.journal()) { // not a foreign volume
+          all = all.with(it.layout());
+        }
         reported.put(it.node(), it.agent());
         if (it.full()) {
           full.add(it.node());
@@ -161,9 +164,7 @@ public final class NodeAgent {
           full.remove(it.node());
         }
         expectsRestore.put(it.node(), it.expectsRestore());
-        if (hosted.isEmpty()
-            && it.layout().journal() != 0
-            && it.layout().journal() != all.journal()) {
+        if (hosted.isEmpty() && theirs != 0 && theirs != all.journal()) {
           local.restores().sawOtherJournal();
         }
         if (it.wantsReply()) {
