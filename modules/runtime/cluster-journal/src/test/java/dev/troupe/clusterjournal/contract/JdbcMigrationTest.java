@@ -13,6 +13,7 @@ import dev.troupe.clusterjournal.contract.Program.Then;
 import dev.troupe.clusterjournal.contract.Program.Value;
 import dev.troupe.journal.tools.JournalMigration;
 import dev.troupe.journal.tools.JournalMigration.Result;
+import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -94,7 +96,7 @@ class JdbcMigrationTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void repeatedSyncFollowsARunningActorWithoutFencingIt(boolean fromJdbc) {
+  void repeatedSyncFollowsARunningActorWithoutFencingIt(boolean fromJdbc, @TempDir Path folder) {
     real = new RealSystem(CLUSTER_JOURNAL);
     system = (ExtendedActorSystem) real.system();
     Plugins from = fromJdbc ? Plugins.JDBC : Plugins.CLUSTER;
@@ -117,7 +119,13 @@ class JdbcMigrationTest {
               ids, from.forMigration(), to.forMigration(), (id, event) -> Set.of(), system);
       assertThat(await(events)).isEqualTo(new Result(1, 1, 1));
       await(
-          JournalMigration.syncStates(ids, from.states(), to.states(), (id, state) -> TAG, system));
+          JournalMigration.syncStates(
+              ids,
+              from.states(),
+              to.states(),
+              (id, state) -> TAG,
+              folder.resolve("progress"),
+              system));
 
       assertThat(await(entities(to).inspect("a", Recovery.create())))
           .isEqualTo(await(actors.inspect("a", Recovery.create())));

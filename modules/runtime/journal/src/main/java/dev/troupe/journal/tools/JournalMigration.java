@@ -1,5 +1,6 @@
 package dev.troupe.journal.tools;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -122,23 +123,26 @@ public final class JournalMigration {
       String to,
       BiFunction<String, Object, String> tag,
       ClassicActorSystemProvider system) {
-    return transferStates(ids, from, to, tag, false, system);
+    return transferStates(ids, from, to, tag, Optional.empty(), system);
   }
 
   /**
    * Like {@link #copyStates}, but replaces or deletes each state of the target that differs from
-   * the source, which may be in use. Repeat it, the last time with the actors stopped. Never run it
-   * after actors have written to the target: a state does not show which side is newer.
+   * the source, which may be in use. Repeat it, the last time with the actors stopped. It fails
+   * rather than replace a state that an actor has changed in the target.
    *
    * @param ids as for {@link #syncEvents}, including those of deleted states
+   * @param progress a file that records each id and its revision in the target, and is read into
+   *     memory. The first run creates it; pass the same one to every run
    */
   public static CompletionStage<Long> syncStates(
       Source<String, ?> ids,
       String from,
       String to,
       BiFunction<String, Object, String> tag,
+      Path progress,
       ClassicActorSystemProvider system) {
-    return transferStates(ids, from, to, tag, true, system);
+    return transferStates(ids, from, to, tag, Optional.of(new SyncedRevisions(progress)), system);
   }
 
   private static CompletionStage<Long> transferStates(
@@ -146,7 +150,7 @@ public final class JournalMigration {
       String from,
       String to,
       BiFunction<String, Object, String> tag,
-      boolean replaces,
+      Optional<SyncedRevisions> synced,
       ClassicActorSystemProvider system) {
     var source = stateStore(from, system);
     var target = stateStore(to, system);
@@ -156,7 +160,7 @@ public final class JournalMigration {
                 source
                     .getObject(id)
                     .thenCompose(
-                        found -> copyState(id, found.value(), target, tag, replaces, system)))
+                        found -> copyState(id, found.value(), target, tag, synced, system)))
         .runFold(0L, Long::sum, system);
   }
 
@@ -166,7 +170,7 @@ public final class JournalMigration {
       Optional<Object> state,
       DurableStateUpdateStore<Object> target,
       BiFunction<String, Object, String> tag,
-      boolean replaces,
+      Optional<SyncedRevisions> synced,
       ClassicActorSystemProvider system) {
     var serialization = SerializationExtension.get(system);
     Predicate<Optional<Object>> isCopy =
@@ -178,9 +182,10 @@ public final class JournalMigration {
         .getObject(id)
         .thenCompose(
             present -> {
-              if (isCopy.test(present.value()) || !replaces && present.revision() > 0) {
+              if (isCopy.test(present.value()) || synced.isEmpty() && present.revision() > 0) {
                 return CompletableFuture.completedStage(Done.getInstance());
               }
+              synced.ifPresent(it -> it.beforeWrite(id, present));
               return state.isPresent()
                   ? target.upsertObject(
                       id, present.revision() + 1, state.get(), tag.apply(id, state.get()))
@@ -193,6 +198,7 @@ public final class JournalMigration {
                 throw new IllegalStateException(
                     "cannot migrate %s: the target has another state for this id".formatted(id));
               }
+              synced.ifPresent(it -> it.verified(id, written));
               return state.isPresent() ? 1L : 0L;
             });
   }

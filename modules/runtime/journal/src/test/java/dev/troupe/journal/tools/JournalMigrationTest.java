@@ -310,6 +310,32 @@ class JournalMigrationTest {
     assertThatThrownBy(this::copyStates).hasMessageContaining("cannot migrate a");
   }
 
+  @Test
+  void syncKeepsStatesThatWereChangedOrDeletedInTheTarget() {
+    var first = states(LogDurableStateStore.IDENTIFIER);
+    var second = states("second.states");
+    String id = "cart|a =b";
+    Runnable sync =
+        () ->
+            await(
+                JournalMigration.syncStates(
+                    Source.single(id),
+                    LogDurableStateStore.IDENTIFIER,
+                    "second.states",
+                    (any, state) -> "",
+                    folder.resolve("progress"),
+                    kit.system()));
+    for (int revision = 1; revision <= 2; revision++) {
+      await(first.upsertObject(id, revision, "old-" + revision, ""));
+      sync.run();
+    }
+    await(second.upsertObject(id, 3, "new", ""));
+    assertThatThrownBy(sync::run).hasMessageContaining("may be newer");
+    assertThat(await(second.getObject(id)).value()).hasValue("new");
+    await(second.deleteObject(id, 4));
+    assertThatThrownBy(sync::run).hasMessageContaining("may be newer");
+  }
+
   private long copyStates() {
     return await(
         JournalMigration.copyStates(
