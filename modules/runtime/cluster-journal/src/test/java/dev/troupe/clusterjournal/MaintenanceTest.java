@@ -164,6 +164,30 @@ class MaintenanceTest {
     now(restored.queries.seen("view", seen));
   }
 
+  @Test
+  @Tag("slow")
+  void restoreIntoFewerGroupsKeepsTheSlicesOfAConsumer() {
+    var old =
+        new Node(
+            ConfigFactory.parseString("troupe.cluster-journal.groups = 4")
+                .withFallback(TckConfig.in("four")));
+    now(old.queries.seen("view", 0, 511, Offset.noOffset()));
+    old.add("a", "low", 35);
+    now(JournalBackup.write(old.kit.system(), folder.resolve("backup"), progress -> {}));
+
+    var restored =
+        new Node(
+            ConfigFactory.parseString("troupe.cluster-journal.groups = 1")
+                .withFallback(TckConfig.in("one")));
+    now(JournalBackup.restore(restored.kit.system(), folder.resolve("backup"), progress -> {}));
+    restored.add(Character.toString(1000), "high", 35);
+    now(restored.maintenance.compact());
+    assertThat(restored.after(Offset.noOffset()))
+        .hasSizeLessThan(70)
+        .filteredOn(it -> it.persistenceId().equals("a"))
+        .hasSize(35);
+  }
+
   /**
    * Such an entity has lost its first events, and a backup of format version 4 lacks the snapshot
    * that covers them.

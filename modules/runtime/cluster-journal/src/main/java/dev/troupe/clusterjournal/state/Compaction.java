@@ -87,7 +87,7 @@ final class Compaction implements Survivors {
   private void held(int bytes, ConsumerOffset slowest) {
     if (heldBytes < WARN_AT_HELD_BYTES && (heldBytes += bytes) >= WARN_AT_HELD_BYTES) {
       warnings.accept(
-          "more than %d MiB of deleted events are kept for consumer '%s', which is at offset %d. If it is gone, remove it with ClusterJournalMaintenance.evict"
+          "more than %d MiB of deleted events are kept for consumer '%s', which is at offset %d. If it reads only some slices, pass them to seen(consumer, minSlice, maxSlice, offset). Only if it no longer runs, remove it with ClusterJournalMaintenance.evict"
               .formatted(WARN_AT_HELD_BYTES >> 20, slowest.name(), slowest.position()));
     }
   }
