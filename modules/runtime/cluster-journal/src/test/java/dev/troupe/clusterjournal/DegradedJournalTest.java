@@ -39,6 +39,22 @@ class DegradedJournalTest {
   }
 
   @Test
+  void disksWithoutRoomForACompactionAreReportedButAcceptWrites() {
+    try (var cluster = new OperatedJournal(1, RESERVE)) {
+      cluster.audit();
+      cluster.pauseLoad();
+      IntStream.range(0, 130).forEach(id -> assertThat(save(cluster, id)).isNull());
+      cluster.sim.runFor(Duration.ofSeconds(20));
+      leaveFree(cluster, 3 << 20, "n1", "n2", "n3");
+      for (int id = 130; id < 145; id++) {
+        cluster.sim.runFor(Duration.ofSeconds(1));
+        assertThat(save(cluster, id)).isNull();
+      }
+      assertThat(cluster.status().problems()).hasSize(3).allMatch(it -> it.contains("filling up"));
+    }
+  }
+
+  @Test
   void nearlyFullDisksRejectWritesUntilDeletionsHaveFreedSpace() {
     try (var cluster = new OperatedJournal(1, RESERVE)) {
       cluster.audit();
@@ -63,16 +79,17 @@ class DegradedJournalTest {
 
       var disk = cluster.sim.node("n1").disk();
       long used = disk.usedBytes();
-      for (int i = 0; i < saved / 4; i++) { // too few for a regular scrub to compact
+      awaitProblem(cluster, "Enlarge the disk: deletions free space only if");
+      for (int i = 5; i < saved; i++) {
         String id = "s" + i;
         cluster.journal.await("app", on -> SwarmStates.store(on).deleteObject(id, 2));
       }
-      long freed = saved / 4 * 20_000L;
+      long freed = saved * 20_000L;
       cluster.sim.eventually(
           Duration.ofMinutes(3), "space is freed", () -> disk.usedBytes() < used - freed);
+      cluster.awaitStatus(it -> it.problems().isEmpty());
       cluster.resumeLoad();
       cluster.audit();
-      awaitProblem(cluster, "filling up");
       assertThat(cluster.exits).isEmpty();
     }
   }

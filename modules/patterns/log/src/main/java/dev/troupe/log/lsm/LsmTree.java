@@ -293,14 +293,19 @@ public final class LsmTree implements Closeable {
 
   /**
    * Returns a job that merges the newest runs, if they have grown about as large as the next older
-   * one. Merges must not overlap.
+   * one, and a copy fits on the disk. Merges must not overlap.
    */
   public Optional<Writing> merge() {
     List<SortedRun> runs = view.runs();
     int count = 0;
     long size = 0;
+    long room = SpaceLimited.room(storage, 3 * minFreeBytes); // writes continue meanwhile
     while (count < runs.size() && (count == 0 || runs.get(count).size() <= MAX_SIZE_RATIO * size)) {
-      size += runs.get(count++).size();
+      size += runs.get(count).size();
+      if (size > room) {
+        break;
+      }
+      count++;
     }
     List<SortedRun> some = runs.subList(0, count);
     return count < 2 ? Optional.empty() : Optional.of(() -> merge(some));
@@ -332,7 +337,7 @@ public final class LsmTree implements Closeable {
     for (Entries at = new LiveEntries(all, survivors.get()); at.next(); ) {
       live += TableFile.entryBytes(at.key(), at.value());
     }
-    if (3 * live < 2 * total) {
+    if (3 * live < 2 * total && live < SpaceLimited.room(storage, minFreeBytes)) {
       merge(runs);
     }
   }
@@ -377,11 +382,8 @@ public final class LsmTree implements Closeable {
     boolean toTheOldest = view.runs().getLast() == some.getLast();
     String range = SortedRun.range(some.getLast().after(), some.getFirst().upTo());
     Entries needed = toTheOldest ? new LiveEntries(all, survivors.get()) : all;
-    var one =
-        write(
-            range,
-            new SpaceLimited(needed, storage, minFreeBytes),
-            files(some).mapToLong(TableFile::estimatedFamilies).sum());
+    long expected = files(some).mapToLong(TableFile::estimatedFamilies).sum();
+    var one = write(range, new SpaceLimited(needed, storage, minFreeBytes), expected);
     synchronized (this) {
       inProgress.remove(range);
       var runs = new ArrayList<>(view.runs());
@@ -427,7 +429,6 @@ public final class LsmTree implements Closeable {
     merged.retainAll(copied);
     var needed = new ArrayList<>(kept);
     needed.addAll(files());
-
     for (String file : storage.list()) {
       String table = file.replace(TableFile.UNFINISHED, "");
       if (table.endsWith(TableFile.SUFFIX)

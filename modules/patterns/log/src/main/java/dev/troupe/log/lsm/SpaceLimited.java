@@ -16,6 +16,15 @@ final class SpaceLimited implements Entries {
     this.minFreeBytes = minFreeBytes;
   }
 
+  /** Returns how many bytes a merge can write. */
+  static long room(Storage storage, long minFreeBytes) {
+    try {
+      return minFreeBytes == 0 ? Long.MAX_VALUE : storage.usableBytes() - minFreeBytes;
+    } catch (IOException e) {
+      return Long.MAX_VALUE; // the merge reports the failure
+    }
+  }
+
   @Override
   public boolean next() throws IOException {
     if (!all.next()) {

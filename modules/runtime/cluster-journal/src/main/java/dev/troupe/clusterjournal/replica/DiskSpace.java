@@ -15,8 +15,7 @@ import org.apiguardian.api.API;
 
 /**
  * Measures this node's disk. Only a compaction frees the space of deleted data, and it writes a
- * second copy of a group first. The disk therefore counts as full while that copy still fits.
- * Thread-safe.
+ * second copy of a group first. The status therefore warns while that copy still fits. Thread-safe.
  */
 @API(status = API.Status.INTERNAL)
 public final class DiskSpace {
@@ -73,8 +72,8 @@ public final class DiskSpace {
   private void update() {
     try {
       Usage usage = measure();
-      needsSpace = usage.free() < needed(usage, 1) + reserve / 2;
-      if (isFull != usage.free() < needed(usage, 1)) {
+      needsSpace = usage.free() < reserve + reserve / 2;
+      if (isFull != usage.free() < reserve) {
         isFull = !isFull;
         folders
             .system()
@@ -91,21 +90,22 @@ public final class DiskSpace {
     }
   }
 
-  private long needed(Usage usage, int copies) {
-    return reserve == 0 || usage.replicas().isEmpty()
-        ? 0
-        : copies * reserve + Math.max(0, copies * usage.largest() - usage.superseded());
-  }
-
   Optional<String> problem(Usage usage) {
-    return usage.free() >= needed(usage, 2)
-        ? Optional.empty()
-        : Optional.of(
-            "the disk is %s: %d bytes are free, and writes need %d, for troupe.cluster-journal.reserve and a compaction. Delete data, or enlarge the disk"
-                .formatted(
-                    usage.free() < needed(usage, 1) ? "nearly full" : "filling up",
-                    usage.free(),
-                    needed(usage, 1)));
+    long spare = usage.free() + usage.superseded() - usage.largest() - reserve;
+    boolean isLow = usage.free() < 2 * reserve || spare < reserve + usage.largest() / 4;
+    if (!isLow || reserve == 0 || usage.replicas().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "the disk is %s: %d bytes are free, writes need %d (troupe.cluster-journal.reserve), and a compaction up to %d more. %s"
+            .formatted(
+                usage.free() < reserve ? "nearly full" : "filling up",
+                usage.free(),
+                reserve,
+                usage.largest(),
+                spare < 0
+                    ? "Enlarge the disk: deletions free space only if a copy of the remaining data fits"
+                    : "Enlarge the disk, or delete data while a compaction still fits"));
   }
 
   /** Blocks on file I/O. */

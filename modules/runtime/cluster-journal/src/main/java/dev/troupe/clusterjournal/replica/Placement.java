@@ -97,7 +97,7 @@ public final class Placement implements MovableGroups.Directory {
     return full.isEmpty() || others > voters.size() / 2
         ? Optional.empty()
         : Optional.of(
-            "%s rejects writes, because the disks of %s are nearly full. Reads and deletions continue. Delete data, or enlarge the disks"
+            "%s rejects writes, because the disks of %s are nearly full. Reads and deletions continue. Enlarge the disks: deletions free space only if a copy of the remaining data fits"
                 .formatted(ClusterJournalSettings.group(group), full));
   }
 
