@@ -420,16 +420,23 @@ public record CoordinationState(
                 firstToken,
                 keys.bytes(),
                 0))
-        .with(
-            new Jobs(
-                jobs.items(),
-                jobs.ready(),
-                jobs.leases(),
-                jobs.due(),
-                firstToken,
-                jobs.bytes(),
-                jobs.usages()))
+        .with(jobsAfter(firstToken))
         .end(List.copyOf(leases.held().keySet()), time);
+  }
+
+  @Override
+  @API(status = API.Status.INTERNAL)
+  public CoordinationState skipTokens(long count) {
+    long lease = leases.last() + count;
+    long token = locks.last() + count;
+    return with(new Leases(leases.held(), leases.ends(), lease, leases.now(), leases.bytes()))
+        .with(new Locks(locks.entries(), locks.leases(), locks.delayed(), token, locks.bytes()))
+        .with(jobsAfter(jobs.last() + count));
+  }
+
+  private Jobs jobsAfter(long last) {
+    return new Jobs(
+        jobs.items(), jobs.ready(), jobs.leases(), jobs.due(), last, jobs.bytes(), jobs.usages());
   }
 
   /** Releases everything that is attached to these leases. */

@@ -17,8 +17,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
  * Adds the groups of the extensions to a {@link ForcedRecovery}. They are checked before the
- * journal is forced, and forced after it. They only get new voters: nothing raises their fencing
- * tokens.
+ * journal is forced, and forced after it.
  */
 record ForcedExtensions(ActorSystem<?> system, JournalGroups groups) {
 
@@ -105,7 +104,7 @@ record ForcedExtensions(ActorSystem<?> system, JournalGroups groups) {
             it.source().node().name(),
             it.source().last(),
             it.survivors().stream().map(NodeId::name).toList(),
-            "Changes that %s acknowledged after log index %d are lost. This group's fencing tokens may be issued again, so stop their holders and reset the tokens that other systems have stored."
+            "Changes that %s acknowledged after log index %d are lost. Below feature level 3, this group's fencing tokens may be issued again, so stop their holders and reset the tokens that other systems have stored."
                 .formatted(it.lost(), it.source().last()));
     var all = Stream.concat(before.groups().stream(), Stream.of(group)).toList();
     return CompletableFuture.completedStage(new Recovery(before.applied(), all));

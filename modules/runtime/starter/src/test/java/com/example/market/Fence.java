@@ -20,7 +20,7 @@ final class Fence {
     this.name = name;
   }
 
-  /** Called when work starts. A forced new cluster is documented to issue tokens again. */
+  /** Called when work starts. A forced new cluster below feature level 3 issues tokens again. */
   void enter(Instance node, long token, BooleanSupplier isValid) {
     var holder = new Holder(node, token, isValid);
     if (holder.holds()) {

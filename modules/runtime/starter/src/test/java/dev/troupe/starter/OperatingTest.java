@@ -10,9 +10,11 @@ import dev.troupe.clusterjournal.JournalAdmin.RecoveredGroup;
 import dev.troupe.clusterjournal.JournalStatus;
 import dev.troupe.clusterjournal.JournalStatus.Group;
 import dev.troupe.clusterjournal.JournalStatus.Replica;
+import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.simulation.junit.SimulationTest;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 
 /** The journal's procedures, applied to an application that also uses the extensions. */
@@ -128,6 +130,47 @@ class OperatingTest {
           app.admin(it -> it.resize(List.of("n1", "n2", "n3"), 3, TIMEOUT)), "n1", "n2", "n3");
       assertThat(app.awaitHealth().toleratedFailures()).isOne();
       assertThat(app.keys("n3", it -> it.get("key")).value()).contains("value");
+    }
+  }
+
+  private static long lockToken(OperatedApplication app, String node) {
+    var token = new CompletableFuture<Long>();
+    app.sim
+        .node(node)
+        .call(
+            "lock",
+            on ->
+                CoordinationService.get(on)
+                    .withLock(
+                        "lock",
+                        Duration.ofSeconds(30),
+                        lock -> CompletableFuture.completedStage(lock.token()))
+                    .thenAccept(token::complete));
+    app.sim.eventually(TIMEOUT, "the lock is granted", token::isDone);
+    return token.join();
+  }
+
+  @SimulationTest(seeds = 1)
+  void forcedNewClusterSkipsTheTokensThatItsSurvivorMissed(long seed) {
+    try (var app = new OperatedApplication(seed, "n1", "n2", "n3")) {
+      app.awaitHealth();
+      app.sim.runFor(Duration.ofSeconds(5));
+      app.stop("n1");
+      List<String> lost = List.of("n2", "n3");
+      lockToken(app, "n2");
+      long missed = lockToken(app, "n2");
+      long leader = app.tokens.getLast();
+      lost.forEach(node -> app.sim.node(node).crash());
+      lost.forEach(node -> app.sim.node(node).disk().replace());
+      app.sim.nodes().forEach(node -> node.restart());
+      app.awaitCluster();
+
+      app.admin(it -> it.forceNewCluster(lost, false));
+      assertThat(lockToken(app, "n1")).isGreaterThan(missed);
+      app.sim.eventually(
+          TIMEOUT,
+          "the job's token skips many elections",
+          () -> app.tokens.getLast() > leader + 1000);
     }
   }
 

@@ -37,6 +37,11 @@ final class Machine {
   /** Laid out as {@link #TIMED}, and says that the group has applied its {@link Seed}. */
   private static final int SEEDED = 5;
 
+  /** Marks a forced new cluster, from feature level 3. The parts of a seed start at 1. */
+  static final Command SKIP_TOKENS = new Command(Seed.SESSION, 0, Bytes.NONE);
+
+  private static final long MAX_LOST_TOKENS = 1L << 32;
+
   /** The result of applying an entry. */
   sealed interface Outcome {}
 
@@ -142,6 +147,10 @@ final class Machine {
       }
       case Command(long session, long sequence, Bytes bytes) when session == Propose.NO_SESSION ->
           new Answered(entry.index(), new Bytes(user.apply(entry.index(), bytes.array())));
+      case Command it when it.equals(SKIP_TOKENS) && featureLevel >= FeatureLevel.LEVEL_3 -> {
+        user.skipTokens(MAX_LOST_TOKENS);
+        yield new Answered(entry.index(), Bytes.NONE);
+      }
       case Command part when part.session() == Seed.SESSION && entry.term() >= Seed.FIRST_TERM -> {
         if (!isSeeded) {
           seed.add(part).ifPresent(whole -> continueFrom(whole, entry.term()));

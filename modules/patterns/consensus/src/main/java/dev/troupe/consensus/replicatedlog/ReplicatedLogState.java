@@ -28,6 +28,9 @@ import java.util.random.RandomGenerator;
  */
 final class ReplicatedLogState {
 
+  /** A leader's fencing token is its term, so a forced new cluster skips this many. */
+  private static final long MAX_LOST_TERMS = 1 << 20;
+
   private final Server server;
   private Role role;
 
@@ -149,7 +152,11 @@ final class ReplicatedLogState {
       server.answer(request.replyTo(), new Refused(request.id(), e.getMessage(), true));
       return;
     }
-    server.startTerm(server.term() + 1);
+    boolean skipsTokens = first.isEmpty() && survivors.featureLevel() >= FeatureLevel.LEVEL_3;
+    server.startTerm(server.term() + (skipsTokens ? MAX_LOST_TERMS : 1));
+    if (skipsTokens) {
+      appendForced(Machine.SKIP_TOKENS);
+    }
     // In this order, every log that has the configuration also has the command.
     first.ifPresent(this::appendForced);
     appendForced(new Entry.NewMembers(survivors));

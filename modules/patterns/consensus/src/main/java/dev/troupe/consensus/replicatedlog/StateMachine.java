@@ -96,6 +96,12 @@ public interface StateMachine {
     // Most state machines have no tokens or leases.
   }
 
+  /** Skips the fencing tokens that entries lost in a forced new cluster may have issued. */
+  @API(status = API.Status.INTERNAL)
+  default void skipTokens(long count) {
+    // Most state machines have no tokens.
+  }
+
   /** Returns whether a restore would overwrite data of the application. */
   @API(status = API.Status.INTERNAL)
   default boolean hasApplicationData() {

@@ -173,6 +173,14 @@ public class TypedMachine<S extends ReplicatedState<S>> implements StateMachine 
 
   @Override
   @API(status = API.Status.INTERNAL)
+  public void skipTokens(long count) {
+    if ((ReplicatedState<S>) state instanceof RestorableState<S> restorable) {
+      state = restorable.skipTokens(count);
+    }
+  }
+
+  @Override
+  @API(status = API.Status.INTERNAL)
   public boolean hasApplicationData() {
     return state instanceof RestorableState<?> it && it.hasApplicationData();
   }
