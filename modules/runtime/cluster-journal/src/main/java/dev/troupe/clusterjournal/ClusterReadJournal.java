@@ -179,7 +179,11 @@ public final class ClusterReadJournal extends AbstractReadJournal
    */
   @Override
   public CompletionStage<Done> seen(String consumer, Offset offset) {
-    return seen(consumer, Optional.empty(), offset);
+    // If it reads only a quiet group, its next offset then releases the events of the busy ones.
+    var reported = seen(consumer, Optional.empty(), offset);
+    return groups.count() == 1
+        ? reported
+        : reported.thenCompose(done -> streams.newest().thenApply(aligned -> done));
   }
 
   /**

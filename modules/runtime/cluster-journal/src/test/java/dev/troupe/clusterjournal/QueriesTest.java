@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.journal.query.JournalStreams;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,6 +126,18 @@ class QueriesTest {
     assertThat(all(journal.currentEventsBySlices("Cart", 0, 511, Offset.noOffset()))).hasSize(35);
     assertThat(all(journal.currentEventsBySlices("Cart", 512, 1023, Offset.noOffset())))
         .hasSizeLessThan(35);
+  }
+
+  @Test
+  void nextOffsetOfAQuietGroupsConsumerPassesTheBusyGroupEvenIfItNamesNoSlices() {
+    var quiet = notes(LOW);
+    add(quiet, "a");
+    add(notes(HIGH), "a", "b", "c", "d", "e");
+    now(journal.seen("low", now(journal.loadEnvelope(LOW, 1)).offset()));
+    add(quiet, "b");
+
+    assertThat(JournalStreams.position(now(journal.loadEnvelope(LOW, 2)).offset()))
+        .isGreaterThan(JournalStreams.position(now(journal.loadEnvelope(HIGH, 5)).offset()));
   }
 
   @Test
