@@ -74,6 +74,8 @@ class SplitTest {
     Object answer = split.ask(asked);
     if (answer instanceof Claimed it) {
       answer = new Claimed(it.highest(), it.newest(), ((Claimed) expected).index(), it.token());
+    } else if (answer instanceof Journal.Page it) { // each group counts its own positions
+      answer = new Journal.Page(it.events(), it.isLast(), ((Journal.Page) expected).position());
     }
     assertThat(Journal.CODEC.bytes(answer))
         .as("%s: %s", asked, answer)

@@ -20,7 +20,7 @@ final class Fence {
     this.name = name;
   }
 
-  /** Called when work starts. A forced new cluster below feature level 3 issues tokens again. */
+  /** Called when work starts. */
   void enter(Instance node, long token, BooleanSupplier isValid) {
     var holder = new Holder(node, token, isValid);
     if (holder.holds()) {
@@ -34,7 +34,7 @@ final class Fence {
                 if (previous.holds()) {
                   run.broken(Promise.ONE_HOLDER, name, both);
                 }
-                if (token <= previous.token && !run.isIn(Feature.LOST_QUORUM)) {
+                if (token <= previous.token) {
                   run.broken(Promise.TOKENS_RISE, name, both);
                 }
               });

@@ -69,7 +69,9 @@ class ExamplesTest {
       sim.eventually(
           Duration.ofSeconds(30),
           "all reads are answered",
-          () -> heard.stream().filter("the word is hello"::equals).count() >= 9);
+          () -> heard.stream().filter(it -> it.startsWith("the word is")).count() == 12);
+      // Only the bounded and the local reads of the two followers may be stale.
+      assertThat(heard).filteredOn("the word is hello"::equals).hasSizeGreaterThanOrEqualTo(8);
       assertThat(heard).anyMatch(line -> line.startsWith("agreed up to entry"));
     }
   }

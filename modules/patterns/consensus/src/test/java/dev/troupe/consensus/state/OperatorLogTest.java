@@ -1,5 +1,6 @@
 package dev.troupe.consensus.state;
 
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
@@ -169,7 +171,10 @@ class OperatorLogTest {
       linesOfNext(10, sim);
       var slow = followers(sim).getFirst();
       slow.disk().slow(5_000);
-      reserve(leader(sim), "1a");
+      sim.after(ofSeconds(12), () -> slow.disk().slow(1));
+      var leader = leader(sim);
+      IntStream.range(0, 16)
+          .forEach(i -> sim.after(ofMillis(500 * i), () -> reserve(leader, i + "a")));
 
       assertThat(linesOfNext(40, sim))
           .anyMatch(line -> line.contains(slow + " WARN  Journal troupe.journal took"))

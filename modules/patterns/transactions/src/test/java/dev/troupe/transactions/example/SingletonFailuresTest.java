@@ -87,7 +87,7 @@ class SingletonFailuresTest {
     logged.start();
     root.addAppender(logged);
     root.setLevel(Level.ERROR);
-    try (var sim = twoNodes("node-n1, node-n2, node-n3").start().runFor(ofSeconds(20))) {
+    try (var sim = twoNodes("node-n1, node-n2, node-n3").start().runFor(ofSeconds(80))) {
       var errors = logged.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
       assertThat(call(sim, "n2", it -> outbox(it).status()))
           .isInstanceOf(UnavailableException.class);

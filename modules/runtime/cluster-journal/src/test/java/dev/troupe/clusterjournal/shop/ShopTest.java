@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.clusterjournal.ClusterReadJournal;
+import dev.troupe.clusterjournal.JournalAdmin;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.simulation.Fault;
 import dev.troupe.simulation.Nemesis;
@@ -58,10 +59,13 @@ class ShopTest {
   @Tag("slow")
   @Test
   void twinWithoutFsyncLosesAcknowledgedWrites() {
-    // Without fsync, members also lose entries that they acknowledged, and one that notices stops.
+    // Without fsync, members also lose entries that they acknowledged, and so their votes.
     var twin = world(1).config("troupe.journal.fsync = never");
     try (var sim = twin.allowFailure(IllegalStateException.class).start()) {
       shopUntilThePowerFails(sim);
+      sim.runFor(Duration.ofSeconds(10));
+      var all = List.of("node-n1", "node-n2", "node-n3");
+      sim.node("n1").call("force", it -> JournalAdmin.get(it).forceNewCluster(all, false));
       shop(sim, Duration.ofSeconds(20), customers::next);
       assertThatThrownBy(() -> checkOutAndAudit(sim)).hasMessageContaining("and lost");
     }
