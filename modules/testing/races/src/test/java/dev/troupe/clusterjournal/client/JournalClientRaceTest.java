@@ -67,7 +67,7 @@ class JournalClientRaceTest {
     explore(
         () -> {
           var groups = new EmptyGroups(new AtomicInteger());
-          var count = new GroupCount(1, groups);
+          var count = new GroupCount(() -> 1, groups);
           return inParallel(count::routes, count::routes)
               .then(() -> expect("bootstraps", groups.bootstraps().get(), 1));
         });
