@@ -103,6 +103,9 @@ public record PemKeys(List<X509Certificate> chain, SSLContext context) {
   /** Group 1 of each result is the label, and group 2 the content in Base64. */
   private static List<MatchResult> blocks(String pem, String label, String name)
       throws GeneralSecurityException {
+    if (pem.lastIndexOf("-----BEGIN") > pem.lastIndexOf("-----END")) {
+      throw new GeneralSecurityException("its last PEM block is incomplete");
+    }
     var block = Pattern.compile("-----BEGIN (" + label + ")-----([^-]*)-----END");
     var blocks = block.matcher(pem).results().toList();
     if (blocks.isEmpty()) {
@@ -134,7 +137,7 @@ public record PemKeys(List<X509Certificate> chain, SSLContext context) {
               case "EC" -> "SHA256withECDSA";
               default -> certified.getAlgorithm();
             });
-    String mismatch = "it is not the key of the certificate in " + CERTIFICATE;
+    String mismatch = "it is not the key of the first certificate in " + CERTIFICATE;
     try {
       PrivateKey key = KeyFactory.getInstance(certified.getAlgorithm()).generatePrivate(spec);
       signature.initSign(key);
@@ -191,10 +194,12 @@ public record PemKeys(List<X509Certificate> chain, SSLContext context) {
     var trust = TrustManagerFactory.getInstance("PKIX");
     trust.init(store); // before the node's own certificate is added, which it would trust too
     try {
-      ((X509TrustManager) trust.getTrustManagers()[0]).checkClientTrusted(chain, "UNKNOWN");
+      var peer = (X509TrustManager) trust.getTrustManagers()[0];
+      peer.checkClientTrusted(chain, "UNKNOWN");
+      peer.checkServerTrusted(chain, "UNKNOWN");
     } catch (CertificateException e) {
       throw new CertificateException(
-          "it does not accept this node's certificate (%s). Add the issuer's CA"
+          "it does not accept this node's certificate (%s). Check its issuer, intermediate certificates and usages"
               .formatted(e.getMessage()));
     }
     store.setKeyEntry("node", key, new char[0], chain);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.troupe.core.settings.SettingsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,5 +55,20 @@ class PemKeysTest {
     assertThatThrownBy(files::read).hasMessageContainingAll(name, "in PEM format");
     Files.delete(file);
     assertThatThrownBy(files::read).hasMessageContainingAll(name, "cannot be read");
+  }
+
+  @Test
+  void halfWrittenBundleIsRejected() throws Exception {
+    var files = PemFiles.create(folder);
+    String authority = Files.readString(folder.resolve("ca.crt"));
+    Files.writeString(folder.resolve("ca.crt"), authority + authority.substring(0, 100));
+    assertThatThrownBy(files::read).hasMessageContainingAll("ca.crt", "incomplete");
+  }
+
+  @Test
+  void certificateThatNoClientAcceptsIsRejected() throws Exception {
+    var files =
+        PemFiles.create(folder).issue(PemFiles.EC, 1, PemFiles.BOTH + "\nnsCertType=client");
+    assertThatThrownBy(files::read).hasMessageContaining("SSL server");
   }
 }
