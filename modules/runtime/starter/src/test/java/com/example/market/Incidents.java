@@ -179,6 +179,7 @@ record Incidents(Run run) {
     run.operator.rollOut(
         node ->
             node.configure("troupe.coordination.max-bytes = " + 10 * Settings.SMALL_POOL_BYTES));
+    run.sim.runFor(ofSeconds(1)); // The leader polls the voters once per election timeout.
     run.jobs.require(
         Promise.PROCEDURES_WORK,
         run.jobs.accepts("exports", bytes),
