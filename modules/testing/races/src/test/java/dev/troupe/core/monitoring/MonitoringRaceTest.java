@@ -1,5 +1,6 @@
 package dev.troupe.core.monitoring;
 
+
 import static dev.troupe.races.Races.expect;
 import static dev.troupe.races.Races.explore;
 import static dev.troupe.races.Races.inParallel;
@@ -35,7 +36,7 @@ class MonitoringRaceTest {
           return inParallel(
                   () -> meters.update("event", NONE),
                   () -> meters.subscribe(series -> received.incrementAndGet()))
-              .then(() -> expect("series", received.get(), 1));
+              .then(() -> expect("series", received.get(), Meters.ALERTING_EVENTS.size() + 1));
         });
   }
 
