@@ -1,6 +1,5 @@
 package dev.troupe.core.monitoring;
 
-
 import static dev.troupe.races.Races.expect;
 import static dev.troupe.races.Races.explore;
 import static dev.troupe.races.Races.inParallel;
