@@ -25,29 +25,29 @@
 
   <modules>
     <module>modules/bom</module>
-    <module>modules/patterns/log</module>
-    <module>modules/patterns/time</module>
-    <module>modules/runtime/text</module>
+    <module>modules/foundation/log</module>
+    <module>modules/foundation/time</module>
+    <module>modules/foundation/text</module>
     <module>modules/testing/checkers</module>
-    <module>modules/runtime/core</module>
-    <module>modules/runtime/journal</module>
+    <module>modules/foundation/core</module>
+    <module>modules/foundation/journal</module>
     <module>modules/testing/simulation</module>
     <module>modules/patterns/resilience</module>
     <module>modules/patterns/membership</module>
     <module>modules/patterns/consensus</module>
     <module>modules/patterns/coordination</module>
-    <module>modules/runtime/cluster-journal</module>
+    <module>modules/patterns/cluster-journal</module>
     <module>modules/patterns/transactions</module>
     <module>modules/patterns/replication</module>
     <module>modules/runtime/management</module>
     <module>modules/runtime/starter</module>
     <module>modules/runtime/node</module>
     <module>modules/demos/demo-apps</module>
-    <module>modules/testing/harness</module>
-    <module>modules/testing/reports</module>
+    <module>modules/demos/harness</module>
+    <module>modules/demos/reports</module>
     <module>modules/demos/scenarios</module>
-    <module>modules/testing/races</module>
-    <module>modules/testing/mutants</module>
+    <module>modules/quality/races</module>
+    <module>modules/demos/mutants</module>
     <module>modules/cli</module>
   </modules>
 
@@ -733,14 +733,14 @@
       <!-- For scripts/benchmark, and for the benchmarks' own tests. -->
       <id>benchmarks</id>
       <modules>
-        <module>modules/testing/benchmarks</module>
+        <module>modules/quality/benchmarks</module>
       </modules>
     </profile>
     <profile>
       <!-- Other people's logs, to be measured beside ours (scripts/benchmark log); nobody else needs to fetch them. -->
       <id>peers</id>
       <modules>
-        <module>modules/testing/benchmarks-peers</module>
+        <module>modules/quality/benchmarks-peers</module>
       </modules>
     </profile>
     <profile>

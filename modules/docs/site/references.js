@@ -4,7 +4,7 @@ import path from 'node:path';
 
 const REFERENCE = 'modules/docs/reference';
 const SCENARIOS = 'conf/scenarios';
-const MONITORING = 'modules/runtime/core/src/main/resources/dev/troupe/core/monitoring';
+const MONITORING = 'modules/foundation/core/src/main/resources/dev/troupe/core/monitoring';
 
 export const read = file => fs.readFileSync(file, 'utf8');
 

@@ -67,8 +67,8 @@ class LauncherTest {
     program(checkout.resolve("jdk/bin/javac"), "");
     program(checkout.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
     program(checkout.resolve("pom.xml"), "");
-    program(checkout.resolve("modules/patterns/log/pom.xml"), "");
-    program(checkout.resolve("modules/patterns/log/src/main/Log.java"), "");
+    program(checkout.resolve("modules/foundation/log/pom.xml"), "");
+    program(checkout.resolve("modules/foundation/log/src/main/Log.java"), "");
     program(stamp, "");
     machine.environment.put("JAVA_HOME", checkout.resolve("jdk").toString());
   }

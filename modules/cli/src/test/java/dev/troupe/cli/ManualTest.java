@@ -352,7 +352,7 @@ class ManualTest {
 
   @Test
   void everyMessageInTheJournalsTroubleshootingTableIsInItsSource() {
-    Path module = HOME.resolve("modules/runtime/cluster-journal");
+    Path module = HOME.resolve("modules/patterns/cluster-journal");
     var source = new StringBuilder();
     texts(module.resolve("src/main"), ".java", (file, text) -> source.append(text));
     String table = read(DOCS.resolve("operate/troubleshooting.md")).split("\n#")[0];

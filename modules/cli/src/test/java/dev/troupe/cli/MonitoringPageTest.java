@@ -33,7 +33,7 @@ class MonitoringPageTest {
 
   private static List<String[]> table(String name) {
     return read(MODULES.resolve(
-            "runtime/core/src/main/resources/dev/troupe/core/monitoring/" + name))
+            "foundation/core/src/main/resources/dev/troupe/core/monitoring/" + name))
         .lines()
         .filter(line -> !line.isBlank() && !line.startsWith("#"))
         .map(line -> line.split(" *\\| *"))
@@ -77,7 +77,7 @@ class MonitoringPageTest {
   @Test
   void codeEmitsEveryEventWithTheDetailsThatTheTablesUse() throws IOException {
     var sources = new ArrayList<String>();
-    for (String group : List.of("patterns", "runtime")) {
+    for (String group : List.of("foundation", "patterns", "runtime")) {
       try (var files = Files.walk(MODULES.resolve(group))) {
         files
             .filter(file -> file.toString().matches(".*/src/main/java/.*\\.java"))

@@ -55,7 +55,7 @@
  * compared. They are sent to peers that still list the member, so nodes can expire them at
  * different times.
  *
- * <p><b>Why ranges.</b> {@code modules/testing/benchmarks/results/rumour.tsv} compares them with a
+ * <p><b>Why ranges.</b> {@code modules/quality/benchmarks/results/rumour.tsv} compares them with a
  * list of all versions and with ten-bit Bloom filters that are salted per exchange. With 10,000
  * members and ten differences, ranges take a sixteenth of the list's bytes and a quarter of the
  * filters', in seven messages instead of three. With no differences they take one message of 130

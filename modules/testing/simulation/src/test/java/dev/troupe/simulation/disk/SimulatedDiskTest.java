@@ -310,7 +310,7 @@ class SimulatedDiskTest {
   }
 
   /**
-   * The log of {@code modules/patterns/log}, crashed in the middle of any write, loses nothing
+   * The log of {@code modules/foundation/log}, crashed in the middle of any write, loses nothing
    * committed.
    */
   @Test
