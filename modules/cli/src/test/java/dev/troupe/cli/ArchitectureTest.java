@@ -17,9 +17,9 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchCondition;
 import java.io.IOException;
+import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.net.http.HttpClient;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -189,14 +189,20 @@ class ArchitectureTest {
   @Test
   void directoriesDependOnlyOnLowerLayers() throws IOException {
     var layers = List.of("foundation", "testing", "patterns", "runtime", "demos", "cli", "quality");
-    var artifact = Pattern.compile("<dependency>\\s*<groupId>[^<]*</groupId>\\s*<artifactId>troupe-([a-z-]+)<");
+    var artifact =
+        Pattern.compile(
+            "<dependency>\\s*<groupId>[^<]*</groupId>\\s*<artifactId>troupe-([a-z-]+)<");
     var available = new TreeSet<String>();
     var used = new TreeSet<String>();
     for (String layer : layers) {
-      try (var poms = Files.find(Path.of("..", layer), 2, (file, any) -> file.endsWith("pom.xml"))) {
+      try (var poms =
+          Files.find(Path.of("..", layer), 2, (file, any) -> file.endsWith("pom.xml"))) {
         for (Path pom : poms.toList()) {
           available.add(pom.getParent().getFileName().toString());
-          artifact.matcher(Files.readString(pom)).results().forEach(found -> used.add(found.group(1)));
+          artifact
+              .matcher(Files.readString(pom))
+              .results()
+              .forEach(found -> used.add(found.group(1)));
         }
       }
       assertThat(used).as("the dependencies of " + layer).isNotEmpty().isSubsetOf(available);
