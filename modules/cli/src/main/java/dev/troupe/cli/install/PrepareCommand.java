@@ -3,7 +3,7 @@ package dev.troupe.cli.install;
 import dev.troupe.cli.support.Installation;
 import dev.troupe.cli.support.Progress;
 import dev.troupe.harness.cluster.ClusterWorld;
-import dev.troupe.scenarios.invoicing.Invoicing;
+import dev.troupe.scenarios.fencing.Invoicing;
 import dev.troupe.scenarios.stage.Clusters;
 import dev.troupe.scenarios.stage.Job;
 import java.util.SplittableRandom;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.cluster.ClusterWorld;
-import dev.troupe.scenarios.invoicing.Invoicing;
+import dev.troupe.scenarios.fencing.Invoicing;
 import dev.troupe.scenarios.stage.Clusters;
 import java.io.IOException;
 import java.net.http.HttpClient;

@@ -6,7 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.cluster.ClusterWorld;
 import dev.troupe.harness.world.LinkRule;
-import dev.troupe.scenarios.coordinating.Coordinating;
+import dev.troupe.scenarios.coordination.Coordinating;
 import dev.troupe.scenarios.stage.Clusters;
 import java.nio.file.Path;
 import java.time.Duration;

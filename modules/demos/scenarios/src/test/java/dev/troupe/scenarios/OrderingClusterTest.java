@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.Target;
-import dev.troupe.scenarios.ordering.Ordering;
+import dev.troupe.scenarios.sagas.Ordering;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

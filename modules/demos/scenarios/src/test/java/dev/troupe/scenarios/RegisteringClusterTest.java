@@ -2,7 +2,7 @@ package dev.troupe.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.scenarios.registering.Registering;
+import dev.troupe.scenarios.raft.Registering;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.Target;
-import dev.troupe.scenarios.watching.Watching;
+import dev.troupe.scenarios.heartbeat.Watching;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -26,37 +26,37 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
  * A typical event-sourced actor. Its events are notes, tagged with the notebook's name, and it
  * deletes old events after a snapshot.
  */
-final class Notebook extends EventSourcedBehavior<Notebook.Command, Notebook.Event, Notes> {
+public final class Notebook extends EventSourcedBehavior<Notebook.Command, Notebook.Event, Notes> {
 
   /** The number of notes between two snapshots. Two snapshots are kept. */
   private static final int EVERY = 20;
 
-  sealed interface Command {}
+  public sealed interface Command {}
 
   /** Persists the notes atomically. */
-  record Note(List<Event> notes, ActorRef<Answer> replyTo) implements Command {}
+  public record Note(List<Event> notes, ActorRef<Answer> replyTo) implements Command {}
 
-  record Look(ActorRef<Answer> replyTo) implements Command {}
+  public record Look(ActorRef<Answer> replyTo) implements Command {}
 
   /** Persists the number of a page from another node, unless it is a duplicate. */
-  record Hear(Delivery told) implements Command {}
+  public record Hear(Delivery told) implements Command {}
 
-  sealed interface Answer {}
+  public sealed interface Answer {}
 
   /** The notes are durable. */
-  record Noted(Notes notes) implements Answer {}
+  public record Noted(Notes notes) implements Answer {}
 
   /** The journal rejected the notes. */
-  record Refused() implements Answer {}
+  public record Refused() implements Answer {}
 
-  record Seen(Notes notes) implements Answer {}
+  public record Seen(Notes notes) implements Answer {}
 
   /**
    * A note.
    *
    * @param offset its offset in the source journal, if it is a copy in a view
    */
-  record Event(long number, long offset) implements Wire {}
+  public record Event(long number, long offset) implements Wire {}
 
   private final String name;
   private final NodeContext node;
@@ -67,7 +67,7 @@ final class Notebook extends EventSourcedBehavior<Notebook.Command, Notebook.Eve
   /**
    * @param snapshots whether it takes snapshots, or replays its whole history at each start
    */
-  static Behavior<Command> create(NodeContext node, String name, boolean snapshots) {
+  public static Behavior<Command> create(NodeContext node, String name, boolean snapshots) {
     return Behaviors.supervise(
             Behaviors.<Command>setup(context -> new Notebook(node, name, snapshots)))
         .onFailure(

@@ -12,21 +12,21 @@ import java.util.stream.Collectors;
  * @param spans the numbers of the notes, in the order of arrival
  * @param offset the last note's offset in the source journal, if this is a view
  */
-record Notes(List<Span> spans, long offset) implements Wire {
+public record Notes(List<Span> spans, long offset) implements Wire {
 
-  static final Notes NONE = new Notes(List.of(), 0);
+  public static final Notes NONE = new Notes(List.of(), 0);
 
   /** A run of consecutive numbers. */
-  record Span(long from, long to) {}
+  public record Span(long from, long to) {}
 
-  Notes with(Event note) {
+  public Notes with(Event note) {
     var all = new ArrayList<>(spans);
     boolean follows = !spans.isEmpty() && last() + 1 == note.number();
     all.add(new Span(follows ? all.removeLast().from() : note.number(), note.number()));
     return new Notes(all, note.offset());
   }
 
-  long last() {
+  public long last() {
     return spans.isEmpty() ? 0 : spans.getLast().to();
   }
 

@@ -1,7 +1,5 @@
 /**
- * Workloads that test a node's local journal. {@link dev.troupe.scenarios.noting.Writer} sends the
- * notes 1, 2, 3 and so on to an event-sourced {@link dev.troupe.scenarios.noting.Notebook}, and a
- * {@link dev.troupe.scenarios.noting.View} reads them from the journal. There are no external
- * clients: the history is built from the nodes' trace events.
+ * The entity that the workloads of {@link dev.troupe.scenarios.journal} write to. Its events and
+ * snapshots are stored by class name, so this package must not be renamed.
  */
 package dev.troupe.scenarios.noting;

@@ -2,7 +2,7 @@ package dev.troupe.scenarios.stage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.scenarios.noting.Noting;
+import dev.troupe.scenarios.journal.Noting;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;

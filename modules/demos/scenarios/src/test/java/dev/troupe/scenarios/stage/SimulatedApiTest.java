@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.demos.invoicing.InvoiceRequest;
 import dev.troupe.harness.simulated.SimulatedWorld;
-import dev.troupe.scenarios.invoicing.Invoicing;
+import dev.troupe.scenarios.fencing.Invoicing;
 import dev.troupe.scenarios.stage.NodeApi.Question;
 import dev.troupe.scenarios.stage.NodeApi.Reply;
 import java.time.Duration;

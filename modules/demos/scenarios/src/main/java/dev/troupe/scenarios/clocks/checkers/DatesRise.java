@@ -1,0 +1,32 @@
+package dev.troupe.scenarios.clocks.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.form.Fields;
+import dev.troupe.checkers.form.NamedChecker;
+import dev.troupe.checkers.form.Sketch;
+import dev.troupe.checkers.history.Call;
+import dev.troupe.checkers.history.History;
+import java.util.TreeMap;
+
+/** Checks that each node's timestamps strictly increase, also across restarts. */
+public final class DatesRise extends NamedChecker {
+  public DatesRise() {
+    super("dates-rise");
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    var last = new TreeMap<String, Call>();
+    for (Call said : history.calls("said")) {
+      Fields now = TimestampHistory.of(said);
+      Call before = last.put(now.text("node"), said);
+      if (before != null && TimestampHistory.of(before).number("date") >= now.number("date")) {
+        String story = "the timestamps of %s did not increase".formatted(now.text("node"));
+        return broken(story, new Sketch().context(before).culprit(said));
+      }
+    }
+    return last.isEmpty()
+        ? unknown("no messages were recorded")
+        : holds("%d nodes, each with increasing timestamps".formatted(last.size()));
+  }
+}

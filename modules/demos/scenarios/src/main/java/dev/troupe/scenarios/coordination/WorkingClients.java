@@ -1,0 +1,171 @@
+package dev.troupe.scenarios.coordination;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.troupe.harness.run.Clients;
+import dev.troupe.scenarios.stage.Caller;
+import dev.troupe.scenarios.stage.ClientContext;
+import dev.troupe.scenarios.stage.FixedRateClients;
+import dev.troupe.scenarios.stage.NodeApi.Question;
+import dev.troupe.scenarios.stage.NodeApi.Reply;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/** Clients that enqueue jobs, and one worker per node that processes them. Some workers crash. */
+final class WorkingClients extends FixedRateClients {
+
+  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+
+  WorkingClients(ClientContext context) {
+    super(context, new Workers(context));
+  }
+
+  @Override
+  protected Consumer<Caller> next(RandomGenerator random) {
+    return caller -> {
+      var payload = JSON.objectNode().put("payload", caller.label());
+      caller.ask(
+          "enqueue",
+          payload,
+          Question.post("enqueue", "/jobs/mail?attempts=1000", payload),
+          Reply::found,
+          enqueued -> caller.ok());
+    };
+  }
+
+  /** The workers continue until the queue is empty. */
+  private static final class Workers implements Clients {
+
+    private static final Duration WORK = Duration.ofMillis(50);
+    private static final Duration PAUSE = Duration.ofMillis(200);
+
+    private final ClientContext context;
+    private final SplittableRandom random;
+    private final int deaths;
+    private final List<Caller> workers;
+    private boolean finishing;
+    private boolean drained;
+    private boolean givenUp;
+
+    Workers(ClientContext context) {
+      this.context = context;
+      this.random = new SplittableRandom(~context.seed());
+      this.deaths = context.workload().count(Coordinating.DEATHS, 10);
+      this.workers =
+          Caller.spread(context, context.world().nodes().size(), context.world().nodes());
+    }
+
+    @Override
+    public void begin() {
+      context.faults().begin();
+      workers.forEach(this::lease);
+    }
+
+    @Override
+    public void finish() {
+      finishing = true;
+    }
+
+    @Override
+    public boolean settled() {
+      return drained || givenUp;
+    }
+
+    @Override
+    public void giveUp() {
+      givenUp = true;
+    }
+
+    private boolean isOver() {
+      return drained || givenUp;
+    }
+
+    /** A worker's lease is its time limit for a job. */
+    private void lease(Caller worker) {
+      if (isOver()) {
+        return;
+      }
+      worker.ask(
+          "lease",
+          JSON.objectNode(),
+          Question.post(
+              "lease", "/leases", JSON.objectNode().put("owner", "worker").put("ttl", 3000)),
+          reply -> orLater(worker, reply),
+          granted -> {
+            worker.ok();
+            take(worker, granted.path("lease").asLong());
+          });
+    }
+
+    private java.util.Optional<JsonNode> orLater(Caller worker, Reply reply) {
+      if (reply.found().isEmpty()) {
+        context.world().after(PAUSE, () -> lease(worker));
+      }
+      return reply.found();
+    }
+
+    private void take(Caller worker, long lease) {
+      worker.ask(
+          "take",
+          JSON.objectNode(),
+          Question.post("take", "/jobs/mail/attempts?timeout=3s&lease=" + lease),
+          reply -> {
+            if (reply.with(404, 409).isPresent() && finishing) {
+              look(worker);
+              return reply.found();
+            }
+            return orLater(worker, reply);
+          },
+          job -> {
+            worker.ok();
+            if (random.nextInt(deaths) == 0) {
+              worker.rest(PAUSE, () -> lease(worker)); // another worker replaces it
+            } else {
+              worker.rest(WORK, () -> complete(worker, job));
+            }
+          });
+    }
+
+    private void complete(Caller worker, JsonNode job) {
+      String path =
+          "/attempts/%s?job=%s".formatted(job.path("token").asText(), job.path("job").asText());
+      worker.ask(
+          "complete",
+          JSON.objectNode().put("payload", job.path("payload").asText()),
+          Question.delete("complete", path),
+          reply -> orLater(worker, reply),
+          done -> {
+            worker.ok();
+            lease(worker);
+          });
+    }
+
+    /** No job is available: either all are done, or the rest belong to crashed workers. */
+    private void look(Caller worker) {
+      context
+          .world()
+          .after(
+              PAUSE,
+              () ->
+                  worker.ask(
+                      "drain",
+                      JSON.objectNode(),
+                      Question.get("drain", "/jobs/mail?limit=1"),
+                      reply ->
+                          orLater(worker, reply)
+                              .filter(page -> page.path("jobs").isEmpty() || later(worker)),
+                      page -> {
+                        worker.ok();
+                        drained = true;
+                      }));
+    }
+
+    private boolean later(Caller worker) {
+      context.world().after(PAUSE, () -> lease(worker));
+      return false;
+    }
+  }
+}

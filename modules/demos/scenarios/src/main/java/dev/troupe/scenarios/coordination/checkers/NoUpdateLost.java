@@ -1,0 +1,37 @@
+package dev.troupe.scenarios.coordination.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.form.NamedChecker;
+import dev.troupe.checkers.form.Sketch;
+import dev.troupe.checkers.form.Values;
+import dev.troupe.checkers.history.Call;
+import dev.troupe.checkers.history.History;
+import java.util.List;
+
+/**
+ * Checks that a counter's final value includes each acknowledged increment, and none that was not
+ * requested.
+ */
+public final class NoUpdateLost extends NamedChecker {
+  public NoUpdateLost() {
+    super("no-update-lost");
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    long least = CoordinationHistory.ok(history, "add").size();
+    long most = history.calls("add").stream().filter(Values::possible).count();
+    List<Call> reads = CoordinationHistory.ok(history, "read");
+    if (least == 0 || reads.isEmpty()) {
+      return unknown(
+          "nothing to check: %d increments and %d reads succeeded".formatted(least, reads.size()));
+    }
+    Call last = reads.getLast();
+    long value = CoordinationHistory.result(last).number("value");
+    String detail =
+        "the final count is %d; it must be between %d and %d".formatted(value, least, most);
+    return value < least || value > most
+        ? broken(detail, new Sketch().culprit(last))
+        : holds(detail);
+  }
+}

@@ -1,0 +1,94 @@
+package dev.troupe.scenarios.fencing.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.history.Call;
+import dev.troupe.checkers.history.History;
+import dev.troupe.checkers.once.Once;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Checks that the last read of the ledger shows every invoice the right number of times:
+ *
+ * <ul>
+ *   <li>acknowledged: exactly once;
+ *   <li>unknown outcome: at most once;
+ *   <li>rejected, or not submitted before the read completed: never.
+ * </ul>
+ *
+ * <p>Customer and amount must match a submission that was not rejected. A retry repeats its
+ * invoice, which is acknowledged if any attempt was, and rejected only if all were. Unknown without
+ * a read or an acknowledgement, or if an acknowledgement came after the last read was invoked.
+ */
+public final class EveryInvoiceOnce implements Checker {
+  public static final String NAME = "every-invoice-once";
+  private static final Once.Words WORDS =
+      new Once.Words(NAME, "booked", "submitted", "submission", "invoice", "ledger read");
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    InvoicingHistory invoicing = InvoicingHistory.of(history);
+    Optional<LedgerRead> last = invoicing.lastRead();
+    if (last.isEmpty()) {
+      return CheckResult.unknown(NAME, "nothing to check: the ledger was never read");
+    }
+    LedgerRead read = last.get();
+    Map<String, List<Booked>> entries = new LinkedHashMap<>();
+    for (Booked entry : read.booked()) {
+      entries.computeIfAbsent(entry.invoice(), any -> new ArrayList<>()).add(entry);
+    }
+    return new Once<>(
+            WORDS,
+            new Booking(new LinkedHashSet<>(read.due())),
+            invoicing.attempts(),
+            entries,
+            read.call())
+        .result();
+  }
+
+  /**
+   * Matches bookings with submissions.
+   *
+   * @param due the invoices that the last read showed as not booked yet
+   */
+  private record Booking(Set<String> due) implements Once.Workload<Submission, Booked> {
+    @Override
+    public Call call(Submission attempt) {
+      return attempt.call();
+    }
+
+    @Override
+    public String where(List<Booked> effects) {
+      return effects.stream().map(Booked::where).collect(Collectors.joining(", "));
+    }
+
+    @Override
+    public Optional<String> mismatch(Booked entry, List<Submission> possible) {
+      if (possible.stream().anyMatch(s -> s.matches(entry))) {
+        return Optional.empty();
+      }
+      Submission asked = possible.getFirst();
+      return Optional.of(
+          "booked with %s, %d cents, submitted with %s, %d cents: %s"
+              .formatted(
+                  entry.customer(), entry.cents(), asked.customer(), asked.cents(), entry.where()));
+    }
+
+    @Override
+    public String absent(String id) {
+      return due.contains(id) ? "still due" : "gone";
+    }
+  }
+}

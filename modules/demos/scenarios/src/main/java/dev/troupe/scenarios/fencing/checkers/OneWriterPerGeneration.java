@@ -1,0 +1,72 @@
+package dev.troupe.scenarios.fencing.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.form.NamedChecker;
+import dev.troupe.checkers.history.History;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Checks that no two nodes wrote to the ledger in the same generation.
+ *
+ * <p>This is election safety ("at most one leader can be elected in a given term", Raft §5.2) as
+ * the resource sees it. It deliberately does not check that generations increase from entry to
+ * entry. That is the fence's job, and a ledger without a fence can violate it although the election
+ * is correct.
+ *
+ * <p>Unknown if no read showed an entry.
+ */
+public final class OneWriterPerGeneration extends NamedChecker {
+  public OneWriterPerGeneration() {
+    super("one-writer-per-generation");
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    // generation -> writer -> first entry by that writer
+    Map<Long, Map<String, Booked>> writers = new TreeMap<>();
+    for (LedgerRead read : InvoicingHistory.of(history).reads()) {
+      for (Booked entry : read.booked()) {
+        writers
+            .computeIfAbsent(entry.generation(), any -> new TreeMap<>())
+            .putIfAbsent(entry.writer(), entry);
+      }
+    }
+    if (writers.isEmpty()) {
+      return unknown("nothing to check: no read showed a booked invoice");
+    }
+    List<String> evidence = new ArrayList<>();
+    writers.forEach(
+        (generation, entries) -> {
+          if (entries.size() > 1) {
+            evidence.add(
+                "generation %d has %d writers: %s"
+                    .formatted(generation, entries.size(), firsts(entries)));
+          }
+        });
+    return evidence.isEmpty()
+        ? holds(held(writers))
+        : broken(
+            "%d of %d generations have more than one writer"
+                .formatted(evidence.size(), writers.size()),
+            evidence);
+  }
+
+  private static String firsts(Map<String, Booked> entries) {
+    return String.join(
+        ", ",
+        entries.values().stream()
+            .map(entry -> "%s (first entry %d)".formatted(entry.writer(), entry.number()))
+            .toList());
+  }
+
+  private static String held(Map<Long, Map<String, Booked>> writers) {
+    List<String> parts = new ArrayList<>();
+    writers.forEach(
+        (generation, entries) ->
+            parts.add("%d by %s".formatted(generation, String.join(", ", entries.keySet()))));
+    return "generation " + String.join(", ", parts);
+  }
+}

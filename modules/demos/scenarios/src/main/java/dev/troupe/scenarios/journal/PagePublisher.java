@@ -1,0 +1,121 @@
+package dev.troupe.scenarios.journal;
+
+import static dev.troupe.scenarios.journal.Noting.NOTES;
+import static dev.troupe.scenarios.journal.checkers.NothingNotedIsLost.AT_ONCE;
+
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.core.node.Peers;
+import dev.troupe.core.node.ProtocolKey;
+import dev.troupe.scenarios.noting.Notebook;
+import dev.troupe.scenarios.noting.Notebook.Answer;
+import dev.troupe.scenarios.noting.Notebook.Command;
+import dev.troupe.scenarios.noting.Notebook.Event;
+import dev.troupe.scenarios.noting.Notebook.Hear;
+import dev.troupe.scenarios.noting.Notebook.Note;
+import dev.troupe.scenarios.noting.Notebook.Noted;
+import dev.troupe.scenarios.stage.ApplicationCode;
+import dev.troupe.scenarios.stage.Children;
+import dev.troupe.transactions.outbox.Message;
+import dev.troupe.transactions.outbox.Outbox;
+import dev.troupe.transactions.outbox.Receipt;
+import dev.troupe.transactions.outbox.Sink;
+import dev.troupe.transactions.outbox.Sink.Delivery;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/** Publishes each page of ten notes to a reader on another node. */
+final class PagePublisher {
+
+  static final String READER = "reader";
+
+  private static final ProtocolKey<Delivery> KEY = new ProtocolKey<>(READER, Delivery.class);
+
+  private PagePublisher() {}
+
+  /** The reader, which has one notebook per sender. */
+  static Behavior<Delivery> reader(NodeContext node) {
+    return Behaviors.setup(
+        context -> {
+          node.discovery().announce(KEY, context.getSelf());
+          var books = new TreeMap<String, ActorRef<Command>>();
+          return Behaviors.receiveMessage(
+              told -> {
+                String of = told.message().key().substring(NOTES.length() + 1);
+                books
+                    .computeIfAbsent(
+                        of,
+                        name -> Children.watched(context, Notebook.create(node, name, true), name))
+                    .tell(new Hear(told));
+                return Behaviors.same();
+              });
+        });
+  }
+
+  /** Reads the notes from the journal, and resends each page until the reader acknowledges it. */
+  static Behavior<Void> outbox(NodeContext node) {
+    return Behaviors.setup(
+        context -> {
+          var reader = node.discovery().peers(KEY);
+          Sink sink = Sink.actors(context.getSystem(), message -> reader.find(new NodeId(READER)));
+          Outbox.start(
+              context,
+              node,
+              NOTES,
+              NOTES,
+              event -> page((Event) event.event()),
+              (message, deadline) ->
+                  ApplicationCode.call(node, () -> sink.send(message, deadline)));
+          return Behaviors.receive(Void.class)
+              .onSignal(Terminated.class, ended -> Behaviors.stopped())
+              .build();
+        });
+  }
+
+  /** Returns the page's number if this note completes a page. */
+  private static Optional<String> page(Event note) {
+    return note.number() % AT_ONCE == 0
+        ? Optional.of(Long.toString(note.number() / AT_ONCE))
+        : Optional.empty();
+  }
+
+  /** A naive proxy for a notebook: sends a page once after it is persisted, without retries. */
+  static Behavior<Command> once(NodeContext node, ActorRef<Command> notebook) {
+    return Behaviors.setup(
+        context -> {
+          var reader = node.discovery().peers(KEY);
+          ActorRef<Receipt> nobody = context.getSystem().ignoreRef();
+          return Behaviors.receiveMessage(
+              command -> {
+                if (command instanceof Note(List<Event> notes, ActorRef<Answer> replyTo)) {
+                  Behavior<Answer> then =
+                      Behaviors.receiveMessage(
+                          answer -> {
+                            if (answer instanceof Noted) {
+                              tell(node, reader, notes.getLast(), nobody);
+                            }
+                            replyTo.tell(answer);
+                            return Behaviors.stopped();
+                          });
+                  notebook.tell(new Note(notes, Children.forOneRequest(context, then)));
+                } else {
+                  notebook.tell(command);
+                }
+                return Behaviors.same();
+              });
+        });
+  }
+
+  private static void tell(
+      NodeContext node, Peers<Delivery> reader, Event last, ActorRef<Receipt> nobody) {
+    String key = NOTES + "|" + node.id();
+    page(last)
+        .map(page -> new Message(key, last.number(), page, node.wall().now()))
+        .ifPresent(page -> reader.tell(new NodeId(READER), new Delivery(page, nobody)));
+  }
+}

@@ -1,0 +1,70 @@
+package dev.troupe.scenarios.journal.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.form.NamedChecker;
+import dev.troupe.checkers.form.Sketch;
+import dev.troupe.checkers.history.Call;
+import dev.troupe.checkers.history.History;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Checks that a node with a full disk keeps running and serves reads, and accepts writes again
+ * within three seconds of space being freed. Unknown unless a disk became full and was freed.
+ */
+public final class FullDiskOnlyRefuses extends NamedChecker {
+  private static final long SOON = Duration.ofSeconds(3).toNanos() / 1000;
+
+  public FullDiskOnlyRefuses() {
+    super("full-disk-only-refuses");
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    long times = 0;
+    Optional<Call> full = Optional.empty();
+    for (Call disk : history.calls("disk")) {
+      if (new NotesReport(disk).isFull()) {
+        full = Optional.of(disk);
+      } else if (full.isPresent()) {
+        var checked = evaluate(history, full.get(), disk);
+        if (checked.isPresent()) {
+          return checked.get();
+        }
+        full = Optional.empty();
+        times++;
+      }
+    }
+    return times == 0
+        ? unknown("no disk became full and was freed again")
+        : holds("a disk was full %d times, and its node kept running".formatted(times));
+  }
+
+  private Optional<CheckResult> evaluate(History history, Call full, Call room) {
+    String node = new NotesReport(full).node();
+    long from = new NotesReport(full).at();
+    long to = new NotesReport(room).at();
+    if (between(history, "node-exited", node, from, to + SOON)) {
+      return violation("%s exited because its disk was full", node, full, room);
+    }
+    if (!between(history, "looked", node, Math.max(from, to - SOON), to)) {
+      return violation("%s served no reads while its disk was full", node, full, room);
+    }
+    return between(history, "noted", node, to, to + SOON)
+        ? Optional.empty()
+        : violation("%s persisted nothing after its disk was freed", node, full, room);
+  }
+
+  private static boolean between(
+      History history, String function, String node, long from, long to) {
+    Predicate<NotesReport> fits =
+        told -> told.node().equals(node) && told.at() >= from && told.at() <= to;
+    return history.calls(function).stream().map(NotesReport::new).anyMatch(fits);
+  }
+
+  private Optional<CheckResult> violation(String what, String node, Call full, Call room) {
+    String story = what.formatted(node);
+    return Optional.of(broken(story, new Sketch().context(full).culprit(room)));
+  }
+}

@@ -1,0 +1,33 @@
+package dev.troupe.scenarios.journal.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.form.NamedChecker;
+import dev.troupe.checkers.form.Sketch;
+import dev.troupe.checkers.history.Call;
+import dev.troupe.checkers.history.History;
+import java.util.TreeMap;
+
+/** Checks that a view has processed each note once and in order, from the first to its offset. */
+public final class ViewMissesNothing extends NamedChecker {
+  public ViewMissesNothing() {
+    super("view-misses-nothing");
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    var seen = new TreeMap<String, Long>();
+    for (Call call : history.calls("viewed")) {
+      var told = new NotesReport(call);
+      if (told.last().isEmpty()) {
+        String story = "the view on %s processed the notes %s".formatted(told.node(), told.notes());
+        return broken(story, new Sketch().culprit(call));
+      }
+      seen.put(told.node(), told.last().getAsLong());
+    }
+    return seen.isEmpty()
+        ? unknown("no view processed a note")
+        : holds(
+            "%d views processed %d notes, each once and in order"
+                .formatted(seen.size(), seen.values().stream().mapToLong(it -> it).sum()));
+  }
+}

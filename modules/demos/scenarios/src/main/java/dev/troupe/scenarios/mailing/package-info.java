@@ -1,5 +1,0 @@
-/**
- * The workload {@code mailing} ({@link dev.troupe.scenarios.mailing.Mailing}): the nodes elect a
- * leader that sends the nightly mailing, and every letter is recorded.
- */
-package dev.troupe.scenarios.mailing;

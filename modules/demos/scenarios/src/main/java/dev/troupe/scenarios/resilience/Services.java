@@ -1,0 +1,106 @@
+package dev.troupe.scenarios.resilience;
+
+import com.typesafe.config.Config;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.harness.recording.Marks;
+import dev.troupe.harness.recording.Marks.Colour;
+import dev.troupe.harness.recording.Marks.Symbol;
+import dev.troupe.node.Roles;
+import dev.troupe.node.Roles.Starter;
+import dev.troupe.scenarios.resilience.Service.Others;
+import dev.troupe.scenarios.resilience.Service.Room;
+import dev.troupe.scenarios.resilience.Users.Wants;
+import dev.troupe.scenarios.stage.Job;
+import dev.troupe.scenarios.stage.Listener;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/** Builds nodes that are services, and the users who call the first one. */
+final class Services {
+
+  static final int LONG = 10_000;
+
+  /** A practically unlimited capacity. */
+  static final Room WIDE = new Room(LONG, LONG);
+
+  /** Creates a service's strategy for calling the given services. */
+  interface Asking {
+    Others of(ActorSystem<?> system, NodeContext node, Config config, List<NodeId> others);
+  }
+
+  private Services() {}
+
+  static Job job(String name, Roles roles) {
+    return new Job(
+            name,
+            context ->
+                new Listener(context, "called", "alone", "ok", "took")
+                    .and("arrived")
+                    .and("worked")
+                    .staying(Duration.ofSeconds(8)))
+        .fewest(2)
+        .hosting("service")
+        .keepingMembers()
+        .nodeSetting("troupe.heartbeat.nodes", nodes -> nodes)
+        .running(roles)
+        .marks(
+            Marks.GENERAL
+                .sign("circuit opens", Symbol.DOWN, Colour.ALARM, "circuit-open")
+                .sign("circuit closes", Symbol.UP, Colour.HOLLOW, "circuit-closed")
+                .line("works on a request", "worked")
+                .unlisted("called", "arrived", "circuit-half-open", "retry-given-up"))
+        .figures(run -> Map.of("calls", run.history().calls("called").size()));
+  }
+
+  /** Each service calls the next. */
+  static Roles chain(Wants wants, Room room, Asking asking) {
+    return roles(
+        wants,
+        room,
+        asking,
+        (nodes, self) -> nodes.subList(self + 1, Math.min(self + 2, nodes.size())));
+  }
+
+  /** The first service calls all others. */
+  static Roles fan(Wants wants, Asking asking) {
+    return roles(
+        wants,
+        WIDE,
+        asking,
+        (nodes, self) -> self == 0 ? nodes.subList(1, nodes.size()) : List.of());
+  }
+
+  private static Roles roles(
+      Wants wants, Room room, Asking asking, BiFunction<List<NodeId>, Integer, List<NodeId>> next) {
+    return Roles.standard()
+        .with(
+            "service",
+            (id, config) -> {
+              List<NodeId> nodes =
+                  config.getStringList("troupe.heartbeat.nodes").stream().map(NodeId::new).toList();
+              int self = nodes.indexOf(id);
+              return starter(config, wants, room, asking, next.apply(nodes, self), self == 0);
+            });
+  }
+
+  private static Starter starter(
+      Config config, Wants wants, Room room, Asking asking, List<NodeId> others, boolean isFirst) {
+    return (node, spawner) -> {
+      Behavior<Service.Message> service =
+          Behaviors.setup(
+              context ->
+                  Service.create(
+                      node, others, asking.of(context.getSystem(), node, config, others), room));
+      var started = spawner.spawn(service, "service");
+      if (isFirst) {
+        spawner.spawn(Users.create(node, wants, started), "users");
+      }
+    };
+  }
+}

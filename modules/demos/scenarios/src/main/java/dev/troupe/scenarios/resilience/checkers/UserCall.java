@@ -1,0 +1,74 @@
+package dev.troupe.scenarios.resilience.checkers;
+
+import dev.troupe.checkers.form.Fields;
+import dev.troupe.checkers.history.Call;
+import dev.troupe.checkers.history.History;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * A user's call.
+ *
+ * @param node the node whose service was called
+ * @param begun the start in microseconds, like the end
+ */
+record UserCall(String node, long begun, long ended, boolean alone, boolean ok) {
+
+  private static final long LAST = 2_000_000;
+
+  /**
+   * The users' timeout. Failures of calls that began later than this before the end are not known.
+   */
+  private static final long TIMEOUT = 1_000_000;
+
+  private static UserCall of(Call call) {
+    Fields fields = fields(call);
+    return new UserCall(
+        fields.text("node"),
+        fields.number("at") - fields.number("took"),
+        fields.number("at"),
+        fields.number("alone") == 1,
+        fields.number("ok") == 1);
+  }
+
+  private static Fields fields(Call call) {
+    return new Fields(call.invocation().index(), call.argument(), "calls");
+  }
+
+  /** Returns either the calls that need all services, or those that need only the first. */
+  static List<UserCall> in(History history, boolean alone) {
+    return history.calls("called").stream()
+        .map(UserCall::of)
+        .filter(call -> call.alone() == alone)
+        .toList();
+  }
+
+  /** Returns the calls of the last two seconds for which all outcomes are known. */
+  static List<UserCall> last(List<UserCall> calls) {
+    long until = calls.stream().mapToLong(UserCall::ended).max().orElse(0) - TIMEOUT;
+    return calls.stream()
+        .filter(call -> call.begun() > until - LAST && call.begun() <= until)
+        .toList();
+  }
+
+  /** Counts the successful calls. */
+  static long answered(List<UserCall> calls) {
+    return calls.stream().filter(UserCall::ok).count();
+  }
+
+  /**
+   * Counts an event of the services, per node.
+   *
+   * @param since in microseconds
+   * @param until in microseconds
+   */
+  static Map<String, Long> atEach(History history, String did, long since, long until) {
+    var times = new TreeMap<String, Long>();
+    history.calls(did).stream()
+        .map(UserCall::fields)
+        .filter(fields -> fields.number("at") >= since && fields.number("at") <= until)
+        .forEach(fields -> times.merge(fields.text("node"), 1L, Long::sum));
+    return times;
+  }
+}

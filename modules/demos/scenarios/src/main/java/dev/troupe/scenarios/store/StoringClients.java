@@ -1,0 +1,82 @@
+package dev.troupe.scenarios.store;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.troupe.harness.run.Clients;
+import dev.troupe.scenarios.stage.Caller;
+import dev.troupe.scenarios.stage.ClientContext;
+import dev.troupe.scenarios.stage.FixedRateClients;
+import dev.troupe.scenarios.stage.NodeApi.Reply;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/**
+ * Clients that read a key and then overwrite the version that they read. At the end, {@link
+ * ReplicaReader} reads each key from each replica.
+ */
+final class StoringClients extends FixedRateClients {
+
+  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+
+  private final StoredValues goods;
+  private final int choices;
+
+  /** The nodes to choose from for each request; empty if each client keeps its node. */
+  private final List<String> nodes;
+
+  /**
+   * @param lookers the observers that read the final state
+   * @param roam whether a client uses a different node for each request
+   */
+  StoringClients(ClientContext context, StoredValues goods, Clients lookers, boolean roam) {
+    super(context, lookers);
+    this.goods = goods;
+    this.choices = context.workload().count(Storing.KEYS, 2);
+    this.nodes = roam ? context.world().nodes() : List.of();
+  }
+
+  @Override
+  protected Consumer<Caller> next(RandomGenerator random) {
+    int choice = 1 + random.nextInt(choices);
+    var node =
+        nodes.isEmpty()
+            ? Optional.<String>empty()
+            : Optional.of(nodes.get(random.nextInt(nodes.size())));
+    return caller -> {
+      node.ifPresent(caller::moveTo);
+      read(caller, goods.key(caller.number(), choice));
+    };
+  }
+
+  private void read(Caller caller, String key) {
+    caller.ask(
+        "get",
+        JSON.objectNode().put("key", key).put("level", goods.level()),
+        StoreRequests.get(key, goods.level()),
+        StoreRequests::read,
+        read -> {
+          caller.ok(goods.view(read));
+          write(caller, key, read);
+        });
+  }
+
+  private void write(Caller caller, String key, JsonNode read) {
+    String write = caller.label();
+    List<String> siblings = StoreRequests.texts(read.path("values"));
+    var put = JSON.objectNode().put("key", key).put("value", write).put("level", goods.level());
+    var over = put.putArray("over");
+    siblings.forEach(sibling -> over.add(goods.write(sibling)));
+    if (goods == StoredValues.CARTS) {
+      put.put("item", write);
+    }
+    caller.ask(
+        "put",
+        put,
+        StoreRequests.put(
+            key, goods.level(), goods.value(write, siblings), read.path("context").asText()),
+        Reply::found,
+        written -> caller.ok());
+  }
+}

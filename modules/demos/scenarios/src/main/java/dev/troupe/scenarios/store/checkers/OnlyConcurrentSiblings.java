@@ -1,0 +1,63 @@
+package dev.troupe.scenarios.store.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.form.NamedChecker;
+import dev.troupe.checkers.form.Sketch;
+import dev.troupe.checkers.history.History;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+
+/**
+ * Checks that no response has a value twice, or together with one that replaced it.
+ *
+ * <p>Unknown if nothing was read.
+ */
+public final class OnlyConcurrentSiblings extends NamedChecker {
+  public OnlyConcurrentSiblings() {
+    super("only-concurrent-siblings");
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    var store = StoreHistory.of(history);
+    List<String> evidence = new ArrayList<>();
+    Sketch sketch = new Sketch();
+    int beside = 0;
+    for (ReadResult read : store.reads()) {
+      beside += read.values().size() > 1 ? 1 : 0;
+      for (String wrong : wrong(store.key(read.key()), read)) {
+        if (evidence.isEmpty()) {
+          sketch.culprit(read.call());
+        }
+        evidence.add("%s: %s".formatted(read, wrong));
+      }
+    }
+    if (!evidence.isEmpty()) {
+      return broken(
+          "%d siblings are duplicates or were overwritten".formatted(evidence.size()),
+          evidence,
+          sketch);
+    }
+    return store.reads().isEmpty()
+        ? unknown("nothing to check: nothing was read")
+        : holds(
+            "%d reads, %d of them with siblings, all concurrent"
+                .formatted(store.reads().size(), beside));
+  }
+
+  private static List<String> wrong(Replacements key, ReadResult read) {
+    var wrong = new ArrayList<String>();
+    if (new LinkedHashSet<>(read.values()).size() < read.values().size()) {
+      wrong.add("has a value twice");
+    }
+    for (String newer : read.values()) {
+      for (String older : read.values()) {
+        if (key.before(newer).contains(older)) {
+          wrong.add("%s is returned together with %s, which it replaced".formatted(newer, older));
+        }
+      }
+    }
+    return wrong;
+  }
+}

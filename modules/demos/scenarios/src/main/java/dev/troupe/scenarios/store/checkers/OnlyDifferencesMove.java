@@ -1,0 +1,38 @@
+package dev.troupe.scenarios.store.checkers;
+
+import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.form.Fields;
+import dev.troupe.checkers.form.NamedChecker;
+import dev.troupe.checkers.history.History;
+import java.util.List;
+
+/**
+ * Checks that anti-entropy transfers at most three times as many keys as differ between replicas.
+ *
+ * <p>Unknown if no keys differed.
+ */
+public final class OnlyDifferencesMove extends NamedChecker {
+  private static final int WAYS = 3;
+
+  public OnlyDifferencesMove() {
+    super("only-differences-move");
+  }
+
+  @Override
+  public CheckResult check(History history) {
+    long differing = 0;
+    long moved = 0;
+    for (var call : history.calls("homes-settled")) {
+      var fields = new Fields(call.invocation().index(), call.argument(), "replica comparisons");
+      differing += fields.number("brought") + fields.number("sent");
+      moved += fields.number("moved");
+    }
+    String detail =
+        "%d keys differed between replicas and %d were transferred; %d are allowed"
+            .formatted(differing, moved, WAYS * differing);
+    if (differing == 0) {
+      return unknown(detail);
+    }
+    return moved <= WAYS * differing ? holds(detail) : broken(detail, List.of(detail));
+  }
+}

@@ -1,9 +1,0 @@
-package dev.troupe.scenarios.watching.checkers;
-
-/** An observer's verdict on a peer. */
-enum Level {
-  UNKNOWN,
-  HEALTHY,
-  SUSPECT,
-  FAILED
-}
