@@ -67,9 +67,16 @@
       </exclusions>
     </dependency>
     <dependency>
-      <groupId>dev.troupe</groupId>
-      <artifactId>troupe-management</artifactId>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-management_${scala.binary}</artifactId>
       <scope>test</scope>
+      <exclusions>
+        <!-- Pekko HTTP does not start beside an older version. -->
+        <exclusion>
+          <groupId>org.apache.pekko</groupId>
+          <artifactId>pekko-http-spray-json_${scala.binary}</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>

@@ -20,6 +20,18 @@
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>
+      <artifactId>troupe-coordination</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>troupe-transactions</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>troupe-replication</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
       <artifactId>troupe-cluster-journal</artifactId>
     </dependency>
     <dependency>

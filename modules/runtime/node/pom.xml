@@ -21,6 +21,17 @@
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>
+      <artifactId>troupe-management</artifactId>
+      <exclusions>
+        <!-- A node serves the endpoints on its own port. -->
+        <exclusion>
+          <groupId>org.apache.pekko</groupId>
+          <artifactId>pekko-management_${scala.binary}</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
       <artifactId>troupe-coordination</artifactId>
     </dependency>
     <dependency>

@@ -64,11 +64,23 @@ class ArchitectureTest {
         "transactions",
         List.of("consensus", "resilience", "journal", "core", "text", "log", "time"));
     ARROWS.put("replication", List.of("membership", "resilience", "core", "text", "log", "time"));
-    ARROWS.put("management", List.of("cluster-journal", "core"));
+    ARROWS.put(
+        "management",
+        List.of(
+            "cluster-journal",
+            "coordination",
+            "consensus",
+            "transactions",
+            "replication",
+            "resilience",
+            "core",
+            "text",
+            "time"));
     ARROWS.put("starter", List.of());
     ARROWS.put(
         "node",
         List.of(
+            "management",
             "coordination",
             "consensus",
             "membership",
@@ -83,6 +95,7 @@ class ArchitectureTest {
     ARROWS.put(
         "demo-apps",
         List.of(
+            "management",
             "node",
             "coordination",
             "consensus",
@@ -92,12 +105,16 @@ class ArchitectureTest {
             "core",
             "text",
             "time"));
-    ARROWS.put("harness", List.of("node", "simulation", "checkers", "core", "text", "log"));
-    ARROWS.put("reports", List.of("harness", "simulation", "node", "checkers", "core", "text"));
+    ARROWS.put(
+        "harness", List.of("management", "node", "simulation", "checkers", "core", "text", "log"));
+    ARROWS.put(
+        "reports",
+        List.of("management", "harness", "simulation", "node", "checkers", "core", "text"));
     ARROWS.put("mutants", List.of("scenarios", "harness", "text"));
     ARROWS.put(
         "scenarios",
         List.of(
+            "management",
             "reports",
             "demo-apps",
             "harness",
@@ -117,6 +134,7 @@ class ArchitectureTest {
     ARROWS.put(
         "cli",
         List.of(
+            "management",
             "mutants",
             "reports",
             "scenarios",

@@ -1,6 +1,6 @@
 package dev.troupe.cli.node;
 
-import dev.troupe.node.api.Json;
+import dev.troupe.management.api.Json;
 import dev.troupe.node.http.Api;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

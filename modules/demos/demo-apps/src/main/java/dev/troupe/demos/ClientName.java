@@ -1,6 +1,6 @@
 package dev.troupe.demos;
 
-import dev.troupe.node.api.BadRequest;
+import dev.troupe.management.api.BadRequest;
 
 /** Validates client names, which appear in URLs. */
 public final class ClientName {

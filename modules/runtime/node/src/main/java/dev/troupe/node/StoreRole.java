@@ -5,6 +5,7 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.settings.Keys;
 import dev.troupe.core.settings.SettingsException;
+import dev.troupe.management.endpoints.CoordinationEndpoints;
 import dev.troupe.node.Roles.Starter;
 import dev.troupe.replication.antientropy.AntiEntropySettings;
 import dev.troupe.replication.hints.HintedStore;
@@ -25,7 +26,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 public record StoreRole(Start start, Plan plan) implements Roles.Role {
 
   /** The prefix of the keys in the group {@code coordination} that hold the ring. */
-  public static final String RING = "troupe/store/";
+  public static final String RING = CoordinationEndpoints.RING;
 
   /** The role with the real store. */
   public static final StoreRole STANDARD = new StoreRole(Parts::store);

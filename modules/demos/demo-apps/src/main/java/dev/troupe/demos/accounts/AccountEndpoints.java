@@ -1,12 +1,12 @@
 package dev.troupe.demos.accounts;
 
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.management.api.BadRequest;
+import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.RequestParams;
+import dev.troupe.management.api.Response;
+import dev.troupe.management.endpoints.ActorClient;
 import dev.troupe.node.accounts.Accounts;
-import dev.troupe.node.api.BadRequest;
-import dev.troupe.node.api.Endpoint;
-import dev.troupe.node.api.RequestParams;
-import dev.troupe.node.api.Response;
-import dev.troupe.node.endpoints.ActorClient;
 import dev.troupe.node.endpoints.StateMachineClient;
 import dev.troupe.transactions.twophase.Decision;
 import dev.troupe.transactions.twophase.TwoPhase;

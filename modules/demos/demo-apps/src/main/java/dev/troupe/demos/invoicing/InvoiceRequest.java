@@ -3,7 +3,7 @@ package dev.troupe.demos.invoicing;
 import dev.troupe.coordination.fencing.Ledger.Invoice;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.demos.ClientName;
-import dev.troupe.node.api.BadRequest;
+import dev.troupe.management.api.BadRequest;
 
 /**
  * The body of {@code POST /invoices}.

@@ -1,6 +1,6 @@
 package dev.troupe.demos.shop;
 
-import dev.troupe.node.api.BadRequest;
+import dev.troupe.management.api.BadRequest;
 
 /**
  * The body of {@code POST /sagas/ID/abandon}.

@@ -1,10 +1,10 @@
 package dev.troupe.demos.shop;
 
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.node.api.BadRequest;
-import dev.troupe.node.api.Endpoint;
-import dev.troupe.node.api.Response;
-import dev.troupe.node.endpoints.ActorClient;
+import dev.troupe.management.api.BadRequest;
+import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.Response;
+import dev.troupe.management.endpoints.ActorClient;
 import dev.troupe.node.orders.Catalog;
 import dev.troupe.node.orders.OrderSaga;
 import dev.troupe.node.orders.OrdersSettings;

@@ -2,7 +2,7 @@ package dev.troupe.demos.shop;
 
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.demos.ClientName;
-import dev.troupe.node.api.BadRequest;
+import dev.troupe.management.api.BadRequest;
 import dev.troupe.node.orders.Catalog;
 import dev.troupe.node.orders.Order;
 

@@ -2,9 +2,9 @@ package dev.troupe.demos.shop;
 
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.node.api.Endpoint;
-import dev.troupe.node.api.Response;
-import dev.troupe.node.endpoints.ActorClient;
+import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.Response;
+import dev.troupe.management.endpoints.ActorClient;
 import dev.troupe.node.orders.report.PaymentsReport;
 import dev.troupe.node.orders.report.PaymentsReport.Line;
 import dev.troupe.node.orders.report.PaymentsReport.Page;

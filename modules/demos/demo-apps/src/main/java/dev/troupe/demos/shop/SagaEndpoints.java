@@ -2,11 +2,11 @@ package dev.troupe.demos.shop;
 
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.node.api.BadRequest;
-import dev.troupe.node.api.Endpoint;
-import dev.troupe.node.api.RequestParams;
-import dev.troupe.node.api.Response;
-import dev.troupe.node.endpoints.ActorClient;
+import dev.troupe.management.api.BadRequest;
+import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.RequestParams;
+import dev.troupe.management.api.Response;
+import dev.troupe.management.endpoints.ActorClient;
 import dev.troupe.node.orders.OrdersSettings;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.Saga.Accepted;

@@ -1,6 +1,6 @@
 package dev.troupe.demos.shop;
 
-import dev.troupe.node.api.Response;
+import dev.troupe.management.api.Response;
 import dev.troupe.transactions.saga.Saga.Page;
 import dev.troupe.transactions.saga.Saga.Standing;
 import dev.troupe.transactions.saga.Saga.StepStanding;

@@ -2,9 +2,9 @@ package dev.troupe.demos.shop;
 
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.node.api.Endpoint;
-import dev.troupe.node.api.Response;
-import dev.troupe.node.endpoints.ActorClient;
+import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.Response;
+import dev.troupe.management.endpoints.ActorClient;
 import dev.troupe.node.orders.service.Service;
 import dev.troupe.node.orders.service.Service.Entry;
 import dev.troupe.node.orders.service.Service.Level;

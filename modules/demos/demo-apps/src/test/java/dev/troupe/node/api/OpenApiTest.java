@@ -1,4 +1,4 @@
-package dev.troupe.node.api;
+package dev.troupe.management.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -4,7 +4,7 @@ import static dev.troupe.harness.support.Tooling.JSON;
 
 import dev.troupe.benchmarks.load.Api;
 import dev.troupe.benchmarks.load.ClosedLoop;
-import dev.troupe.node.endpoints.StoreContext;
+import dev.troupe.management.endpoints.StoreContext;
 import dev.troupe.time.version.VersionVector;
 import java.io.IOException;
 import java.util.Arrays;

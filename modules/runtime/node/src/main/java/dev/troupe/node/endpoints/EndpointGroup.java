@@ -1,9 +1,9 @@
 package dev.troupe.node.endpoints;
 
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.node.api.Endpoint;
-import dev.troupe.node.api.Endpoints;
-import dev.troupe.node.api.Endpoints.BodyLimit;
+import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.Endpoints;
+import dev.troupe.management.api.Endpoints.BodyLimit;
 import java.util.List;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;

@@ -12,7 +12,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Transferred;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Unknown;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
-import dev.troupe.node.api.Response;
+import dev.troupe.management.api.Response;
 
 /** Converts a Raft group's rejections and unknown outcomes to HTTP responses. */
 final class GroupResponses {

@@ -4,7 +4,7 @@ import dev.troupe.consensus.quorum.QuorumHealth;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Follower;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.node.api.Response;
+import dev.troupe.management.api.Response;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

@@ -3,10 +3,15 @@ package dev.troupe.node.endpoints;
 import static dev.troupe.node.endpoints.EndpointGroup.small;
 
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.Endpoints;
+import dev.troupe.management.api.Endpoints.BodyLimit;
+import dev.troupe.management.endpoints.CoordinationEndpoints;
+import dev.troupe.management.endpoints.HintEndpoints;
+import dev.troupe.management.endpoints.OutboxEndpoints;
+import dev.troupe.management.endpoints.RepairEndpoints;
+import dev.troupe.management.endpoints.StoreEndpoints;
 import dev.troupe.node.Application;
-import dev.troupe.node.api.Endpoint;
-import dev.troupe.node.api.Endpoints;
-import dev.troupe.node.api.Endpoints.BodyLimit;
 import dev.troupe.node.registers.RegistersSettings;
 import dev.troupe.replication.store.StoreSettings;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.troupe.node.endpoints;
 
+import dev.troupe.management.api.BadRequest;
 import dev.troupe.membership.gossip.Profile.Property;
-import dev.troupe.node.api.BadRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

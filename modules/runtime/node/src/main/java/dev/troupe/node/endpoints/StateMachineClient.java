@@ -7,7 +7,7 @@ import dev.troupe.consensus.state.Outcome.Refused;
 import dev.troupe.consensus.state.Outcome.Unknown;
 import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.node.api.Response;
+import dev.troupe.management.api.Response;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -2,9 +2,9 @@ package dev.troupe.node.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.troupe.node.api.Endpoints;
-import dev.troupe.node.api.Json;
-import dev.troupe.node.api.Response;
+import dev.troupe.management.api.Endpoints;
+import dev.troupe.management.api.Json;
+import dev.troupe.management.api.Response;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;

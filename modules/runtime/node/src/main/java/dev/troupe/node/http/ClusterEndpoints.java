@@ -3,8 +3,8 @@ package dev.troupe.node.http;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.node.api.Endpoint;
-import dev.troupe.node.api.Response;
+import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.Response;
 import dev.troupe.node.endpoints.EndpointSettings;
 import dev.troupe.node.metrics.Metrics;
 import java.util.List;

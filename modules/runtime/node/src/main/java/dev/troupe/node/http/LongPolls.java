@@ -1,7 +1,7 @@
 package dev.troupe.node.http;
 
 import com.typesafe.config.Config;
-import dev.troupe.node.api.Response;
+import dev.troupe.management.api.Response;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;

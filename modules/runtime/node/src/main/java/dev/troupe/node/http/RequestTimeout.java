@@ -2,7 +2,7 @@ package dev.troupe.node.http;
 
 import com.typesafe.config.Config;
 import dev.troupe.core.settings.Keys;
-import dev.troupe.node.api.Response;
+import dev.troupe.management.api.Response;
 import dev.troupe.node.endpoints.GroupEndpoints;
 import dev.troupe.resilience.deadline.Deadline;
 import java.time.Duration;

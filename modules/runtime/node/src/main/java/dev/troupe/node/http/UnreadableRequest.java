@@ -1,6 +1,6 @@
 package dev.troupe.node.http;
 
-import dev.troupe.node.api.Response;
+import dev.troupe.management.api.Response;
 import org.apache.pekko.event.LoggingAdapter;
 import org.apache.pekko.http.ParsingErrorHandler;
 import org.apache.pekko.http.javadsl.model.HttpResponse;

@@ -20,7 +20,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.TransferLeadership;
 import dev.troupe.consensus.replicatedlog.Rules;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.TestNode;
-import dev.troupe.node.api.Response;
+import dev.troupe.management.api.Response;
 import dev.troupe.node.endpoints.GroupEndpoints.MemberRole;
 import java.time.Duration;
 import java.util.ArrayList;

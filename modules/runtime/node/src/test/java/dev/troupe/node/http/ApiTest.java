@@ -1,18 +1,18 @@
 package dev.troupe.node.http;
 
-import static dev.troupe.node.api.Endpoint.get;
-import static dev.troupe.node.api.Endpoint.keyed;
-import static dev.troupe.node.api.Endpoint.post;
-import static dev.troupe.node.api.Endpoint.put;
+import static dev.troupe.management.api.Endpoint.get;
+import static dev.troupe.management.api.Endpoint.keyed;
+import static dev.troupe.management.api.Endpoint.post;
+import static dev.troupe.management.api.Endpoint.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.access.Tokens;
-import dev.troupe.node.api.Endpoint;
-import dev.troupe.node.api.Endpoints;
-import dev.troupe.node.api.Endpoints.BodyLimit;
-import dev.troupe.node.api.Response;
+import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.Endpoints;
+import dev.troupe.management.api.Endpoints.BodyLimit;
+import dev.troupe.management.api.Response;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -1,20 +1,20 @@
 package dev.troupe.node.http;
 
-import static dev.troupe.node.api.Endpoint.admin;
-import static dev.troupe.node.api.Endpoint.delete;
-import static dev.troupe.node.api.Endpoint.get;
-import static dev.troupe.node.api.Endpoint.idempotent;
-import static dev.troupe.node.api.Endpoint.probe;
-import static dev.troupe.node.api.Endpoint.put;
+import static dev.troupe.management.api.Endpoint.admin;
+import static dev.troupe.management.api.Endpoint.delete;
+import static dev.troupe.management.api.Endpoint.get;
+import static dev.troupe.management.api.Endpoint.idempotent;
+import static dev.troupe.management.api.Endpoint.probe;
+import static dev.troupe.management.api.Endpoint.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.access.AccessRole;
 import dev.troupe.core.access.Tokens;
-import dev.troupe.node.api.Endpoint;
-import dev.troupe.node.api.Endpoints;
-import dev.troupe.node.api.RequestParams;
-import dev.troupe.node.api.Response;
+import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.Endpoints;
+import dev.troupe.management.api.RequestParams;
+import dev.troupe.management.api.Response;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.access.Tokens;
-import dev.troupe.node.api.Endpoint;
-import dev.troupe.node.api.Endpoints;
+import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.Endpoints;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -1,0 +1,188 @@
+package dev.troupe.management.api;
+
+import static dev.troupe.management.api.Response.object;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.core.access.AccessRole;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Describes endpoints as an OpenAPI 3.0 document. The table declares requests but not responses, so
+ * only error responses have a schema.
+ */
+public final class OpenApi {
+
+  private static final String BEARER = "bearer";
+
+  private OpenApi() {}
+
+  /** Returns the document, as the body of a {@link Response}. */
+  public static Map<String, Object> of(List<Endpoint<?>> endpoints, String version) {
+    var paths = new LinkedHashMap<String, Map<String, Object>>();
+    for (Endpoint<?> endpoint : endpoints) {
+      paths
+          .computeIfAbsent(endpoint.path().template(), path -> object())
+          .put(endpoint.method().toLowerCase(Locale.ROOT), operation(endpoint));
+    }
+    var document = object("openapi", "3.0.3");
+    document.put("info", object("title", "Troupe node", "version", version));
+    document.put("paths", paths);
+    document.put("components", components());
+    return document;
+  }
+
+  private static Map<String, Object> components() {
+    var error = json(object("type", "object", "properties", object("error", schema(String.class))));
+    var responses = object();
+    responses.put("Rejected", response("Rejected. Nothing was changed.", error));
+    responses.put("Unavailable", response("Nothing was done. Retry.", error));
+    responses.put(
+        "Unknown", response("The request may have been applied, or may still be.", error));
+    var bearer = object("type", "http", "scheme", "bearer");
+    bearer.put("description", "Required if the node has token files. x-role is the least role.");
+    return object("responses", responses, "securitySchemes", object(BEARER, bearer));
+  }
+
+  private static Map<String, Object> response(String description, Map<String, Object> content) {
+    return object("description", description, "content", content);
+  }
+
+  private static Map<String, Object> json(Map<String, Object> schema) {
+    return object("application/json", object("schema", schema));
+  }
+
+  private static Map<String, Object> operation(Endpoint<?> endpoint) {
+    String tag = endpoint.path().segments().getFirst();
+    var operation = object("operationId", operationId(endpoint), "summary", endpoint.toString());
+    operation.put("tags", List.of(tag.isEmpty() ? "index" : tag));
+    operation.put("x-role", endpoint.role().toString());
+    if (endpoint.role() != AccessRole.NONE) {
+      operation.put("security", List.of(object(BEARER, List.of())));
+    }
+    operation.put("parameters", parameters(endpoint));
+    List<String> replaced =
+        endpoint.key() instanceof IdempotencyKey.InBody(var fields) ? fields : List.of();
+    endpoint
+        .body()
+        .map(type -> object("required", true, "content", json(record(type, replaced))))
+        .ifPresent(body -> operation.put("requestBody", body));
+    var any = object("*/*", object("schema", object()));
+    var responses = object("2XX", response("Done, or accepted and on disk (202).", any));
+    responses.put("4XX", object("$ref", "#/components/responses/Rejected"));
+    responses.put("503", object("$ref", "#/components/responses/Unavailable"));
+    responses.put("504", object("$ref", "#/components/responses/Unknown"));
+    operation.put("responses", responses);
+    return operation;
+  }
+
+  /** Returns a name such as {@code putLocksByName}, which generated clients use for a method. */
+  private static String operationId(Endpoint<?> endpoint) {
+    var id = new StringBuilder(endpoint.method().toLowerCase(Locale.ROOT));
+    for (String word : endpoint.path().template().replace("{", "by/").split("\\W+")) {
+      if (!word.isEmpty()) {
+        id.append(Character.toUpperCase(word.charAt(0))).append(word.substring(1));
+      }
+    }
+    return id.toString();
+  }
+
+  private static List<Map<String, Object>> parameters(Endpoint<?> endpoint) {
+    PathTemplate path = endpoint.path();
+    var parameters = new ArrayList<Map<String, Object>>();
+    path.names()
+        .forEach(name -> parameters.add(parameter(name, "path", true, schema(String.class))));
+    path.query()
+        .forEach(
+            (name, example) ->
+                parameters.add(
+                    parameter(name, "query", path.required().contains(name), like(example))));
+    if (endpoint.key() instanceof IdempotencyKey.InBody
+        || endpoint.key() instanceof IdempotencyKey.ForHandler) {
+      var quoted = like("\"8e03978e-40d5-43e8\"");
+      parameters.add(parameter(Endpoints.IDEMPOTENCY_KEY, "header", false, quoted));
+    }
+    return parameters;
+  }
+
+  private static Map<String, Object> parameter(
+      String name, String in, boolean required, Map<String, Object> schema) {
+    return object("name", name, "in", in, "required", required, "schema", schema);
+  }
+
+  /** Infers the schema of a query parameter from its example in the table. */
+  private static Map<String, Object> like(String example) {
+    if (example.matches("\\d+")) {
+      return object("type", "integer", "format", "int64", "example", Long.parseLong(example));
+    } else if (example.matches("true|false")) {
+      return schema(boolean.class);
+    } else if (example.matches("[a-z]+(\\|[a-z]+)+")) {
+      return object("type", "string", "enum", List.of(example.split("\\|")));
+    } else if (RequestParams.TIME.matcher(example).matches()) {
+      return object(
+          "type", "string", "pattern", "^" + RequestParams.TIME + "$", "example", example);
+    }
+    return object("type", "string", "example", example.split("\\|")[0]);
+  }
+
+  private static Map<String, Object> schema(Type type) {
+    if (type instanceof ParameterizedType generic) {
+      var element = schema(List.of(generic.getActualTypeArguments()).getLast());
+      if (generic.getRawType() == Optional.class) {
+        element.put("nullable", true);
+        return element;
+      }
+      return Map.class.isAssignableFrom((Class<?>) generic.getRawType())
+          ? object("type", "object", "additionalProperties", element)
+          : object("type", "array", "items", element);
+    } else if (type == String.class) {
+      return object("type", "string");
+    } else if (type == long.class || type == Long.class) {
+      return object("type", "integer", "format", "int64");
+    } else if (type == int.class || type == Integer.class) {
+      return object("type", "integer", "format", "int32");
+    } else if (type == boolean.class || type == Boolean.class) {
+      return object("type", "boolean");
+    } else if (type instanceof Class<?> nested && nested.isRecord()) {
+      return record(nested, List.of());
+    }
+    // An application's own type must not keep a node from describing its other endpoints.
+    return type == JsonNode.class ? object("type", "object") : object();
+  }
+
+  /**
+   * @param replaced the fields that the header {@code Idempotency-Key} can replace
+   */
+  private static Map<String, Object> record(Class<?> type, List<String> replaced) {
+    var properties = object();
+    var required = new ArrayList<String>();
+    for (RecordComponent component : type.getRecordComponents()) {
+      String name = Json.name(component);
+      var property = schema(component.getGenericType());
+      JsonSetter setter = component.getAccessor().getAnnotation(JsonSetter.class);
+      if (setter != null && setter.nulls() == Nulls.SET) {
+        property.put("nullable", true);
+      }
+      if (replaced.contains(name)) {
+        property.put("description", "Required without the header " + Endpoints.IDEMPOTENCY_KEY);
+      } else if (component.getType() != Optional.class) {
+        required.add(name);
+      }
+      properties.put(name, property);
+    }
+    var schema = object("type", "object", "properties", properties, "additionalProperties", false);
+    if (!required.isEmpty()) {
+      schema.put("required", required);
+    }
+    return schema;
+  }
+}

@@ -1,0 +1,133 @@
+package dev.troupe.management.endpoints;
+
+import dev.troupe.core.ask.Asks;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.core.node.ProtocolKey;
+import dev.troupe.management.api.Response;
+import dev.troupe.resilience.Guard;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.pattern.Patterns;
+
+/**
+ * Asks an actor on a given node, and maps failures to responses. If the actor has not been
+ * discovered, or its protocol rejects the request, nothing was done. After a timeout the outcome is
+ * unknown, unless the request was read-only.
+ *
+ * @param timeout how long to wait for a reply
+ */
+public record ActorClient(ActorSystem<?> system, NodeContext node, Duration timeout) {
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+  /** A failed ask, with the error response for the client. */
+  public static final class RequestFailed extends RuntimeException {
+    private final transient Response response;
+
+    public RequestFailed(Response response) {
+      super(response.body().toString(), null, false, false);
+      this.response = response;
+    }
+  }
+
+  /** Starts discovering the actor, so that it is ready for the first request. */
+  public <Q> ActorClient discover(ProtocolKey<Q> key, NodeId host) {
+    node.discovery().peers(key).find(host);
+    return this;
+  }
+
+  /**
+   * Returns whether the actor is discovered within the timeout. The first lookup takes a moment.
+   */
+  public <Q> CompletionStage<Boolean> isDiscovered(ProtocolKey<Q> key, NodeId host) {
+    return isDiscovered(key, host, timeout.dividedBy(POLL_INTERVAL.toMillis()).toMillis());
+  }
+
+  private <Q> CompletionStage<Boolean> isDiscovered(ProtocolKey<Q> key, NodeId host, long polls) {
+    if (polls <= 0 || node.discovery().peers(key).find(host).isPresent()) {
+      return CompletableFuture.completedFuture(polls > 0);
+    }
+    return Patterns.after(
+        POLL_INTERVAL, system, () -> isDiscovered(key, host, polls - 1).toCompletableFuture());
+  }
+
+  /**
+   * Sends a request that may have effects.
+   *
+   * @param what describes the actor for error messages: {@code the stock}
+   * @return the reply, or a failure with {@link RequestFailed}
+   */
+  public <Q, R> CompletionStage<R> ask(
+      ProtocolKey<Q> key, NodeId host, String what, Function<ActorRef<R>, Q> request) {
+    return ask(key, host, what, request, Response.unknown(late(what, host)));
+  }
+
+  /** Sends a read-only request, for which a timeout means that nothing was done. */
+  public <Q, R> CompletionStage<R> query(
+      ProtocolKey<Q> key, NodeId host, String what, Function<ActorRef<R>, Q> request) {
+    String late = late(what, host) + ": nothing was done, try again";
+    return ask(key, host, what, request, Response.error(503, late));
+  }
+
+  private String late(String what, NodeId host) {
+    return "%s on %s did not answer within %d s".formatted(what, host, timeout.toSeconds());
+  }
+
+  private <Q, R> CompletionStage<R> ask(
+      ProtocolKey<Q> key,
+      NodeId host,
+      String what,
+      Function<ActorRef<R>, Q> request,
+      Response onTimeout) {
+    var found = node.discovery().peers(key).find(host);
+    if (found.isEmpty()) {
+      return CompletableFuture.failedFuture(notFound(what, host));
+    }
+    CompletionStage<R> reply = Asks.get(system).ask(found.get(), request, timeout);
+    return reply.handle(
+        (response, failure) -> {
+          if (failure != null) {
+            throw new RequestFailed(failed(what, Guard.cause(failure), onTimeout));
+          }
+          return response;
+        });
+  }
+
+  static RequestFailed notFound(String what, NodeId host) {
+    return new RequestFailed(
+        Response.error(
+            503, "%s on %s is not found: nothing was done, try again".formatted(what, host)));
+  }
+
+  private static Response failed(String what, Throwable cause, Response onTimeout) {
+    return switch (cause) {
+      case TimeoutException late -> onTimeout;
+      // Protocol messages validate their arguments in their constructors.
+      case IllegalArgumentException refused -> Response.error(400, refused.getMessage());
+      default ->
+          Response.error(500, "%s could not be asked: %s".formatted(what, cause.getMessage()));
+    };
+  }
+
+  /** Maps a reply, or a failure to get one, to the response. */
+  public static <R> CompletionStage<Response> respond(
+      CompletionStage<R> reply, Function<R, Response> response) {
+    return reply.handle(
+        (found, failure) -> {
+          if (failure == null) {
+            return response.apply(found);
+          }
+          if (Guard.cause(failure) instanceof RequestFailed none) {
+            return none.response;
+          }
+          throw new CompletionException(failure);
+        });
+  }
+}

@@ -1,0 +1,71 @@
+package dev.troupe.management.endpoints;
+
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.management.api.BadRequest;
+import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.Response;
+import dev.troupe.replication.antientropy.AntiEntropy;
+import dev.troupe.replication.antientropy.AntiEntropy.GetProgress;
+import dev.troupe.replication.antientropy.AntiEntropy.Progress;
+import dev.troupe.replication.antientropy.AntiEntropy.Repair;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** The HTTP endpoints that start anti-entropy on this node and show its progress. */
+public final class RepairEndpoints {
+
+  public static final List<Endpoint<RepairEndpoints>> ENDPOINTS =
+      List.of(
+          Endpoint.admin(
+              Endpoint.idempotent(
+                  Endpoint.post("/repair", (endpoints, params) -> endpoints.ask(Repair::new)))),
+          Endpoint.get("/repair", (endpoints, params) -> endpoints.ask(GetProgress::new)));
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+  private final NodeId self;
+  private final ActorClient actors;
+  private final boolean isHome;
+
+  /**
+   * @param isHome whether this node stores keys
+   */
+  public RepairEndpoints(ActorSystem<?> system, NodeContext node, boolean isHome) {
+    this.self = node.id();
+    this.actors = new ActorClient(system, node, TIMEOUT);
+    this.isHome = isHome;
+    if (isHome) {
+      actors.discover(AntiEntropy.KEY, self);
+    }
+  }
+
+  private CompletionStage<Response> ask(
+      Function<ActorRef<Progress>, AntiEntropy.Command> question) {
+    if (!isHome) {
+      throw new BadRequest(
+          "%s stores no keys: ask one of the nodes in troupe.store.nodes".formatted(self));
+    }
+    return ActorClient.respond(
+        actors.ask(AntiEntropy.KEY, self, "anti-entropy", question),
+        progress ->
+            Response.of(
+                200,
+                "node",
+                self.name(),
+                "comparisons",
+                progress.comparisons(),
+                "done",
+                progress.done(),
+                "brought",
+                progress.brought(),
+                "sent",
+                progress.sent(),
+                "silent",
+                progress.silent().stream().map(NodeId::name).toList()));
+  }
+}

@@ -1,0 +1,337 @@
+package dev.troupe.management.endpoints;
+
+import dev.troupe.core.Bytes;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.management.api.BadRequest;
+import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.RequestParams;
+import dev.troupe.management.api.Response;
+import dev.troupe.replication.store.Content;
+import dev.troupe.replication.store.Level;
+import dev.troupe.replication.store.Store;
+import dev.troupe.replication.store.Store.FencedReply;
+import dev.troupe.replication.store.Store.Found;
+import dev.troupe.replication.store.Store.GetReply;
+import dev.troupe.replication.store.Store.NotBegun;
+import dev.troupe.replication.store.Store.NotEnough;
+import dev.troupe.replication.store.Store.Overloaded;
+import dev.troupe.replication.store.Store.PutReply;
+import dev.troupe.replication.store.Store.Refused;
+import dev.troupe.replication.store.Store.StaleToken;
+import dev.troupe.replication.store.Store.Tried;
+import dev.troupe.replication.store.Store.Unknown;
+import dev.troupe.replication.store.Store.Written;
+import dev.troupe.time.version.VersionVector;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * The HTTP endpoints for reading and writing keys. Any node can coordinate a request. Values are
+ * strings, and concurrent writes are returned as siblings.
+ */
+public final class StoreEndpoints {
+
+  public static final List<Endpoint<StoreEndpoints>> ENDPOINTS =
+      List.of(
+          Endpoint.get("/store", (endpoints, params) -> endpoints.home()),
+          Endpoint.get(
+              "/store/{key}?level=one|zone|sloppy|quorum|all&session=SESSION",
+              (endpoints, params) ->
+                  params.query("session").isPresent()
+                      ? endpoints.sessions().get(params, params.query("session").get())
+                      : endpoints.get(params.part("key"), params.query("level"))),
+          Endpoint.notIdempotent(
+              Endpoint.put(
+                  "/store/{key}?level=one|zone|sloppy|quorum|all&token=1&session=SESSION",
+                  StoreBody.class,
+                  StoreEndpoints::put),
+              "Omit the header. A retry may add a sibling with the same value, which a write with the context of a later read replaces"),
+          Endpoint.idempotent(
+              Endpoint.delete(
+                  "/store/{key}?context=CONTEXT&level=one|zone|sloppy|quorum|all&token=1&session=SESSION",
+                  StoreEndpoints::delete)));
+
+  /** Added to the store's own timeout, so that the store's reply arrives first. */
+  private static final Duration GRACE = Duration.ofSeconds(1);
+
+  private final NodeContext node;
+  private final Optional<ActorClient> actors;
+
+  /**
+   * @param timeout the store's timeout; empty if this cluster has no store
+   */
+  public StoreEndpoints(ActorSystem<?> system, NodeContext node, Optional<Duration> timeout) {
+    this.node = node;
+    this.actors =
+        timeout.map(
+            time -> new ActorClient(system, node, time.plus(GRACE)).discover(Store.KEY, node.id()));
+  }
+
+  /**
+   * Returns a key's siblings and the context for the next write. The status is 404 if it has no
+   * value, and 503 if too few replicas responded.
+   *
+   * @param level {@code one}, {@code zone}, {@code sloppy}, {@code quorum} (default) or {@code all}
+   * @throws BadRequest if a parameter is invalid
+   */
+  public CompletionStage<Response> get(String key, Optional<String> level) {
+    return ActorClient.respond(look(key, level(level)), StoreEndpoints::read);
+  }
+
+  private StoreSessionEndpoints sessions() {
+    return new StoreSessionEndpoints(store(), node.id());
+  }
+
+  private CompletionStage<Response> put(RequestParams params, StoreBody form) {
+    var session = params.query("session");
+    if (session.isPresent()) {
+      var value = Optional.of(value(form));
+      return sessions().write(params, session.get(), value, Optional.ofNullable(form.context()));
+    }
+    return params.query("token").isPresent()
+        ? putFenced(params, form)
+        : put(params.part("key"), params.query("level"), form);
+  }
+
+  private CompletionStage<Response> delete(RequestParams params) {
+    var session = params.query("session");
+    var context = params.query("context");
+    if (session.isPresent()) {
+      return sessions().write(params, session.get(), Optional.empty(), context);
+    }
+    return params.query("token").isPresent()
+        ? write(params, context.orElse(""), Optional.empty())
+        : delete(params.part("key"), params.query("level"), context);
+  }
+
+  private CompletionStage<GetReply> look(String key, Level level) {
+    return store()
+        .query(
+            Store.KEY,
+            node.id(),
+            "the store",
+            (ActorRef<GetReply> replyTo) -> new Store.Get(key, level, replyTo));
+  }
+
+  /** Returns how many of this node's partitions are still being copied, and from which nodes. */
+  public CompletionStage<Response> home() {
+    return ActorClient.respond(
+        store().query(Store.KEY, node.id(), "the store", Store.GetHome::new),
+        home ->
+            Response.of(
+                200,
+                "node",
+                node.id().name(),
+                "partitions",
+                home.partitions(),
+                "copying",
+                home.copying(),
+                "from",
+                names(home.from())));
+  }
+
+  /**
+   * Writes a value. The status is 200 once the level is met, and 504 if the outcome is unknown.
+   *
+   * @param level as for {@link #get}
+   * @throws BadRequest if a parameter is invalid
+   */
+  public CompletionStage<Response> put(String key, Optional<String> level, StoreBody form) {
+    Level params = level(level);
+    var context = StoreContext.parse(key, form.context());
+    var value = value(form);
+    return write(key, context, seen -> replyTo -> new Store.Put(key, value, seen, params, replyTo));
+  }
+
+  private CompletionStage<Response> putFenced(RequestParams params, StoreBody form) {
+    return write(params, form.context(), Optional.of(value(form)));
+  }
+
+  /**
+   * A fenced write needs no checksum, since the store limits its context to what a quorum knows.
+   */
+  private CompletionStage<Response> write(
+      RequestParams params, String context, Optional<Bytes> value) {
+    String key = params.part("key");
+    Level level = level(params.query("level"));
+    if (level == Level.ONE) {
+      throw new BadRequest("level: a write with a token needs quorum or all");
+    }
+    var seen = StoreContext.parse(key, context).seen();
+    long token = params.number("token", 1, Long.MAX_VALUE, 0);
+    return ActorClient.respond(
+        store()
+            .ask(
+                Store.KEY,
+                node.id(),
+                "the store",
+                (ActorRef<FencedReply> replyTo) ->
+                    new Store.PutFenced(key, value, seen, level, token, replyTo)),
+        reply ->
+            switch (reply) {
+              case StaleToken(var same, long highest) ->
+                  Response.of(
+                      409,
+                      "key",
+                      key,
+                      "token",
+                      highest,
+                      "error",
+                      "Nothing was written: the key has the higher fencing token %d, so another client holds the lock now."
+                          .formatted(highest));
+              case NotBegun(var reason) -> read(reason);
+              case Tried(var outcome) -> written(outcome);
+            });
+  }
+
+  private static Bytes value(StoreBody form) {
+    if (form.value() == null) {
+      throw new BadRequest("value: required, as a string. To delete the key, use DELETE.");
+    }
+    return Bytes.of(form.value());
+  }
+
+  /**
+   * Deletes the versions that the context covers.
+   *
+   * @param context as returned by a read
+   * @throws BadRequest if a parameter is invalid
+   */
+  public CompletionStage<Response> delete(
+      String key, Optional<String> level, Optional<String> context) {
+    Level params = level(level);
+    return write(
+        key,
+        StoreContext.parse(key, context.orElse(null)),
+        seen -> replyTo -> new Store.Delete(key, seen, params, replyTo));
+  }
+
+  private interface Write {
+    Store.Command of(ActorRef<PutReply> replyTo);
+  }
+
+  /**
+   * A context without a checksum may cover writes that have not happened yet, and would hide them.
+   * So it is limited to what a quorum of the key's replicas knows.
+   */
+  private CompletionStage<Response> write(
+      String key, StoreContext context, Function<VersionVector, Write> write) {
+    if (context.checked() || context.seen().equals(VersionVector.EMPTY)) {
+      return write(write.apply(context.seen()));
+    }
+    var known = look(key, Level.QUORUM);
+    return ActorClient.respond(
+        known.thenCompose(
+            reply ->
+                reply instanceof Found(var same, var siblings, var homes)
+                    ? write(write.apply(context.seen().meet(siblings.context())))
+                    : CompletableFuture.completedFuture(read(reply))),
+        Function.identity());
+  }
+
+  private CompletionStage<Response> write(Write write) {
+    return ActorClient.respond(
+        store().ask(Store.KEY, node.id(), "the store", write::of), StoreEndpoints::written);
+  }
+
+  private ActorClient store() {
+    return actors.orElseThrow(
+        () -> new BadRequest("This cluster has no store: troupe.store.nodes is empty."));
+  }
+
+  static Level level(Optional<String> name) {
+    String level = name.orElse("quorum");
+    for (Level known : Level.values()) {
+      if (known.name().toLowerCase(Locale.ROOT).equals(level)) {
+        return known;
+      }
+    }
+    throw new BadRequest("level: one, zone, sloppy, quorum or all, not " + level);
+  }
+
+  static Response read(GetReply reply) {
+    return switch (reply) {
+      case Found(var key, var siblings, var homes) -> {
+        List<String> values =
+            siblings.values().stream()
+                .map(Content::value)
+                .flatMap(Optional::stream)
+                .map(Bytes::text)
+                .toList();
+        yield Response.of(
+            values.isEmpty() ? 404 : 200,
+            "key",
+            key,
+            "values",
+            values,
+            "context",
+            StoreContext.text(key, siblings.context()),
+            "answered",
+            names(homes));
+      }
+      case NotEnough(var key, var homes, var needed, var copying) ->
+          Response.of(
+              503,
+              "error",
+              "%d of the key's replicas responded, but this level needs %d%s. Retry, or use a lower level."
+                  .formatted(
+                      homes.size(),
+                      needed,
+                      copying.isEmpty()
+                          ? ""
+                          : "; a replica on a new disk counts only after it has copied from all others"),
+              "answered",
+              names(homes),
+              "copying",
+              names(copying));
+      case Overloaded(var limit) -> overloaded(limit);
+      case Refused(var reason) -> Response.error(400, reason);
+    };
+  }
+
+  static Response written(PutReply reply) {
+    return switch (reply) {
+      case Written(var key, var dot, var homes) ->
+          Response.of(200, "key", key, "write", dot.toString(), "acknowledged", names(homes));
+      case NotEnough(var key, var homes, var needed, var none) ->
+          Response.of(
+              504,
+              "outcome",
+              "unknown",
+              "error",
+              "%d of the key's replicas acknowledged the write, but this level needs %d. It may still become visible; read before you write again."
+                  .formatted(homes.size(), needed),
+              "acknowledged",
+              names(homes));
+      case Unknown(var key, var silent) ->
+          Response.of(
+              504,
+              "outcome",
+              "unknown",
+              "error",
+              silent
+                  + " did not respond. The write may still become visible; read before you write again.");
+      case Overloaded(var limit) -> overloaded(limit);
+      case Refused(var reason) -> Response.error(400, reason);
+    };
+  }
+
+  private static List<String> names(List<NodeId> nodes) {
+    return nodes.stream().map(NodeId::name).toList();
+  }
+
+  private static Response overloaded(int limit) {
+    return Response.error(
+        429,
+        limit
+            + " requests are already in flight on this node (troupe.store.max-requests). Nothing was done; retry later.");
+  }
+}
