@@ -1,18 +1,16 @@
 package dev.troupe.transactions.outbox;
 
 import dev.troupe.core.Wire;
+import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.transactions.outbox.Receipt.Taken;
 import dev.troupe.transactions.outbox.Sink.Delivery;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -97,28 +95,22 @@ public final class Topic {
    * acknowledges nothing, but keeps running.
    */
   public static Behavior<Delivery> create(String name) {
-    return Behaviors.supervise(Behaviors.<Object>setup(context -> new Writer(context, name)))
+    return Behaviors.supervise(Behaviors.<Delivery>setup(context -> new Writer(context, name)))
         .onFailure(
-            EventRejectedException.class, SupervisorStrategy.restart().withLoggingEnabled(false))
-        .narrow();
+            EventRejectedException.class, SupervisorStrategy.restart().withLoggingEnabled(false));
   }
 
-  private enum Flush {
-    INSTANCE
-  }
-
-  /** Persists, as one batch, all deliveries that arrived during the previous write. */
+  /** Persists, in batches, the deliveries that arrived during the previous write. */
   private static final class Writer
-      extends PersistentActor<Object, Message, SortedMap<String, Position>> {
+      extends PersistentActor<Delivery, Message, SortedMap<String, Position>> {
 
     private final String name;
-    private final ActorRef<Object> self;
-    private final List<Delivery> waiting = new ArrayList<>();
+    private final GroupCommit<Message, SortedMap<String, Position>> batch;
 
-    Writer(ActorContext<Object> context, String name) {
+    Writer(ActorContext<Delivery> context, String name) {
       super(PersistenceId.of("topic", name), context, SNAPSHOT_EVERY);
       this.name = name;
-      this.self = context.getSelf();
+      this.batch = new GroupCommit<>(context, Effect(), Writer::advance);
     }
 
     /** Subscribers read the events. */
@@ -133,47 +125,26 @@ public final class Topic {
     }
 
     @Override
-    public CommandHandler<Object, Message, SortedMap<String, Position>> commandHandler() {
-      return (positions, command) -> {
-        if (command instanceof Delivery delivery) {
-          waiting.add(delivery);
-          if (waiting.size() == 1) {
-            self.tell(Flush.INSTANCE); // arrives after the deliveries already in the mailbox
-          }
-          return Effect().none();
-        }
-        var batch = List.copyOf(waiting);
-        waiting.clear();
-        return Effect()
-            .persist(withoutDuplicates(positions, batch))
-            .thenRun(now -> batch.forEach(delivery -> delivery.replyTo().tell(new Taken())));
-      };
-    }
-
-    private static List<Message> withoutDuplicates(
-        SortedMap<String, Position> positions, List<Delivery> batch) {
-      var messages = new ArrayList<Message>();
-      var pending = new TreeMap<String, Position>();
-      for (Delivery delivery : batch) {
-        Message message = delivery.message();
-        Position position =
-            pending.getOrDefault(
-                message.key(), positions.getOrDefault(message.key(), Position.START));
-        if (position.isBefore(message)) {
-          pending.put(message.key(), position.after(message));
-          messages.add(message);
-        }
-      }
-      return messages;
+    public CommandHandler<Delivery, Message, SortedMap<String, Position>> commandHandler() {
+      return batch.commandHandler(
+          (positions, delivery) -> {
+            Message message = delivery.message();
+            boolean isNew = positions.getOrDefault(message.key(), Position.START).isBefore(message);
+            var write = isNew ? Effect().persist(message) : Effect().none();
+            return write.thenReply(delivery.replyTo(), durable -> new Taken());
+          });
     }
 
     @Override
     protected EventHandler<SortedMap<String, Position>, Message> applyEvent() {
-      return (positions, message) -> {
-        Position before = positions.getOrDefault(message.key(), Position.START);
-        positions.put(message.key(), before.after(message));
-        return positions;
-      };
+      return batch.eventHandler();
+    }
+
+    private static SortedMap<String, Position> advance(
+        SortedMap<String, Position> positions, Message message) {
+      Position before = positions.getOrDefault(message.key(), Position.START);
+      positions.put(message.key(), before.after(message));
+      return positions;
     }
 
     @Override

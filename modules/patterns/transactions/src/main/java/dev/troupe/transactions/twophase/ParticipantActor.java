@@ -4,6 +4,7 @@ import dev.troupe.consensus.state.Outcome;
 import dev.troupe.consensus.state.StateClient;
 import dev.troupe.consensus.state.StateClient.Asked;
 import dev.troupe.consensus.state.StateGroup;
+import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.retention.PersistentActor;
@@ -28,14 +29,12 @@ import dev.troupe.transactions.twophase.Participant.Prepared;
 import dev.troupe.transactions.twophase.Participant.Yes;
 import dev.troupe.transactions.twophase.Work.Impossible;
 import dev.troupe.transactions.twophase.Work.Possible;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -65,18 +64,6 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
   /** Time to resolve in-doubt transactions and to acknowledge commits. */
   private record Tick() implements Message {}
 
-  /** Time to process the batch. */
-  private record Flush() implements Message {}
-
-  /**
-   * The effect of one message in a batch.
-   *
-   * @param afterwards runs when the batch is persisted
-   */
-  private record Step(Optional<Event> event, Consumer<ParticipantState> afterwards) {
-    static final Step NONE = new Step(Optional.empty(), now -> {});
-  }
-
   private final NodeContext node;
   private final TwoPhaseSettings settings;
   private final Work work;
@@ -85,8 +72,7 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
   private final ActorRef<Message> self;
   private final ActorRef<Outcome<Reply>> replies;
 
-  /** The messages that arrived during the previous write. They share the next one. */
-  private final List<Message> batch = new ArrayList<>();
+  private final GroupCommit<Event, ParticipantState> batch;
 
   /** By attempt: at how many ticks it has been prepared. */
   private SortedMap<String, Integer> ticksPrepared = new TreeMap<>();
@@ -134,6 +120,7 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
                 new EnlistedResource(
                     it, context.getSystem(), node.monotonic(), settings.patience()));
     this.group = group;
+    this.batch = new GroupCommit<>(context, Effect(), ParticipantState::apply);
     this.self = context.getSelf();
     this.replies = StateGroup.answers(context, GroupReplied::new);
   }
@@ -145,7 +132,7 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
 
   @Override
   protected EventHandler<ParticipantState, Event> applyEvent() {
-    return ParticipantState::apply;
+    return batch.eventHandler();
   }
 
   @Override
@@ -167,63 +154,32 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
 
   @Override
   public CommandHandler<Message, Event, ParticipantState> commandHandler() {
-    return this::handle;
+    return batch.commandHandler(this::decide);
   }
 
-  private Effect<Event, ParticipantState> handle(ParticipantState state, Message message) {
-    switch (message) {
-      case Tick tick -> tick(state);
-      case ListInDoubt(var replyTo) -> replyTo.tell(lockedInDoubt(state));
-      case Flush flush -> {
-        return flush(state);
-      }
-      default -> {
-        batch.add(message);
-        if (batch.size() == 1) {
-          self.tell(new Flush()); // arrives after the messages already in the mailbox
-        }
-      }
-    }
-    return Effect().none();
-  }
-
-  /** Each message sees the effects of those before it in the batch. */
-  private Effect<Event, ParticipantState> flush(ParticipantState state) {
-    var events = new ArrayList<Event>();
-    var afterwards = new ArrayList<Consumer<ParticipantState>>();
-    ParticipantState next = state;
-    for (Message message : batch) {
-      var step = decide(next, message);
-      afterwards.add(step.afterwards());
-      if (step.event().isPresent()) {
-        events.add(step.event().get());
-        next = next.apply(events.getLast());
-      }
-    }
-    batch.clear();
-    return Effect().persist(events).thenRun(now -> afterwards.forEach(it -> it.accept(now)));
-  }
-
-  private Step decide(ParticipantState state, Message message) {
+  private Effect<Event, ParticipantState> decide(ParticipantState state, Message message) {
     return switch (message) {
+      // Both report only what is durable.
+      case Tick tick -> Effect().none().thenRun(this::tick);
+      case ListInDoubt(var replyTo) -> Effect().none().thenReply(replyTo, this::lockedInDoubt);
       case Prepare request -> prepare(state, request);
       case Finish(var transaction, var attempt, var committed) ->
           state
               .prepared(transaction)
               .filter(branch -> branch.attempt().equals(attempt))
               .map(branch -> finish(branch, committed))
-              .orElse(Step.NONE);
+              .orElse(Effect().none());
       case GroupReplied(Outcome.Answered<Reply>(Decided decided)) ->
           state
               .prepared(decided.transaction())
               .map(branch -> finish(branch, decided.commits(branch.attempt())))
-              .orElse(Step.NONE);
+              .orElse(Effect().none());
       case ResourceFinished(var branch, var committed) ->
           state
               .prepared(branch.transaction())
               .filter(branch::equals)
               .map(same -> end(branch, committed))
-              .orElse(Step.NONE);
+              .orElse(Effect().none());
       case GroupReplied(Outcome.Answered<Reply>(AttemptsNoted(var commits))) ->
           acknowledged(
               commits.stream()
@@ -234,15 +190,15 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
           acknowledged(transactions);
       case GroupReplied(Outcome.Refused<Reply> belowFeatureLevel) when !acknowledgesByName -> {
         acknowledgesByName = true;
-        yield new Step(Optional.empty(), this::acknowledge);
+        yield Effect().none().thenRun(this::acknowledge);
       }
-      default -> Step.NONE; // the group is unavailable: the next tick asks again
+      default -> Effect().none(); // the group is unavailable: the next tick asks again
     };
   }
 
   // Phase one
 
-  private Step prepare(ParticipantState state, Prepare request) {
+  private Effect<Event, ParticipantState> prepare(ParticipantState state, Prepare request) {
     var result =
         state
             .conflict(request.transaction(), request.keys())
@@ -250,14 +206,15 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
             .orElseGet(() -> compute(state, request));
     return switch (result) {
       case Impossible(String reason) ->
-          new Step(Optional.empty(), now -> request.replyTo().tell(new No(node.id(), reason)));
+          Effect().none().thenRun(now -> request.replyTo().tell(new No(node.id(), reason)));
       case Possible(var values) ->
-          new Step(
-              Optional.of(new Prepared(request.transaction(), request.attempt(), values)),
-              now -> {
-                trace("transaction-prepared", request.transaction());
-                vote(request, new Yes(node.id(), values));
-              });
+          Effect()
+              .persist(new Prepared(request.transaction(), request.attempt(), values))
+              .thenRun(
+                  now -> {
+                    trace("transaction-prepared", request.transaction());
+                    vote(request, new Yes(node.id(), values));
+                  });
     };
   }
 
@@ -306,39 +263,43 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
   // Phase two
 
   /** If the resource fails, the branch stays prepared, and is resolved again at a later tick. */
-  private Step finish(Prepared branch, boolean committed) {
+  private Effect<Event, ParticipantState> finish(Prepared branch, boolean committed) {
     if (resource.isEmpty()) {
       return end(branch, committed);
     }
-    return new Step(
-        Optional.empty(),
-        now ->
-            resource
-                .get()
-                .finish(branch.attempt(), committed)
-                .whenComplete(
-                    (done, failure) -> {
-                      if (failure == null) {
-                        self.tell(new ResourceFinished(branch, committed));
-                      } else {
-                        node.trace()
-                            .emit(
-                                "resource-failed",
-                                "transaction",
-                                branch.transaction(),
-                                "why",
-                                Guard.cause(failure).toString());
-                      }
-                    }));
+    return Effect()
+        .none()
+        .thenRun(
+            now ->
+                resource
+                    .get()
+                    .finish(branch.attempt(), committed)
+                    .whenComplete(
+                        (done, failure) -> {
+                          if (failure == null) {
+                            self.tell(new ResourceFinished(branch, committed));
+                          } else {
+                            node.trace()
+                                .emit(
+                                    "resource-failed",
+                                    "transaction",
+                                    branch.transaction(),
+                                    "why",
+                                    Guard.cause(failure).toString());
+                          }
+                        }));
   }
 
-  private Step end(Prepared branch, boolean committed) {
-    return new Step(
-        Optional.of(new Ended(branch.transaction(), committed)),
-        now -> {
-          resource.ifPresent(it -> it.release(branch.attempt()));
-          trace(committed ? "transaction-committed" : "transaction-aborted", branch.transaction());
-        });
+  private Effect<Event, ParticipantState> end(Prepared branch, boolean committed) {
+    return Effect()
+        .persist(new Ended(branch.transaction(), committed))
+        .thenRun(
+            now -> {
+              resource.ifPresent(it -> it.release(branch.attempt()));
+              trace(
+                  committed ? "transaction-committed" : "transaction-aborted",
+                  branch.transaction());
+            });
   }
 
   // In doubt, and acknowledgements
@@ -368,14 +329,15 @@ final class ParticipantActor extends PersistentActor<Message, Event, Participant
     }
   }
 
-  private Step acknowledged(List<String> transactions) {
-    return new Step(
-        Optional.of(new Acknowledged(transactions)),
-        now -> {
-          if (transactions.size() == MAX_ACKNOWLEDGED) {
-            acknowledge(now); // there may be more
-          }
-        });
+  private Effect<Event, ParticipantState> acknowledged(List<String> transactions) {
+    return Effect()
+        .persist(new Acknowledged(transactions))
+        .thenRun(
+            now -> {
+              if (transactions.size() == MAX_ACKNOWLEDGED) {
+                acknowledge(now); // there may be more
+              }
+            });
   }
 
   /**
