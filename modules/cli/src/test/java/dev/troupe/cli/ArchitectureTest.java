@@ -241,6 +241,10 @@ class ArchitectureTest {
         .matching("dev.troupe.(**)")
         .should()
         .beFreeOfCycles()
+        // These are facades too. Released or sealed types cannot leave their package.
+        .ignoreDependency(
+            nameMatching(".*\\.replicatedlog\\.(Replicator|Forwarder|Internal)(\\$.*)?"),
+            DescribedPredicate.alwaysTrue())
         .ignoreDependency(resideInAnyPackage("dev.troupe.*"), DescribedPredicate.alwaysTrue())
         .check(TROUPE);
   }
@@ -249,7 +253,7 @@ class ArchitectureTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "consensus.replicatedlog.LogStore",
+        "consensus.replicatedlog.storage.LogStore",
         "resilience.breaker.BreakerState",
         "transactions.outbox.OutboxState"
       })

@@ -1,6 +1,5 @@
 package dev.troupe.clusterjournal;
 
-import dev.troupe.clusterjournal.ChunkClient.Upload;
 import dev.troupe.clusterjournal.client.ChunkReader.Owner;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Kind;
@@ -9,6 +8,10 @@ import dev.troupe.clusterjournal.protocol.Journal.ReadState;
 import dev.troupe.clusterjournal.protocol.Journal.SaveState;
 import dev.troupe.clusterjournal.protocol.Journal.State;
 import dev.troupe.clusterjournal.protocol.Journal.Wanted;
+import dev.troupe.clusterjournal.runtime.ChunkClient;
+import dev.troupe.clusterjournal.runtime.ChunkClient.Upload;
+import dev.troupe.clusterjournal.runtime.JournalRuntime;
+import dev.troupe.clusterjournal.runtime.OrderedStreams;
 import dev.troupe.journal.EventCodec;
 import dev.troupe.journal.state.AbstractStateStore;
 import dev.troupe.journal.state.States;
@@ -40,14 +43,14 @@ public final class ClusterDurableStateStore<A> extends AbstractStateStore<A> imp
   /** The plugin's id. */
   public static final String IDENTIFIER = "troupe.cluster-state-store";
 
-  private final JournalGroups groups;
+  private final JournalRuntime groups;
   private final ChunkClient chunks;
   private final OrderedStreams streams;
   private final EventCodec codec;
 
   ClusterDurableStateStore(ExtendedActorSystem system, Duration pollEvery) {
     super(Persistence.get(system));
-    this.groups = JournalGroups.in(Adapter.toTyped(system));
+    this.groups = JournalRuntime.in(Adapter.toTyped(system));
     this.chunks = new ChunkClient(groups);
     this.streams = new OrderedStreams(Adapter.toTyped(system), pollEvery);
     this.codec = new EventCodec(system);

@@ -2,7 +2,6 @@ package dev.troupe.clusterjournal;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.clusterjournal.ChunkClient.Upload;
 import dev.troupe.clusterjournal.client.ChunkReader.Owner;
 import dev.troupe.clusterjournal.client.Claims;
 import dev.troupe.clusterjournal.protocol.ChunkedValue;
@@ -15,6 +14,10 @@ import dev.troupe.clusterjournal.protocol.Journal.Highest;
 import dev.troupe.clusterjournal.protocol.Journal.Page;
 import dev.troupe.clusterjournal.protocol.Journal.ReadEvents;
 import dev.troupe.clusterjournal.protocol.Journal.ReadHighest;
+import dev.troupe.clusterjournal.runtime.ChunkClient;
+import dev.troupe.clusterjournal.runtime.ChunkClient.Upload;
+import dev.troupe.clusterjournal.runtime.EncodedWrite;
+import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.journal.EventCodec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,6 +35,7 @@ import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.JournalProtocol;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.journal.japi.AsyncWriteJournal;
+import org.apiguardian.api.API;
 import scala.PartialFunction;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.CollectionConverters;
@@ -47,7 +51,7 @@ public final class ClusterJournal extends AsyncWriteJournal {
   private static final int MAX_ID_LENGTH = 512;
 
   private final EventCodec codec = new EventCodec((ExtendedActorSystem) context().system());
-  private final JournalGroups groups = JournalGroups.in(Adapter.toTyped(context().system()));
+  private final JournalRuntime groups = JournalRuntime.in(Adapter.toTyped(context().system()));
   private final int maxBytes = groups.maxBytes();
   private final ChunkClient chunks = new ChunkClient(groups);
   private final boolean isReadOnly;
@@ -136,7 +140,8 @@ public final class ClusterJournal extends AsyncWriteJournal {
     return EncodedWrite.of(id, events, groups, chunks);
   }
 
-  static String tooLong(String id) {
+  @API(status = API.Status.INTERNAL)
+  public static String tooLong(String id) {
     return "the persistence id has %d characters: use at most %d"
         .formatted(id.length(), MAX_ID_LENGTH);
   }

@@ -16,6 +16,8 @@ import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.protocol.Split.ReadStanding;
 import dev.troupe.clusterjournal.protocol.Split.Standing;
 import dev.troupe.clusterjournal.replica.NodeAgent;
+import dev.troupe.clusterjournal.runtime.JournalRuntime;
+import dev.troupe.clusterjournal.runtime.OrderedStreams;
 import dev.troupe.core.ask.Asks;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,11 +50,11 @@ public final class ClusterJournalMaintenance {
   private static final int MAX_FAILURES = 30;
 
   private final ActorSystem<?> system;
-  private final JournalGroups groups;
+  private final JournalRuntime groups;
 
   private ClusterJournalMaintenance(ActorSystem<?> system) {
     this.system = system;
-    this.groups = JournalGroups.in(system);
+    this.groups = JournalRuntime.in(system);
   }
 
   /**
@@ -135,7 +137,7 @@ public final class ClusterJournalMaintenance {
     long request = groups.uniqueNumber();
     return groups
         .identity() // fails below feature level 2
-        .thenCompose(id -> JournalGroups.each(groups.count(), this::requireNoSplit))
+        .thenCompose(id -> JournalRuntime.each(groups.count(), this::requireNoSplit))
         .thenCompose(any -> Patterns.retry(this::replicas, MAX_FAILURES, POLL_INTERVAL, system))
         .thenCompose(
             replicas ->

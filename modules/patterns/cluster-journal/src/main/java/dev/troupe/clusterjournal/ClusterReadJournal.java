@@ -15,6 +15,9 @@ import dev.troupe.clusterjournal.protocol.Journal.ReadHighest;
 import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
 import dev.troupe.clusterjournal.protocol.Journal.Wanted;
 import dev.troupe.clusterjournal.protocol.Slices;
+import dev.troupe.clusterjournal.runtime.ChunkClient;
+import dev.troupe.clusterjournal.runtime.JournalRuntime;
+import dev.troupe.clusterjournal.runtime.OrderedStreams;
 import dev.troupe.clusterjournal.state.Consumers;
 import dev.troupe.clusterjournal.watch.Wakeups.Interest;
 import dev.troupe.journal.EventCodec;
@@ -60,7 +63,7 @@ public final class ClusterReadJournal extends AbstractReadJournal
   public static final String IDENTIFIER = "troupe.cluster-read-journal";
 
   private final ActorSystem<?> system;
-  private final JournalGroups groups;
+  private final JournalRuntime groups;
   private final ChunkClient chunks;
   private final OrderedStreams streams;
   private final EventAdapters adapters;
@@ -70,7 +73,7 @@ public final class ClusterReadJournal extends AbstractReadJournal
   ClusterReadJournal(ExtendedActorSystem system, Duration pollEvery) {
     super(Persistence.get(system));
     this.system = Adapter.toTyped(system);
-    this.groups = JournalGroups.in(this.system);
+    this.groups = JournalRuntime.in(this.system);
     this.chunks = new ChunkClient(groups);
     this.streams = new OrderedStreams(this.system, pollEvery);
     this.adapters =

@@ -12,6 +12,7 @@ import dev.troupe.clusterjournal.protocol.Journal.Range;
 import dev.troupe.clusterjournal.protocol.Journal.ReadPart;
 import dev.troupe.clusterjournal.protocol.Journal.SavePart;
 import dev.troupe.clusterjournal.protocol.Journal.Snapshot;
+import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.journal.EventCodec;
 import dev.troupe.journal.store.ByteSink;
 import java.io.ByteArrayOutputStream;
@@ -43,7 +44,7 @@ public final class ClusterSnapshotStore extends SnapshotStore {
   private static final int MAX_PART_BYTES = 100_000;
 
   private final EventCodec codec = new EventCodec((ExtendedActorSystem) context().system());
-  private final JournalGroups groups = JournalGroups.in(Adapter.toTyped(context().system()));
+  private final JournalRuntime groups = JournalRuntime.in(Adapter.toTyped(context().system()));
 
   private final int partBytes = Math.clamp(groups.maxBytes(), 1024, MAX_PART_BYTES);
 

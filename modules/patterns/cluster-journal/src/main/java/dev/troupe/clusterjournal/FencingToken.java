@@ -1,6 +1,7 @@
 package dev.troupe.clusterjournal;
 
 import dev.troupe.clusterjournal.client.ActorClaim;
+import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.persistence.typed.PersistenceId;
@@ -26,7 +27,7 @@ public final class FencingToken {
    * @throws IllegalStateException if the actor has not recovered this id from the cluster journal
    */
   public static long of(ActorContext<?> context, PersistenceId id) {
-    return JournalGroups.in(context.getSystem())
+    return JournalRuntime.in(context.getSystem())
         .claims()
         .own(id.id(), Adapter.toClassic(context.getSelf()))
         .flatMap(ActorClaim::fencingToken)

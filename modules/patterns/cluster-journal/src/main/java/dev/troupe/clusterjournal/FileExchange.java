@@ -24,6 +24,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apiguardian.api.API;
 
 /**
  * Copies a group's table files between nodes. It serves this node's files, and fetches missing ones
@@ -31,7 +32,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * can be the source. A fetched file gets its name only after all its checksums are verified. Blocks
  * on file I/O.
  */
-final class FileExchange {
+@API(status = API.Status.INTERNAL)
+public final class FileExchange {
 
   private static final int PIECE_BYTES = 100_000;
 
@@ -48,13 +50,13 @@ final class FileExchange {
   private static final Duration PIECE_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration PAUSE = Duration.ofMillis(100);
 
-  sealed interface Message {}
+  public sealed interface Message {}
 
   /** Replaces the nodes to fetch from; the first is preferred. */
-  record Sources(List<NodeId> nodes) implements Message {}
+  public record Sources(List<NodeId> nodes) implements Message {}
 
   /** Replaces the files to fetch, which are listed newest first. */
-  record Fetch(List<String> files) implements Message {}
+  public record Fetch(List<String> files) implements Message {}
 
   record Read(String file, long offset, ActorRef<Message> replyTo) implements Message, Wire {}
 
@@ -90,7 +92,7 @@ final class FileExchange {
   /**
    * @param onDamage is called when a local file turns out to be damaged
    */
-  static Behavior<Message> create(
+  public static Behavior<Message> create(
       NodeContext node, String group, Storage storage, Consumer<IOException> onDamage) {
     return Behaviors.setup(
         context ->

@@ -5,8 +5,14 @@ import dev.troupe.clusterjournal.backup.BackupFile;
 import dev.troupe.clusterjournal.backup.BackupSettings;
 import dev.troupe.clusterjournal.backup.Blocking;
 import dev.troupe.clusterjournal.backup.Chain;
+import dev.troupe.clusterjournal.operations.ForcedExtensions;
+import dev.troupe.clusterjournal.operations.GroupDeletion;
+import dev.troupe.clusterjournal.operations.StatusReport;
+import dev.troupe.clusterjournal.operations.WriteProbe;
 import dev.troupe.clusterjournal.protocol.Admin.Plan;
 import dev.troupe.clusterjournal.protocol.Failures;
+import dev.troupe.clusterjournal.runtime.JournalRestore;
+import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.TroupeException;
@@ -86,12 +92,12 @@ public final class JournalAdmin implements Extension {
       };
 
   private final ActorSystem<?> system;
-  private final JournalGroups groups;
+  private final JournalRuntime groups;
   private final WriteProbe probe;
 
   private JournalAdmin(ActorSystem<?> system) {
     this.system = system;
-    this.groups = JournalGroups.in(system);
+    this.groups = JournalRuntime.in(system);
     this.probe = new WriteProbe(system, groups);
   }
 

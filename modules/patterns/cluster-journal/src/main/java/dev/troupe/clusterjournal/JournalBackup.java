@@ -9,6 +9,9 @@ import dev.troupe.clusterjournal.backup.Chain;
 import dev.troupe.clusterjournal.backup.Cut;
 import dev.troupe.clusterjournal.backup.Tally;
 import dev.troupe.clusterjournal.protocol.Failures;
+import dev.troupe.clusterjournal.runtime.JournalRestore;
+import dev.troupe.clusterjournal.runtime.JournalRuntime;
+import dev.troupe.clusterjournal.runtime.OrderedStreams;
 import dev.troupe.core.extension.UnavailableException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +29,7 @@ import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
+import org.apiguardian.api.API;
 
 /**
  * Backs up the cluster journal to a file while actors keep writing, and restores it into a new
@@ -69,7 +73,7 @@ public final class JournalBackup {
   /** If the node that serves a group's state stops, the backup starts again. */
   static CompletionStage<Content> write(BackupFile file, long reserve, Consumer<Content> progress) {
     ActorSystem<?> system = file.system();
-    var groups = JournalGroups.in(system);
+    var groups = JournalRuntime.in(system);
     Creator<CompletionStage<Source<Object, NotUsed>>> records =
         () ->
             groups
@@ -102,7 +106,8 @@ public final class JournalBackup {
    * Makes all groups continue after the same position. The offset of a consumer that has seen a
    * later event of any group is then beyond the whole backup.
    */
-  static CompletionStage<Long> alignPositions(ActorSystem<?> system, Survey survey) {
+  @API(status = API.Status.INTERNAL)
+  public static CompletionStage<Long> alignPositions(ActorSystem<?> system, Survey survey) {
     return survey.existingGroups().size() < 2
         ? completedStage(0L)
         : new OrderedStreams(system, PACE).newest().exceptionally(failure -> 0L);
@@ -124,12 +129,14 @@ public final class JournalBackup {
             chain -> new JournalRestore(system, file, chain).runAndAwaitExtensions(progress));
   }
 
-  static Content content(Tally tally) {
+  @API(status = API.Status.INTERNAL)
+  public static Content content(Tally tally) {
     return new Content(tally.ids(), tally.events());
   }
 
   /** Counts the records, and reports progress at a limited rate. */
-  static Flow<Object, Object, NotUsed> counting(Tally tally, Consumer<Content> progress) {
+  @API(status = API.Status.INTERNAL)
+  public static Flow<Object, Object, NotUsed> counting(Tally tally, Consumer<Content> progress) {
     record Counted(Object record, Content all) {}
     return Flow.create()
         .map(
@@ -146,7 +153,8 @@ public final class JournalBackup {
   }
 
   /** Retries an idempotent request, so that an outage does not undo hours of work. */
-  static <R> CompletionStage<R> withRetries(
+  @API(status = API.Status.INTERNAL)
+  public static <R> CompletionStage<R> withRetries(
       ActorSystem<?> system, Callable<CompletionStage<R>> request) {
     return Patterns.retry(
         request,

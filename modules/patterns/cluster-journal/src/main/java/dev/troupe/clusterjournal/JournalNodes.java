@@ -3,6 +3,7 @@ package dev.troupe.clusterjournal;
 import dev.troupe.clusterjournal.admin.Plans;
 import dev.troupe.clusterjournal.admin.Survey;
 import dev.troupe.clusterjournal.protocol.Failures;
+import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.core.extension.RejectedException;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +32,7 @@ public final class JournalNodes {
    */
   public static CompletionStage<Done> replace(
       ActorSystem<?> system, String gone, String by, Duration timeout) {
-    var groups = JournalGroups.in(system);
+    var groups = JournalRuntime.in(system);
     var names = List.of(gone, by);
     long start = groups.node().monotonic().nanos();
     var obstacle = new AtomicReference<>(Optional.of(by + " has not answered yet"));

@@ -52,12 +52,14 @@
  *
  * <ul>
  *   <li>{@code protocol}: the commands in the log, and large values
+ *   <li>{@code runtime}: what runs on a node
  *   <li>{@code client}: routing, batching and claims
  *   <li>{@code state}: the state machine and its files
  *   <li>{@code replica}: placement, compaction, repair, and splitting a group
  *   <li>{@code watch}: waking live queries
  *   <li>{@code failover}: downing unreachable nodes
- *   <li>{@code admin}, {@code backup}: resizing, a lost quorum, backup and restore
+ *   <li>{@code operations}, {@code admin}, {@code backup}: resizing, a lost quorum, backup and
+ *       restore
  * </ul>
  *
  * <p><b>Sources.</b> Ongaro, "Consensus: Bridging Theory and Practice", 2014, §5.2 (snapshots of a

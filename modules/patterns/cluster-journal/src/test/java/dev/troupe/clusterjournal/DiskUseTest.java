@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.clusterjournal.protocol.Admin.Erase;
 import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.AdvancePosition;
 import dev.troupe.clusterjournal.protocol.Journal.Append;
 import dev.troupe.clusterjournal.protocol.Journal.Change;
 import dev.troupe.clusterjournal.protocol.Journal.Changes;
 import dev.troupe.clusterjournal.protocol.Journal.Claim;
 import dev.troupe.clusterjournal.protocol.Journal.Event;
-import dev.troupe.clusterjournal.protocol.Journal.Pass;
 import dev.troupe.clusterjournal.state.GroupFiles;
 import dev.troupe.clusterjournal.state.JournalMachine;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
@@ -121,7 +121,7 @@ class DiskUseTest implements GroupFiles.Helper {
     }
     for (int tick = 0; tick < 6; tick++) { // as Maintenance does in an idle group
       if (machine.files().needsCheckpoint()) {
-        apply(Pass.CHECKPOINT);
+        apply(AdvancePosition.CHECKPOINT);
         snapshot();
       }
       machine.files().scrub();

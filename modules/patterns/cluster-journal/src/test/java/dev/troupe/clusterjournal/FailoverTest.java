@@ -4,7 +4,8 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.clusterjournal.protocol.Journal.Pass;
+import dev.troupe.clusterjournal.protocol.Journal.AdvancePosition;
+import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
@@ -285,8 +286,8 @@ class FailoverTest {
             .call(
                 "write",
                 system ->
-                    JournalGroups.in(system)
-                        .change(0, Pass.NO_OP)
+                    JournalRuntime.in(system)
+                        .change(0, AdvancePosition.NO_OP)
                         .thenRun(() -> latencies.add(sim.time().minus(sent))));
         sim.runFor(ofMillis(20));
       }

@@ -3,7 +3,8 @@ package dev.troupe.clusterjournal;
 import static dev.troupe.clusterjournal.OperatedJournal.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.clusterjournal.protocol.Journal.Pass;
+import dev.troupe.clusterjournal.protocol.Journal.AdvancePosition;
+import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.simulation.junit.SimulationTest;
 import java.nio.file.Path;
@@ -27,8 +28,8 @@ class FencingTokenTest {
       cluster.awaitWrites();
       cluster.pauseLoad();
       for (String node : List.of("n4", "n5")) {
-        cluster.journal.await(node, on -> JournalGroups.in(on).initialGroups());
-        cluster.journal.await(node, on -> JournalGroups.in(on).change(0, Pass.NO_OP));
+        cluster.journal.await(node, on -> JournalRuntime.in(on).initialGroups());
+        cluster.journal.await(node, on -> JournalRuntime.in(on).change(0, AdvancePosition.NO_OP));
       }
       cluster.journal.awaitHealth(1, TIMEOUT);
       NodeId leader = cluster.journal.leader().id();

@@ -7,7 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.clusterjournal.JournalAdmin.Recovery;
 import dev.troupe.clusterjournal.protocol.Failures;
-import dev.troupe.clusterjournal.protocol.Journal.Pass;
+import dev.troupe.clusterjournal.protocol.Journal.AdvancePosition;
+import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.node.NodeId;
@@ -169,7 +170,8 @@ class ForcedRecoveryTest {
       cluster.awaitRunning("n1");
       cluster.rewindTo(none);
       cluster.journal.await("app", ForcedRecoveryTest::force);
-      cluster.journal.await("app", on -> JournalGroups.in(on).change(0, Pass.CHECKPOINT));
+      cluster.journal.await(
+          "app", on -> JournalRuntime.in(on).change(0, AdvancePosition.CHECKPOINT));
       cluster.sim.runFor(Duration.ofMinutes(3)); // until the files have been scrubbed
       assertThat(cluster.exits).isEmpty();
       assertNoGapAndNoMissedEvent(cluster, seen);

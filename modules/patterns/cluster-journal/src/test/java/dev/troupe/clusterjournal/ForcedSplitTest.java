@@ -9,6 +9,7 @@ import dev.troupe.clusterjournal.protocol.Split.Expect;
 import dev.troupe.clusterjournal.protocol.Split.ReadStanding;
 import dev.troupe.clusterjournal.protocol.Split.Share;
 import dev.troupe.clusterjournal.protocol.Split.Standing;
+import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.simulation.disk.DiskSettings;
 import dev.troupe.simulation.network.Latency;
@@ -42,7 +43,7 @@ class ForcedSplitTest {
         cluster.journal.await(
             node,
             on ->
-                JournalGroups.in(on)
+                JournalRuntime.in(on)
                     .read(group, new ReadStanding())
                     .handle((it, failure) -> it == null ? Standing.NONE : (Standing) it)))) {
       assertThat(cluster.sim.time()).isLessThan(deadline);
@@ -167,7 +168,7 @@ class ForcedSplitTest {
       prepareSplit(cluster);
       cluster.pauseLoad();
       var first = new Expect(new Share(1, new Slices(512, 1023)), 1);
-      cluster.journal.await("n5", on -> JournalGroups.in(on).change(1, first));
+      cluster.journal.await("n5", on -> JournalRuntime.in(on).change(1, first));
       cluster.crash("n2", "n3", "n4");
       assertThat(failureOfForce(cluster, names("n2", "n3"))).isNull();
       raiseGroups(cluster, "", "n1");

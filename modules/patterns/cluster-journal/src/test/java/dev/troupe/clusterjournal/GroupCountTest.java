@@ -11,6 +11,7 @@ import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.ReadGroups;
 import dev.troupe.clusterjournal.protocol.Journal.ReadHighest;
 import dev.troupe.clusterjournal.protocol.Slices;
+import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.consensus.state.CborRecords;
 import java.time.Duration;
 import java.util.List;
@@ -81,7 +82,7 @@ class GroupCountTest {
   }
 
   private static int group(ActorTestKit kit) {
-    var asked = JournalGroups.in(kit.system()).read(Slices.of(HIGH), it -> new ReadHighest(HIGH));
+    var asked = JournalRuntime.in(kit.system()).read(Slices.of(HIGH), it -> new ReadHighest(HIGH));
     return asked.toCompletableFuture().join().share().group();
   }
 

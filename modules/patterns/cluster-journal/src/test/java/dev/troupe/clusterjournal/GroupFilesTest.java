@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.AdvancePosition;
 import dev.troupe.clusterjournal.protocol.Journal.Append;
 import dev.troupe.clusterjournal.protocol.Journal.Change;
 import dev.troupe.clusterjournal.protocol.Journal.Changes;
@@ -12,8 +13,7 @@ import dev.troupe.clusterjournal.protocol.Journal.Event;
 import dev.troupe.clusterjournal.protocol.Journal.Ordered;
 import dev.troupe.clusterjournal.protocol.Journal.OrderedPage;
 import dev.troupe.clusterjournal.protocol.Journal.Page;
-import dev.troupe.clusterjournal.protocol.Journal.Pass;
-import dev.troupe.clusterjournal.protocol.Journal.Question;
+import dev.troupe.clusterjournal.protocol.Journal.Query;
 import dev.troupe.clusterjournal.protocol.Journal.ReadEvents;
 import dev.troupe.clusterjournal.protocol.Journal.ReadOrder;
 import dev.troupe.clusterjournal.protocol.Journal.SaveState;
@@ -83,7 +83,7 @@ class GroupFilesTest {
       machine.apply(index, Journal.CODEC.bytes(new Changes(List.of(Journal.CODEC.bytes(change)))));
     }
 
-    Object ask(Question question) {
+    Object ask(Query question) {
       return Journal.CODEC.message(machine.query(Journal.CODEC.bytes(question)));
     }
 
@@ -103,7 +103,7 @@ class GroupFilesTest {
     long maintain(long index) throws IOException {
       for (int tick = 0; tick < 6; tick++) {
         if (machine.files().needsCheckpoint()) {
-          apply(++index, Pass.CHECKPOINT);
+          apply(++index, AdvancePosition.CHECKPOINT);
           assertThat(machine.wantsSnapshot()).isTrue();
           snapshot();
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.clusterjournal.protocol.Journal.ReadHighest;
 import dev.troupe.clusterjournal.protocol.Slices;
+import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.simulation.Fault;
 import dev.troupe.simulation.Nemesis;
 import dev.troupe.simulation.SimulatedNode;
@@ -66,7 +67,7 @@ class GrowthTest {
         node.call(
             "ask",
             system ->
-                JournalGroups.in(system)
+                JournalRuntime.in(system)
                     .read(Slices.of(id), it -> new ReadHighest(id))
                     .thenAccept(it -> groups.add(it.share().group())));
       }

@@ -93,7 +93,7 @@ class JournalMachineTest {
     return Journal.CODEC.message(answers.all().getFirst());
   }
 
-  private Object ask(Journal.Question question) {
+  private Object ask(Journal.Query question) {
     return Journal.CODEC.message(machine.query(Journal.CODEC.bytes(question)));
   }
 

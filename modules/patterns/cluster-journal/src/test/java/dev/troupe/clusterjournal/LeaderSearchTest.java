@@ -11,6 +11,7 @@ import dev.troupe.clusterjournal.protocol.Journal.Changes;
 import dev.troupe.clusterjournal.protocol.Journal.GroupsBegun;
 import dev.troupe.clusterjournal.protocol.Journal.ReadGroups;
 import dev.troupe.clusterjournal.replica.Placement;
+import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
 import dev.troupe.core.Bytes;
@@ -41,7 +42,7 @@ class LeaderSearchTest {
   /** Asking four of them in turn would exceed the timeout, and the local one never replies. */
   @Test
   void clientSearchesAllMembersConcurrently() {
-    assertThat(JournalGroups.in(kit.system()).initialGroups())
+    assertThat(JournalRuntime.in(kit.system()).initialGroups())
         .succeedsWithin(Duration.ofSeconds(30));
     var silent =
         Stream.of("a", "b", "c", "d")

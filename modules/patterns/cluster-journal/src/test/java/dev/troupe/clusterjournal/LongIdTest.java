@@ -2,6 +2,7 @@ package dev.troupe.clusterjournal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.Done;
@@ -16,7 +17,7 @@ class LongIdTest {
   void overlongIdFailsOnlyItsActor() {
     var kit = ActorTestKit.create(TckConfig.in("long-id"));
     try {
-      var groups = JournalGroups.in(kit.system());
+      var groups = JournalRuntime.in(kit.system());
       var done = kit.<Done>createTestProbe();
       var claim = groups.claims().beforeEvents("x".repeat(70_000), Adapter.toClassic(done.ref()));
       assertThat(claim)

@@ -5,7 +5,7 @@ import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Answers;
 import dev.troupe.clusterjournal.protocol.Journal.Change;
 import dev.troupe.clusterjournal.protocol.Journal.Changes;
-import dev.troupe.clusterjournal.protocol.Journal.Question;
+import dev.troupe.clusterjournal.protocol.Journal.Query;
 import dev.troupe.clusterjournal.state.GroupFiles;
 import dev.troupe.clusterjournal.state.JournalMachine;
 import dev.troupe.log.lsm.LsmTree;
@@ -71,7 +71,7 @@ final class OneGroup implements GroupFiles.Helper {
   }
 
   Object answer(Object asked) {
-    return asked instanceof Change change ? change(change) : ask((Question) asked);
+    return asked instanceof Change change ? change(change) : ask((Query) asked);
   }
 
   Object change(Change change) {
@@ -80,7 +80,7 @@ final class OneGroup implements GroupFiles.Helper {
     return Journal.CODEC.message(answers.all().getFirst());
   }
 
-  Object ask(Question question) {
+  Object ask(Query question) {
     return Journal.CODEC.message(machine.query(Journal.CODEC.bytes(question)));
   }
 

@@ -8,6 +8,7 @@ import dev.troupe.clusterjournal.protocol.Admin.ReadUse;
 import dev.troupe.clusterjournal.protocol.Admin.Use;
 import dev.troupe.clusterjournal.replica.NodeInfo.StoredBackup;
 import dev.troupe.clusterjournal.replica.NodeInfo.Task;
+import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.simulation.junit.SimulationTest;
 import java.io.IOException;
@@ -117,7 +118,7 @@ class ScheduledBackupTest {
           .call(
               "hang",
               on -> {
-                var groups = JournalGroups.in(on);
+                var groups = JournalRuntime.in(on);
                 var report = new BackupReport(on, groups.node().monotonic(), () -> stuck, hanging);
                 groups.local().reportBackups(report::get);
               });
@@ -235,7 +236,7 @@ class ScheduledBackupTest {
     Duration deadline = cluster.sim.time().plus(TIMEOUT);
     while (!cluster
         .journal
-        .await("n3", on -> JournalGroups.in(on).read(0, new ReadUse()))
+        .await("n3", on -> JournalRuntime.in(on).read(0, new ReadUse()))
         .equals(new Use(true, true))) {
       assertThat(cluster.sim.time()).isLessThan(deadline);
     }

@@ -1,6 +1,7 @@
 package dev.troupe.clusterjournal;
 
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
+import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.GetStatus;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Role;
@@ -113,7 +114,7 @@ final class SimulatedJournal {
   private void askForStatus(ActorSystem<?> system, int groups) {
     for (int i = 0; i < groups; i++) {
       int group = i;
-      var members = JournalGroups.in(system).members(ClusterJournalSettings.group(group));
+      var members = JournalRuntime.in(system).members(ClusterJournalSettings.group(group));
       for (SimulatedNode node : sim.nodes()) {
         members
             .find(new NodeId("node-" + node.id()))
@@ -167,7 +168,7 @@ final class SimulatedJournal {
         .call(
             "transfer",
             system ->
-                JournalGroups.in(system)
+                JournalRuntime.in(system)
                     .members(ClusterJournalSettings.group(0))
                     .tell(
                         from, new ReplicatedLog.TransferLeadership(0, target, system.ignoreRef())));

@@ -5,7 +5,7 @@ import dev.troupe.clusterjournal.client.Routes.Answered;
 import dev.troupe.clusterjournal.protocol.GroupRequests;
 import dev.troupe.clusterjournal.protocol.Journal.Change;
 import dev.troupe.clusterjournal.protocol.Journal.OfId;
-import dev.troupe.clusterjournal.protocol.Journal.Question;
+import dev.troupe.clusterjournal.protocol.Journal.Query;
 import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.protocol.Split.NotYet;
 import dev.troupe.clusterjournal.protocol.Split.ReadStanding;
@@ -52,7 +52,7 @@ final class Splitting implements GroupRequests {
   }
 
   @Override
-  public CompletionStage<Object> read(int group, long after, Question question) {
+  public CompletionStage<Object> read(int group, long after, Query question) {
     return later(() -> groups.get(group).ask(question));
   }
 

@@ -8,6 +8,7 @@ import dev.troupe.clusterjournal.protocol.Admin.Layout;
 import dev.troupe.clusterjournal.protocol.Admin.Membership;
 import dev.troupe.clusterjournal.protocol.ChunkedValue;
 import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.AdvancePosition;
 import dev.troupe.clusterjournal.protocol.Journal.Append;
 import dev.troupe.clusterjournal.protocol.Journal.Changes;
 import dev.troupe.clusterjournal.protocol.Journal.ChunkId;
@@ -16,7 +17,6 @@ import dev.troupe.clusterjournal.protocol.Journal.ConsumerOffset;
 import dev.troupe.clusterjournal.protocol.Journal.DeleteEvents;
 import dev.troupe.clusterjournal.protocol.Journal.DeleteSnapshots;
 import dev.troupe.clusterjournal.protocol.Journal.Event;
-import dev.troupe.clusterjournal.protocol.Journal.Pass;
 import dev.troupe.clusterjournal.protocol.Journal.Range;
 import dev.troupe.clusterjournal.protocol.Journal.ReadHighest;
 import dev.troupe.clusterjournal.protocol.Journal.SaveChunk;
@@ -75,7 +75,7 @@ class StoredFormTest {
           new DeleteEvents("Cart|a", 7, 1),
           new SavePart("Cart|a", 7, new Snapshot(2, 99), 0, 1, BYTES),
           new DeleteSnapshots("Cart|b", 0, new Range(1, 2, 3, 4)),
-          new Pass(1000),
+          new AdvancePosition(1000),
           new SaveState("Cart|c", 1, 5, List.of("new"), BYTES, 4));
 
   private static final Layout LAYOUT =
@@ -288,7 +288,7 @@ class StoredFormTest {
         .containsExactly(new Journal.Fenced(), done, done, done);
   }
 
-  private static Object ask(JournalMachine machine, Journal.Question query) {
+  private static Object ask(JournalMachine machine, Journal.Query query) {
     return Journal.CODEC.message(machine.query(Journal.CODEC.bytes(query)));
   }
 

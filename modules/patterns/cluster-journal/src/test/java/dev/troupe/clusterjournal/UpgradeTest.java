@@ -3,6 +3,7 @@ package dev.troupe.clusterjournal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.junit.SimulationTest;
@@ -66,7 +67,7 @@ class UpgradeTest {
   private static List<Integer> levels(OperatedJournal cluster) {
     cluster.sim.runFor(Duration.ofSeconds(5));
     var survey =
-        cluster.journal.await("app", on -> JournalGroups.in(on).surveyor().survey(List.of()));
+        cluster.journal.await("app", on -> JournalRuntime.in(on).surveyor().survey(List.of()));
     return survey.groups().stream().map(it -> it.members().orElseThrow().featureLevel()).toList();
   }
 }

@@ -1,11 +1,12 @@
 package dev.troupe.core.idempotent;
 
 import com.typesafe.config.Config;
-import dev.troupe.core.effects.EffectParts;
 import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.core.idempotent.FirstAnswer.Stored;
 import dev.troupe.core.idempotent.Keyed.Refusal;
 import dev.troupe.core.node.WallClock;
+import dev.troupe.core.pekko.EffectParts;
+import dev.troupe.core.pekko.ReplyCapture;
 import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.core.retention.Retention;
 import java.time.Instant;

@@ -1,5 +1,6 @@
 package dev.troupe.journal.query;
 
+import dev.troupe.journal.pekko.ScalaFutures;
 import java.time.Instant;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.persistence.Persistence;

@@ -1,6 +1,6 @@
 package dev.troupe.journal.state;
 
-import dev.troupe.journal.query.ScalaFutures;
+import dev.troupe.journal.pekko.ScalaFutures;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.persistence.Persistence;

@@ -1,9 +1,10 @@
 package dev.troupe.journal.tools;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.journal.pekko.PluginClient;
+import dev.troupe.journal.pekko.PluginClient.Replayed;
 import dev.troupe.journal.tools.JournalMigration.Plugins;
 import dev.troupe.journal.tools.JournalMigration.Result;
-import dev.troupe.journal.tools.PluginClient.Replayed;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package dev.troupe.journal.tools;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.journal.EventCodec;
+import dev.troupe.journal.pekko.PluginClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

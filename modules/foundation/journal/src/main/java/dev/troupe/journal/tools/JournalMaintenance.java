@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.journal.JournalReader;
 import dev.troupe.journal.LogJournal;
+import dev.troupe.journal.pekko.PluginClient;
 import dev.troupe.journal.snapshot.FileSnapshotStore;
 import dev.troupe.journal.state.LogDurableStateStore;
 import dev.troupe.journal.state.LogDurableStateStoreProvider;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.journal.example.CopiedJournal;
 import dev.troupe.journal.example.ErasedCustomer;
+import dev.troupe.journal.pekko.PluginClient;
 import dev.troupe.journal.query.LogReadJournal;
 import dev.troupe.journal.state.LogDurableStateStore;
 import dev.troupe.journal.tools.JournalMigration.Plugins;

@@ -10,7 +10,7 @@ import dev.troupe.clusterjournal.protocol.Archive.Mark;
 import dev.troupe.clusterjournal.protocol.Archive.Point;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.protocol.Failures;
-import dev.troupe.consensus.replicatedlog.LogAccess.EntriesGoneException;
+import dev.troupe.consensus.replicatedlog.raft.LogAccess.EntriesGoneException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

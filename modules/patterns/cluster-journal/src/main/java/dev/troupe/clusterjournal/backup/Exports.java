@@ -10,7 +10,7 @@ import dev.troupe.clusterjournal.backup.Exporter.Reply;
 import dev.troupe.clusterjournal.protocol.Archive.Mark;
 import dev.troupe.clusterjournal.protocol.Archive.Section;
 import dev.troupe.clusterjournal.protocol.Failures;
-import dev.troupe.consensus.replicatedlog.LogAccess.EntriesGoneException;
+import dev.troupe.consensus.replicatedlog.raft.LogAccess.EntriesGoneException;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.node.NodeContext;

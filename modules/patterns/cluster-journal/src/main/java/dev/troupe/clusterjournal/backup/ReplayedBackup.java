@@ -18,7 +18,7 @@ import dev.troupe.clusterjournal.protocol.Journal.GroupsBegun;
 import dev.troupe.clusterjournal.protocol.Journal.Kind;
 import dev.troupe.clusterjournal.protocol.Journal.OrderedPage;
 import dev.troupe.clusterjournal.protocol.Journal.Placed;
-import dev.troupe.clusterjournal.protocol.Journal.Question;
+import dev.troupe.clusterjournal.protocol.Journal.Query;
 import dev.troupe.clusterjournal.protocol.Journal.ReadChunk;
 import dev.troupe.clusterjournal.protocol.Journal.ReadEntities;
 import dev.troupe.clusterjournal.protocol.Journal.ReadGroups;
@@ -252,7 +252,7 @@ public final class ReplayedBackup implements BackupSource {
       }
     }
 
-    private byte[] bytes(Question query) throws IOException {
+    private byte[] bytes(Query query) throws IOException {
       return group.read(query, Journal.Part.class).bytes();
     }
   }

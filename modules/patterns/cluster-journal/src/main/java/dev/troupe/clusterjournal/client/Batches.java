@@ -1,9 +1,9 @@
 package dev.troupe.clusterjournal.client;
 
 import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.AdvancePosition;
 import dev.troupe.clusterjournal.protocol.Journal.Answers;
 import dev.troupe.clusterjournal.protocol.Journal.Changes;
-import dev.troupe.clusterjournal.protocol.Journal.Pass;
 import dev.troupe.core.node.MonotonicClock;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -42,7 +42,7 @@ final class Batches {
   private static final int MAX_CHANGES = 500;
 
   /** Replaces a withdrawn change, so that the replies to all attempts line up. */
-  private static final byte[] NO_OP = Journal.CODEC.bytes(Pass.NO_OP);
+  private static final byte[] NO_OP = Journal.CODEC.bytes(AdvancePosition.NO_OP);
 
   private final Group group;
 

@@ -7,7 +7,7 @@ import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Answers;
 import dev.troupe.clusterjournal.protocol.Journal.Change;
 import dev.troupe.clusterjournal.protocol.Journal.Changes;
-import dev.troupe.clusterjournal.protocol.Journal.Question;
+import dev.troupe.clusterjournal.protocol.Journal.Query;
 import dev.troupe.clusterjournal.protocol.Journal.Refused;
 import dev.troupe.clusterjournal.protocol.Split.NotYet;
 import dev.troupe.clusterjournal.replica.Placement;
@@ -156,7 +156,7 @@ public final class GroupClients implements GroupRequests {
   }
 
   @Override
-  public CompletionStage<Object> read(int group, long after, Question question) {
+  public CompletionStage<Object> read(int group, long after, Query question) {
     Bytes encoded = encode(question);
     return served(() -> ask(client(group).actor(), after, () -> encoded));
   }

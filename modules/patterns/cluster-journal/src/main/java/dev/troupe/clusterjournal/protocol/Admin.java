@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.clusterjournal.protocol.Journal.Change;
 import dev.troupe.clusterjournal.protocol.Journal.ConsumerOffset;
 import dev.troupe.clusterjournal.protocol.Journal.OfId;
-import dev.troupe.clusterjournal.protocol.Journal.Question;
+import dev.troupe.clusterjournal.protocol.Journal.Query;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.replicatedlog.Incarnation;
 import java.util.Comparator;
@@ -38,7 +38,7 @@ public final class Admin {
     }
   }
 
-  sealed interface Inquiry extends Question {}
+  sealed interface Inquiry extends Query {}
 
   /**
    * Records the journal's identity unless the group has one, and replies with the {@link Identity}
@@ -287,7 +287,7 @@ public final class Admin {
     }
   }
 
-  /** As {@code Order} stores them. */
+  /** As {@code PositionIndex} stores them. */
   public record Gaps(List<Gap> all) {}
 
   /** Makes a group that was never used start its positions after this gap. */
@@ -360,7 +360,7 @@ public final class Admin {
    */
   public record ErasureStep(long upTo, List<Journal.Kind> unindexed) {}
 
-  /** An entry of the {@code Order}. */
+  /** An entry of the {@code PositionIndex}. */
   public record OrderEntry(Journal.Kind kind, long position) {}
 
   /**

@@ -1,7 +1,7 @@
 package dev.troupe.clusterjournal.protocol;
 
 import dev.troupe.clusterjournal.protocol.Journal.Change;
-import dev.troupe.clusterjournal.protocol.Journal.Question;
+import dev.troupe.clusterjournal.protocol.Journal.Query;
 import java.util.concurrent.CompletionStage;
 import org.apiguardian.api.API;
 
@@ -23,5 +23,5 @@ public interface GroupRequests {
    *
    * @param after the log index that it must see, {@link #STALE} or {@link #LINEARIZABLE}
    */
-  CompletionStage<Object> read(int group, long after, Question question);
+  CompletionStage<Object> read(int group, long after, Query question);
 }

@@ -75,7 +75,7 @@ public final class Journal {
           SaveChunk,
           DeleteSnapshots,
           SaveState,
-          Pass,
+          AdvancePosition,
           SetConsumer,
           Restoration,
           Split.Step,
@@ -204,16 +204,17 @@ public final class Journal {
    * Makes all later writes get a higher position, because a consumer has read this far in another
    * group.
    */
-  public record Pass(long position) implements Change {
+  @CborRecords.StoredAs("journal.pass")
+  public record AdvancePosition(long position) implements Change {
 
     /** Changes nothing: every position is higher. */
-    public static final Pass NO_OP = new Pass(1);
+    public static final AdvancePosition NO_OP = new AdvancePosition(1);
 
     /**
      * Changes nothing either, but makes every member take a snapshot. The reply is its log index,
      * as {@link Highest}.
      */
-    public static final Pass CHECKPOINT = new Pass(0);
+    public static final AdvancePosition CHECKPOINT = new AdvancePosition(0);
   }
 
   /**
@@ -272,7 +273,7 @@ public final class Journal {
   public record EndRestore(long backup, long position) implements Restoration {}
 
   /** A query. */
-  public sealed interface Question
+  public sealed interface Query
       permits ReadEvents,
           FindSnapshot,
           ReadPart,
@@ -288,25 +289,25 @@ public final class Journal {
           Admin.Inquiry {}
 
   /** Reads a page of events: at least one, if there is any. */
-  public record ReadEvents(String id, long from, long to) implements Question, OfId {}
+  public record ReadEvents(String id, long from, long to) implements Query, OfId {}
 
   /** Finds the newest snapshot in the range. */
-  public record FindSnapshot(String id, Range range) implements Question, OfId {}
+  public record FindSnapshot(String id, Range range) implements Query, OfId {}
 
-  public record ReadPart(String id, Snapshot snapshot, int part) implements Question, OfId {}
+  public record ReadPart(String id, Snapshot snapshot, int part) implements Query, OfId {}
 
-  public record ReadChunk(String id, ChunkId chunk) implements Question, OfId {}
+  public record ReadChunk(String id, ChunkId chunk) implements Query, OfId {}
 
-  public record ReadState(String id) implements Question, OfId {}
+  public record ReadState(String id) implements Query, OfId {}
 
   /** Reads the highest sequence number that the id ever had. */
-  public record ReadHighest(String id) implements Question, OfId {}
+  public record ReadHighest(String id) implements Query, OfId {}
 
   /** Asks one member for the {@link Files} of its newest snapshot. */
-  public record ReadFiles() implements Question {}
+  public record ReadFiles() implements Query {}
 
   /** Reads the initial number of groups. */
-  public record ReadGroups() implements Question {}
+  public record ReadGroups() implements Query {}
 
   /**
    * Reads a page of entities in key order, starting with this id.
@@ -315,7 +316,7 @@ public final class Journal {
    * @param only the slices to read; empty for all
    */
   public record ReadEntities(String id, long after, Optional<Slices> only)
-      implements Question, OfSlices {
+      implements Query, OfSlices {
 
     /** Nothing of the first id was read yet, not even its state. */
     public static final long NOTHING = -1;
@@ -337,7 +338,7 @@ public final class Journal {
   }
 
   /** Asks whether this backup may be restored into the group. */
-  public record ReadRestore(long backup) implements Question {}
+  public record ReadRestore(long backup) implements Query {}
 
   /** The indexes by position. */
   public enum Kind {
@@ -361,8 +362,8 @@ public final class Journal {
     }
   }
 
-  /** Reads a page of the {@code Order} after a position. */
-  public record ReadOrder(Kind kind, long after, Wanted wanted) implements Question, OfSlices {
+  /** Reads a page of the {@code PositionIndex} after a position. */
+  public record ReadOrder(Kind kind, long after, Wanted wanted) implements Query, OfSlices {
     @Override
     public Slices slices() {
       return new Slices(wanted.from(), wanted.to());
@@ -370,7 +371,7 @@ public final class Journal {
   }
 
   /**
-   * A filter for the {@code Order}.
+   * A filter for the {@code PositionIndex}.
    *
    * @param tag empty matches everything, tagged or not
    * @param type the entity type; empty matches all

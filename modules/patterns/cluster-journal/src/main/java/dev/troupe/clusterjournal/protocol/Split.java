@@ -1,7 +1,7 @@
 package dev.troupe.clusterjournal.protocol;
 
 import dev.troupe.clusterjournal.protocol.Journal.Change;
-import dev.troupe.clusterjournal.protocol.Journal.Question;
+import dev.troupe.clusterjournal.protocol.Journal.Query;
 import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
@@ -46,7 +46,7 @@ public final class Split {
   /** Allows the old group to drop the slices. */
   public record End(Share share) implements Step {}
 
-  public sealed interface Look extends Question {}
+  public sealed interface Look extends Query {}
 
   public record ReadStanding() implements Look {}
 

@@ -2,8 +2,8 @@ package dev.troupe.clusterjournal.replica;
 
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.protocol.GroupRequests;
+import dev.troupe.clusterjournal.protocol.Journal.AdvancePosition;
 import dev.troupe.clusterjournal.protocol.Journal.Highest;
-import dev.troupe.clusterjournal.protocol.Journal.Pass;
 import dev.troupe.clusterjournal.state.GroupFiles;
 import dev.troupe.journal.tools.JournalMaintenance;
 import java.time.Duration;
@@ -106,7 +106,7 @@ public final class LocalCompaction {
 
     private CompletionStage<Done> snapshot() {
       return groups
-          .change(group, Pass.CHECKPOINT)
+          .change(group, AdvancePosition.CHECKPOINT)
           .thenCompose(
               reply -> {
                 long index = ((Highest) reply).number();
@@ -122,7 +122,7 @@ public final class LocalCompaction {
                 .formatted(ClusterJournalSettings.group(group)));
       }
       if (polls % POLLS_PER_CHECKPOINT == POLLS_PER_CHECKPOINT - 1) {
-        groups.change(group, Pass.CHECKPOINT);
+        groups.change(group, AdvancePosition.CHECKPOINT);
       }
       return files.cleanedIndex() >= index;
     }

@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 
 /**
  * Decides which entries survive a full compaction. Deleting events writes no tombstones; this class
- * drops them, with their entries in the {@link Order}, and the slices that were moved to other
- * groups. It relies on the order of keys: group metadata, then each id's head and events, then the
- * order.
+ * drops them, with their entries in the {@link PositionIndex}, and the slices that were moved to
+ * other groups. It relies on the order of keys: group metadata, then each id's head and events,
+ * then the order.
  */
 final class Compaction implements Survivors {
 
@@ -45,14 +45,14 @@ final class Compaction implements Survivors {
 
   @Override
   public boolean keeps(byte[] key, byte[] value) {
-    if (!given.isEmpty() && given.get(Parcels.slice(key))) {
+    if (!given.isEmpty() && given.get(SliceTransfer.slice(key))) {
       return false;
     }
-    if (Order.isOf(Kind.EVENTS, key)) {
-      return events.get(bit(Order.position(key)));
+    if (PositionIndex.isOf(Kind.EVENTS, key)) {
+      return events.get(bit(PositionIndex.position(key)));
     }
-    if (Arrays.equals(key, Shares.KEY)) {
-      Shares.standing(value)
+    if (Arrays.equals(key, SliceOwnership.KEY)) {
+      SliceOwnership.standing(value)
           .given()
           .forEach(it -> given.set(it.slices().from(), it.slices().to() + 1));
     } else if (Arrays.equals(key, Consumers.KEY)) {
@@ -60,7 +60,7 @@ final class Compaction implements Survivors {
     } else if (Arrays.equals(key, Restoring.KEY)) {
       wasRestored = true;
       isRestoring = Restoring.isInProgress(value);
-    } else if (Order.isCount(key) && events.isEmpty()) {
+    } else if (PositionIndex.isCount(key) && events.isEmpty()) {
       // Vary the modulus, so that an entry kept by a collision is dropped the next time.
       bits -= (int) (ByteBuffer.wrap(value).getLong() % (1 << 16));
     } else if (EntityKeys.isHead(key)) {

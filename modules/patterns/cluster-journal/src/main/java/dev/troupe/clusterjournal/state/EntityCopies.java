@@ -59,14 +59,14 @@ final class EntityCopies {
   }
 
   private final LsmTree tree;
-  private final Order order;
+  private final PositionIndex order;
   private final EntityEvents events;
   private final EntitySnapshots snapshots;
   private final EntityStates states;
 
   EntityCopies(
       LsmTree tree,
-      Order order,
+      PositionIndex order,
       EntityEvents events,
       EntitySnapshots snapshots,
       EntityStates states) {

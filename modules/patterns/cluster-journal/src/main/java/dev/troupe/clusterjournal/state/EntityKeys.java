@@ -15,9 +15,9 @@ import org.apiguardian.api.API;
  * The keys of one persistence id in the tree. A key is the id's length (2 bytes), its UTF-8, a
  * letter, and numbers (8 bytes each, 4 for a part). The letters are: a for the {@link Head}, which
  * sorts first; d for a durable state; e for an event; i and j for the position at which the id is
- * listed in the {@link Order}; p and q for a chunk of an event and of a state; s for a snapshot; t
- * for a part of a snapshot. If a snapshot has several parts, its timestamp is between its sequence
- * number and the part number.
+ * listed in the {@link PositionIndex}; p and q for a chunk of an event and of a state; s for a
+ * snapshot; t for a part of a snapshot. If a snapshot has several parts, its timestamp is between
+ * its sequence number and the part number.
  */
 @API(status = API.Status.INTERNAL)
 public final class EntityKeys {
@@ -53,7 +53,7 @@ public final class EntityKeys {
   }
 
   /**
-   * @param position in the {@link Order} of the group
+   * @param position in the {@link PositionIndex} of the group
    */
   record StoredEvent(long position, byte[] bytes) {
 
@@ -158,7 +158,7 @@ public final class EntityKeys {
     return key((char) 0xff, 0).array();
   }
 
-  /** Returns the id that a key belongs to, or empty for a key of the {@link Order}. */
+  /** Returns the id that a key belongs to, or empty for a key of the {@link PositionIndex}. */
   public static Optional<String> id(byte[] key) {
     int length = Short.toUnsignedInt(ByteBuffer.wrap(key).getShort());
     return length == 0xffff
@@ -172,7 +172,7 @@ public final class EntityKeys {
    * no space in the Bloom filters.
    */
   static byte[] family(byte[] key) {
-    if (Order.isOf(Kind.EVENTS, key) || Parcels.isNote(key)) {
+    if (PositionIndex.isOf(Kind.EVENTS, key) || SliceTransfer.isNote(key)) {
       return Arrays.copyOf(key, 3);
     }
     int end = key.length < 2 ? 0 : 3 + Short.toUnsignedInt(ByteBuffer.wrap(key).getShort());
@@ -210,7 +210,9 @@ public final class EntityKeys {
     return ByteBuffer.wrap(key).getLong(idLength(key) + 1);
   }
 
-  /** Returns the length of a key up to its letter. It exceeds a key of the {@link Order}. */
+  /**
+   * Returns the length of a key up to its letter. It exceeds a key of the {@link PositionIndex}.
+   */
   static int idLength(byte[] key) {
     return 2 + Short.toUnsignedInt(ByteBuffer.wrap(key).getShort());
   }

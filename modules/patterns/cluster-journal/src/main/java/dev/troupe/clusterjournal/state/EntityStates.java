@@ -18,7 +18,7 @@ import java.util.Optional;
 final class EntityStates {
 
   /**
-   * @param position in the {@link Order} of the group
+   * @param position in the {@link PositionIndex} of the group
    */
   private record Stored(long position, long revision, long write, byte[] bytes) {
 
@@ -44,9 +44,9 @@ final class EntityStates {
   }
 
   private final LsmTree tree;
-  private final Order order;
+  private final PositionIndex order;
 
-  EntityStates(LsmTree tree, Order order) {
+  EntityStates(LsmTree tree, PositionIndex order) {
     this.tree = tree;
     this.order = order;
   }

@@ -27,7 +27,7 @@ public final class Erasure {
   public static final int EVENTS_PER_STEP = 1000;
 
   private final LsmTree tree;
-  private final Order order;
+  private final PositionIndex order;
   private final EntityEvents events;
   private final EntitySnapshots snapshots;
   private final EntityStates states;
@@ -35,7 +35,7 @@ public final class Erasure {
 
   Erasure(
       LsmTree tree,
-      Order order,
+      PositionIndex order,
       EntityEvents events,
       EntitySnapshots snapshots,
       EntityStates states,

@@ -10,6 +10,7 @@ import dev.troupe.clusterjournal.protocol.Admin.Register;
 import dev.troupe.clusterjournal.protocol.Admin.RestoreGaps;
 import dev.troupe.clusterjournal.protocol.Admin.StartAfter;
 import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.AdvancePosition;
 import dev.troupe.clusterjournal.protocol.Journal.Answers;
 import dev.troupe.clusterjournal.protocol.Journal.Append;
 import dev.troupe.clusterjournal.protocol.Journal.Change;
@@ -27,8 +28,7 @@ import dev.troupe.clusterjournal.protocol.Journal.GroupsBegun;
 import dev.troupe.clusterjournal.protocol.Journal.Highest;
 import dev.troupe.clusterjournal.protocol.Journal.Kind;
 import dev.troupe.clusterjournal.protocol.Journal.OfSlices;
-import dev.troupe.clusterjournal.protocol.Journal.Pass;
-import dev.troupe.clusterjournal.protocol.Journal.Question;
+import dev.troupe.clusterjournal.protocol.Journal.Query;
 import dev.troupe.clusterjournal.protocol.Journal.Range;
 import dev.troupe.clusterjournal.protocol.Journal.ReadChunk;
 import dev.troupe.clusterjournal.protocol.Journal.ReadEntities;
@@ -76,7 +76,7 @@ public final class JournalMachine implements StateMachine {
   public static final long MAX_FILE_BYTES = 64 << 20;
 
   private final LsmTree tree;
-  private final Order order;
+  private final PositionIndex order;
   private final Writers writers;
   private final EntityEvents events;
   private final EntitySnapshots snapshots;
@@ -84,7 +84,7 @@ public final class JournalMachine implements StateMachine {
   private final EntityChunks chunks;
   private final EntityCopies copies;
   private final Consumers consumers;
-  private final Shares shares;
+  private final SliceOwnership shares;
   private final Restoring restoring;
   private final StoredLayout layout;
   private final Erasure erasure;
@@ -98,7 +98,7 @@ public final class JournalMachine implements StateMachine {
   public JournalMachine(Storage storage, GroupFiles.Helper helper, Duration spareLag) {
 
     this.tree = new LsmTree(storage, () -> new Compaction(helper::warn), EntityKeys::family);
-    this.order = new Order(tree);
+    this.order = new PositionIndex(tree);
     this.writers = new Writers(tree);
     this.events = new EntityEvents(tree);
     this.snapshots = new EntitySnapshots(tree);
@@ -110,7 +110,7 @@ public final class JournalMachine implements StateMachine {
     this.erasure = new Erasure(tree, order, events, snapshots, states, writers);
     this.downed = new DownedMembers(tree);
     this.helper = helper;
-    this.shares = new Shares(tree, order, () -> applied);
+    this.shares = new SliceOwnership(tree, order, () -> applied);
     this.restoring = new Restoring(tree, order, copies, shares, writers);
     this.files = new GroupFiles(storage, tree, helper);
     this.spareLag = spareLag;
@@ -228,7 +228,7 @@ public final class JournalMachine implements StateMachine {
   }
 
   private Object apply(Change change) throws IOException {
-    if (change.equals(Pass.CHECKPOINT)) {
+    if (change.equals(AdvancePosition.CHECKPOINT)) {
       order.pass(0); // rewrites a key, so that the snapshot has a file that reaches this entry
       shares.dropCursor();
       files.requestSnapshot();
@@ -268,7 +268,7 @@ public final class JournalMachine implements StateMachine {
         Optional<Refused> other = beginServing(state.groups());
         yield other.isPresent() ? other.get() : states.save(state, featureLevel);
       }
-      case Pass(long position) -> {
+      case AdvancePosition(long position) -> {
         order.pass(position);
         yield new Done();
       }
@@ -352,7 +352,7 @@ public final class JournalMachine implements StateMachine {
     boolean lacksSlices = helper.group() >= initialGroups && shares.standing().taking().isEmpty();
     return layout
         .begin(initialGroups)
-        .or(() -> Optional.of(new Refused(Shares.LOST)).filter(any -> lacksSlices));
+        .or(() -> Optional.of(new Refused(SliceOwnership.LOST)).filter(any -> lacksSlices));
   }
 
   private Object claim(Claim claim) throws IOException {
@@ -397,13 +397,13 @@ public final class JournalMachine implements StateMachine {
   @Override
   public byte[] query(byte[] query) {
     try {
-      return Journal.CODEC.bytes(answer((Question) Journal.CODEC.message(query)));
+      return Journal.CODEC.bytes(answer((Query) Journal.CODEC.message(query)));
     } catch (IOException e) {
       throw files.failure(e);
     }
   }
 
-  private Object answer(Question question) throws IOException {
+  private Object answer(Query question) throws IOException {
     if (restoring.isInProgress()
         && !(question instanceof ReadGroups
             || question instanceof ReadRestore
@@ -418,7 +418,7 @@ public final class JournalMachine implements StateMachine {
     return obstacle.isPresent() ? obstacle.get() : read(question);
   }
 
-  Object read(Question question) throws IOException {
+  Object read(Query question) throws IOException {
     return switch (question) {
       case Split.Look it -> shares.answer(it);
       case ReadFiles any -> new Files(files.offer());
@@ -441,7 +441,7 @@ public final class JournalMachine implements StateMachine {
     };
   }
 
-  private Order.Content content(Kind kind) throws IOException {
+  private PositionIndex.Content content(Kind kind) throws IOException {
     return switch (kind) {
       case IDS, STATE_IDS -> (id, number, position) -> Optional.of(new byte[0]);
       case STATES -> (id, number, position) -> Optional.of(states.read(id).bytes());

@@ -2,7 +2,7 @@ package dev.troupe.clusterjournal.state;
 
 import dev.troupe.clusterjournal.protocol.Archive.Section;
 import dev.troupe.clusterjournal.protocol.Journal;
-import dev.troupe.clusterjournal.protocol.Journal.Question;
+import dev.troupe.clusterjournal.protocol.Journal.Query;
 import dev.troupe.consensus.replicatedlog.Entry;
 import dev.troupe.consensus.replicatedlog.Transcript;
 import dev.troupe.log.lsm.LsmTree;
@@ -89,7 +89,7 @@ public final class ReplayedGroup implements Closeable {
   }
 
   /** Answers a query, also about slices that a split has sealed. */
-  public <R> R read(Question question, Class<R> reply) throws IOException {
+  public <R> R read(Query question, Class<R> reply) throws IOException {
     return reply.cast(machine.read(question));
   }
 

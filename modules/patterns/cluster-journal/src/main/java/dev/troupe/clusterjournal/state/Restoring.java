@@ -58,15 +58,20 @@ final class Restoring {
   }
 
   private final LsmTree tree;
-  private final Order order;
+  private final PositionIndex order;
   private final EntityCopies copies;
-  private final Shares shares;
+  private final SliceOwnership shares;
   private final Writers writers;
 
   /** A cache; null until it is read. */
   private Backup last;
 
-  Restoring(LsmTree tree, Order order, EntityCopies copies, Shares shares, Writers writers) {
+  Restoring(
+      LsmTree tree,
+      PositionIndex order,
+      EntityCopies copies,
+      SliceOwnership shares,
+      Writers writers) {
     this.tree = tree;
     this.order = order;
     this.copies = copies;

@@ -4,7 +4,9 @@ import dev.troupe.clusterjournal.protocol.Journal.Kind;
 import java.util.List;
 import org.apiguardian.api.API;
 
-/** Observes the items that a replica adds to its {@link Order}. It must not block or throw. */
+/**
+ * Observes the items that a replica adds to its {@link PositionIndex}. It must not block or throw.
+ */
 @API(status = API.Status.INTERNAL)
 @FunctionalInterface
 public interface WriteListener {

@@ -87,7 +87,7 @@ final class Writers {
 
   /** After log entries were lost, voids all claims, and skips the tokens that were issued there. */
   void voidClaims() {
-    long lowest = tokens.plus(Order.MAX_LOST_WRITES);
+    long lowest = tokens.plus(PositionIndex.MAX_LOST_WRITES);
     store(new Tokens(lowest, lowest));
   }
 

@@ -4,12 +4,13 @@
  * what is garbage, and {@code GroupFiles} ties the table files to Raft snapshots. Nothing here uses
  * actors.
  *
- * <p><b>Queries.</b> {@code Order} is the index by position, and the command {@code Pass} advances
- * its counter. A new or restored journal skips a random range of positions, which exposes the
- * offsets of any other history. Deleted events are kept only for registered {@code Consumers}.
+ * <p><b>Queries.</b> {@code PositionIndex} is the index by position, and the command {@code
+ * AdvancePosition} advances its counter. A new or restored journal skips a random range of
+ * positions, which exposes the offsets of any other history. Deleted events are kept only for
+ * registered {@code Consumers}.
  *
- * <p><b>Splits.</b> {@code Shares} records which slices the group owns, and {@code Parcels} copies
- * their data to the new group in batches.
+ * <p><b>Splits.</b> {@code SliceOwnership} records which slices the group owns, and {@code
+ * SliceTransfer} copies their data to the new group in batches.
  *
  * <p><b>Files.</b> Each group has a folder with its table files (format 1), and the small files
  * {@code member} and {@code repair}.

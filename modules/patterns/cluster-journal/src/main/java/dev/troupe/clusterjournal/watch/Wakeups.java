@@ -3,7 +3,7 @@ package dev.troupe.clusterjournal.watch;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Kind;
-import dev.troupe.clusterjournal.protocol.Journal.Question;
+import dev.troupe.clusterjournal.protocol.Journal.Query;
 import dev.troupe.clusterjournal.protocol.Journal.ReadEvents;
 import dev.troupe.clusterjournal.protocol.Journal.ReadOrder;
 import dev.troupe.clusterjournal.protocol.Journal.Wanted;
@@ -41,7 +41,7 @@ public final class Wakeups {
    * @param query reads them
    * @param after the position or sequence number up to which the reader has read
    */
-  public record Interest(Topic topic, Question query, long after) {
+  public record Interest(Topic topic, Query query, long after) {
 
     public static Interest inOrder(int group, Kind kind, Wanted wanted, long after) {
       var topic = new Topic(group, new ReadOrder(kind, 0, wanted));
@@ -57,7 +57,7 @@ public final class Wakeups {
   /**
    * @param query reads the items from their start
    */
-  public record Topic(int group, Question query) {}
+  public record Topic(int group, Query query) {}
 
   public sealed interface Message {}
 

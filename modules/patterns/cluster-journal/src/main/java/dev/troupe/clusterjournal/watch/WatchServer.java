@@ -4,7 +4,7 @@ import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.OrderedPage;
 import dev.troupe.clusterjournal.protocol.Journal.Page;
-import dev.troupe.clusterjournal.protocol.Journal.Question;
+import dev.troupe.clusterjournal.protocol.Journal.Query;
 import dev.troupe.clusterjournal.state.JournalMachine;
 import dev.troupe.consensus.replicatedlog.ReadPolicy;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
@@ -82,7 +82,7 @@ public final class WatchServer {
     long now = node.monotonic().nanos();
     switch (message) {
       case Watch(long id, Bytes query, var replyTo) -> {
-        var decoded = (Question) Journal.CODEC.message(query.array());
+        var decoded = (Query) Journal.CODEC.message(query.array());
         long number = table.add(decoded, now, () -> replyTo.tell(new Wake(id)));
         // Finds the writes that were applied between the reader's query and this watch.
         member.tell(new ReplicatedLog.Read(number, ReadPolicy.LOCAL, query, replies));

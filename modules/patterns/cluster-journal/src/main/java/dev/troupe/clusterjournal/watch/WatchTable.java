@@ -1,7 +1,7 @@
 package dev.troupe.clusterjournal.watch;
 
 import dev.troupe.clusterjournal.protocol.Journal.Kind;
-import dev.troupe.clusterjournal.protocol.Journal.Question;
+import dev.troupe.clusterjournal.protocol.Journal.Query;
 import dev.troupe.clusterjournal.protocol.Journal.ReadEvents;
 import dev.troupe.clusterjournal.protocol.Journal.ReadOrder;
 import dev.troupe.clusterjournal.protocol.Journal.Wanted;
@@ -31,7 +31,7 @@ final class WatchTable implements WriteListener {
 
   private record Key(Kind kind, Index index, String name) {}
 
-  private record Entry(Key key, Question query, long addedAt, Runnable wake) {}
+  private record Entry(Key key, Query query, long addedAt, Runnable wake) {}
 
   /** By number, oldest first. */
   private final SequencedMap<Long, Entry> entries = new LinkedHashMap<>();
@@ -45,7 +45,7 @@ final class WatchTable implements WriteListener {
    * @param query a {@link ReadOrder} or a {@link ReadEvents}
    * @return its number, for {@link #fire}
    */
-  synchronized long add(Question query, long now, Runnable wake) {
+  synchronized long add(Query query, long now, Runnable wake) {
     lastNumber++;
     if (entries.size() < MAX_WATCHES) {
       Key key = key(query);
@@ -55,7 +55,7 @@ final class WatchTable implements WriteListener {
     return lastNumber;
   }
 
-  private static Key key(Question query) {
+  private static Key key(Query query) {
     if (query instanceof ReadOrder(var kind, long after, var wanted)) {
       return wanted
           .tag()
@@ -82,7 +82,7 @@ final class WatchTable implements WriteListener {
   private record Write(long position, String id, long number, List<String> tags) {
 
     /** A follower may apply a write that the reader has already seen. */
-    boolean isResultOf(Question query) {
+    boolean isResultOf(Query query) {
       return query instanceof ReadOrder it
           ? position > it.after() && it.wanted().has(id, tags)
           : number >= ((ReadEvents) query).from();

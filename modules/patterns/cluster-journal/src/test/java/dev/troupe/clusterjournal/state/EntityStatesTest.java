@@ -24,13 +24,13 @@ import org.junit.jupiter.api.io.TempDir;
 class EntityStatesTest {
 
   @TempDir private Path folder;
-  private Order order;
+  private PositionIndex order;
   private EntityStates states;
 
   @BeforeEach
   void open() throws IOException {
     var tree = new LsmTree(FileStorage.open(folder), () -> new Compaction(warning -> {}));
-    order = new Order(tree);
+    order = new PositionIndex(tree);
     states = new EntityStates(tree, order);
   }
 

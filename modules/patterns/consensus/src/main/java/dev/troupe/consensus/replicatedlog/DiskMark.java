@@ -16,7 +16,7 @@ import org.apiguardian.api.API;
 public record DiskMark(long identity, long run, long start, long stored) {
 
   /** Whether this run started without an event that another run of the same journal stored. */
-  boolean lacks(DiskMark other) {
+  public boolean lacks(DiskMark other) {
     return identity == other.identity && run != other.run && start < other.stored;
   }
 }

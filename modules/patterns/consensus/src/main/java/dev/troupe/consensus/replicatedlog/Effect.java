@@ -4,11 +4,13 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Leadership;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.core.node.NodeId;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apiguardian.api.API;
 
 /**
  * An action that the protocol state requests. Effects run in order, but writes are asynchronous.
  */
-sealed interface Effect {
+@API(status = API.Status.INTERNAL)
+public sealed interface Effect {
 
   /**
    * @param number the event's sequence number; the store acknowledges the last one that it wrote

@@ -10,7 +10,7 @@ import org.apiguardian.api.API;
  *
  * @param index starts at 1 and has no gaps
  * @param term the term of the leader that appended it
- * @param moment the {@link GroupTime} at which it was appended, or 0 if it has no timestamp
+ * @param moment the {@code GroupTime} at which it was appended, or 0 if it has no timestamp
  */
 @API(status = API.Status.INTERNAL)
 public record Entry(long index, long term, Payload payload, long moment) {
@@ -48,11 +48,11 @@ public record Entry(long index, long term, Payload payload, long moment) {
   public record NewMembers(Members members) implements Payload {}
 
   /** The approximate size in memory, on disk and on the wire. */
-  int bytes() {
+  public int bytes() {
     return bytes(payload);
   }
 
-  static int bytes(Payload payload) {
+  public static int bytes(Payload payload) {
     return payload instanceof Command command ? 64 + command.bytes().length() : 64;
   }
 }

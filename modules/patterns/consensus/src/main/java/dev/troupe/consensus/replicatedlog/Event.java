@@ -24,7 +24,7 @@ public sealed interface Event extends Wire {
   record Adopted(Members founders) implements Event {}
 
   /**
-   * The group's history and the other voters' marks, from feature level 3. See {@link Provenance}.
+   * The group's history and the other voters' marks, from feature level 3. See {@code Provenance}.
    */
   record Witnessed(long history, SortedMap<NodeId, DiskMark> marks) implements Event {}
 

@@ -34,7 +34,7 @@ public record Incarnation(String group, int number) {
   }
 
   /** Terms are fencing tokens, so they start above those of all earlier incarnations. */
-  long firstTerm() {
+  public long firstTerm() {
     return (long) number << Integer.SIZE;
   }
 }

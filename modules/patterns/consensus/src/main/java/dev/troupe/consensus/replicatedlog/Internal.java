@@ -1,13 +1,16 @@
 package dev.troupe.consensus.replicatedlog;
 
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Leadership;
+import dev.troupe.consensus.replicatedlog.raft.ReplicatedLogState;
 import dev.troupe.core.node.NodeId;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apiguardian.api.API;
 
 /** The messages that a replicator receives from itself, its log store and death watch. */
-sealed interface Internal extends ReplicatedLog.Command {
+@API(status = API.Status.INTERNAL)
+public sealed interface Internal extends ReplicatedLog.Command {
 
   /** The data that a recovery found missing. */
   enum Loss {
@@ -55,9 +58,9 @@ sealed interface Internal extends ReplicatedLog.Command {
 
   record Unsubscribe(ActorRef<Leadership> subscriber) implements Internal {}
 
-  /** A function of {@link LogAccess}, which gets the protocol state and the time. */
+  /** A function of {@code LogAccess}, which gets the protocol state and the time. */
   record Run(BiConsumer<ReplicatedLogState, Long> function) implements Internal {}
 
-  /** Reads compacted entries for {@link LogAccess}. */
+  /** Reads compacted entries for {@code LogAccess}. */
   record Load(Effect.Load range, ActorRef<Loaded> replyTo) implements Internal {}
 }

@@ -45,7 +45,7 @@ public record Letter(
   /**
    * What the sender knows about the group's disks.
    *
-   * @param history see {@link Provenance}; 0 if it is not known yet
+   * @param history see {@code Provenance}; 0 if it is not known yet
    * @param marks the sender's own mark and, in messages that are not frequent, those of others
    * @param needed in a heartbeat, the first index that each member may lack
    */
@@ -56,7 +56,7 @@ public record Letter(
         new Context(0, Collections.emptySortedMap(), Collections.emptySortedMap());
   }
 
-  Letter with(Context added) {
+  public Letter with(Context added) {
     return new Letter(group, from, term, message, identity, level, added);
   }
 

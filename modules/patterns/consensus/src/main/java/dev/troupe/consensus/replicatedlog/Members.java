@@ -14,6 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import org.apiguardian.api.API;
 
 /**
  * A Raft configuration: the members of a group and its rules, as recorded in the log (thesis §4.3).
@@ -117,7 +118,8 @@ public record Members(
   }
 
   /** Whether the node is a voter and has the journal that this configuration records. */
-  boolean isVoter(NodeId node, long identity) {
+  @API(status = API.Status.INTERNAL)
+  public boolean isVoter(NodeId node, long identity) {
     return isVoter(node) && identities.getOrDefault(node, 0L) == identity;
   }
 
@@ -165,25 +167,30 @@ public record Members(
   }
 
   /** Returns this configuration with other journal identities. */
-  Members identifiedBy(SortedMap<NodeId, Long> journals) {
+  @API(status = API.Status.INTERNAL)
+  public Members identifiedBy(SortedMap<NodeId, Long> journals) {
     return new Members(voters, outgoing, learners, journals, rules, outgoingRule);
   }
 
   /** Returns this configuration at another level; unchanged if it has no rules yet. */
-  Members atFeatureLevel(int level) {
+  @API(status = API.Status.INTERNAL)
+  public Members atFeatureLevel(int level) {
     return rules.map(written -> ruledBy(written.atFeatureLevel(level))).orElse(this);
   }
 
   /** Returns this configuration as clients see it: without the overridden settings. */
-  Members published() {
+  @API(status = API.Status.INTERNAL)
+  public Members published() {
     return atFeatureLevel(featureLevel());
   }
 
-  Members raisedTo(int level, ReplicatedLogSettings settings) {
+  @API(status = API.Status.INTERNAL)
+  public Members raisedTo(int level, ReplicatedLogSettings settings) {
     return rules.map(written -> ruledBy(written.raisedTo(level, settings))).orElse(this);
   }
 
-  Members ruledBy(Rules other) {
+  @API(status = API.Status.INTERNAL)
+  public Members ruledBy(Rules other) {
     return new Members(voters, outgoing, learners, identities, Optional.of(other), outgoingRule);
   }
 
@@ -191,7 +198,8 @@ public record Members(
    * Returns the next configuration on the way to the target. That is the target itself if the
    * voters and the quorum rule stay the same, and otherwise a joint configuration.
    */
-  Members towards(Members target) {
+  @API(status = API.Status.INTERNAL)
+  public Members towards(Members target) {
     var quorum = rules.flatMap(Rules::quorum);
     if (target.voters.equals(voters) && target.rules.flatMap(Rules::quorum).equals(quorum)) {
       return target;
@@ -202,7 +210,8 @@ public record Members(
   }
 
   /** Returns the configuration that completes this joint one. */
-  Members settled() {
+  @API(status = API.Status.INTERNAL)
+  public Members settled() {
     return new Members(voters, List.of(), learners, identities, rules, Optional.empty());
   }
 

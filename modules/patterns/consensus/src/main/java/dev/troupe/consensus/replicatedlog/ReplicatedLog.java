@@ -227,13 +227,15 @@ public final class ReplicatedLog {
    */
   public record Missing(NodeId node, String why) {
 
-    static Missing otherJournal(NodeId node) {
+    @API(status = API.Status.INTERNAL)
+    public static Missing otherJournal(NodeId node) {
       return new Missing(
           node,
           "came back without the journal that the group knows, and has no vote until the leader re-admits it");
     }
 
-    static Missing outdated(NodeId node, int level) {
+    @API(status = API.Status.INTERNAL)
+    public static Missing outdated(NodeId node, int level) {
       return new Missing(
           node,
           "does not support the group's feature level %d: upgrade it, and check its max-feature-level"

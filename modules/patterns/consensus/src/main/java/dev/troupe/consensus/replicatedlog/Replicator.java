@@ -8,12 +8,18 @@ import dev.troupe.consensus.replicatedlog.Internal.StoreEnded;
 import dev.troupe.consensus.replicatedlog.Internal.Stored;
 import dev.troupe.consensus.replicatedlog.Internal.Unsubscribe;
 import dev.troupe.consensus.replicatedlog.Internal.Wakeup;
-import dev.troupe.consensus.replicatedlog.LogStore.Store;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Following;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Leadership;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Request;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Subscribe;
+import dev.troupe.consensus.replicatedlog.client.GroupErrors;
+import dev.troupe.consensus.replicatedlog.raft.GroupMonitor;
+import dev.troupe.consensus.replicatedlog.raft.Observer;
+import dev.troupe.consensus.replicatedlog.raft.ProtocolTrace;
+import dev.troupe.consensus.replicatedlog.raft.ReplicatedLogState;
+import dev.troupe.consensus.replicatedlog.storage.LogStore;
+import dev.troupe.consensus.replicatedlog.storage.LogStore.Store;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.Peers;
 import dev.troupe.core.node.ProtocolKey;
@@ -123,7 +129,8 @@ public final class Replicator {
     return create(node, group, machine, settings, plugins, incarnation, observer);
   }
 
-  static Behavior<Command> create(
+  @API(status = API.Status.INTERNAL)
+  public static Behavior<Command> create(
       NodeContext node,
       String group,
       Supplier<StateMachine> machine,

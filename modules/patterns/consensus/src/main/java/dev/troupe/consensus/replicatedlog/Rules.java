@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * The parameters that must be the same on all members of a group, and are therefore recorded in its
@@ -62,13 +63,15 @@ public record Rules(
     return new Rules(quorum, sessions, answersEach, effectiveLimits(), level);
   }
 
-  SortedMap<String, Long> effectiveLimits() {
+  @API(status = API.Status.INTERNAL)
+  public SortedMap<String, Long> effectiveLimits() {
     var effective = new TreeMap<>(limits);
     effective.keySet().removeIf(name -> name.startsWith(OVERRIDDEN));
     return effective;
   }
 
-  SortedMap<String, Long> overriddenSettings() {
+  @API(status = API.Status.INTERNAL)
+  public SortedMap<String, Long> overriddenSettings() {
     var overridden = new TreeMap<String, Long>();
     limits
         .subMap(OVERRIDDEN, OVERRIDDEN + Character.MAX_VALUE)
@@ -98,7 +101,8 @@ public record Rules(
   }
 
   /** Returns the limits by name, including those of the sessions. */
-  SortedMap<String, Long> allLimits() {
+  @API(status = API.Status.INTERNAL)
+  public SortedMap<String, Long> allLimits() {
     var all = effectiveLimits();
     all.put(SESSIONS, (long) sessions);
     all.put(RESPONSES, (long) answersEach);
@@ -106,7 +110,8 @@ public record Rules(
   }
 
   /** Returns these rules, in which each limit that differs from before overrides its setting. */
-  Rules overriding(Rules before, ReplicatedLogSettings settings) {
+  @API(status = API.Status.INTERNAL)
+  public Rules overriding(Rules before, ReplicatedLogSettings settings) {
     if (featureLevel < FeatureLevel.LEVEL_3) {
       return this;
     }
@@ -120,7 +125,8 @@ public record Rules(
   }
 
   /** Returns the limits whose settings have changed since these rules took or overrode them. */
-  SortedMap<String, Long> changedIn(ReplicatedLogSettings settings) {
+  @API(status = API.Status.INTERNAL)
+  public SortedMap<String, Long> changedIn(ReplicatedLogSettings settings) {
     var known = allLimits();
     known.putAll(overriddenSettings());
     var changed = of(settings).allLimits();
@@ -129,7 +135,8 @@ public record Rules(
   }
 
   /** Returns these rules with the values of changed settings. */
-  Rules adopting(SortedMap<String, Long> changed) {
+  @API(status = API.Status.INTERNAL)
+  public Rules adopting(SortedMap<String, Long> changed) {
     var all = allLimits();
     all.putAll(changed);
     int maxSessions = Math.toIntExact(all.remove(SESSIONS));
@@ -139,7 +146,8 @@ public record Rules(
     return new Rules(quorum, maxSessions, responses, all, featureLevel).withOverridden(overridden);
   }
 
-  static Rules of(ReplicatedLogSettings settings) {
+  @API(status = API.Status.INTERNAL)
+  public static Rules of(ReplicatedLogSettings settings) {
     return new Rules(
         settings.quorum() instanceof NamedRule named ? Optional.of(named) : Optional.empty(),
         settings.clients().sessions(),

@@ -1,16 +1,19 @@
 package dev.troupe.consensus.replicatedlog;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * A member's persistent state, built from its events. It is mutable; {@link Image} is its snapshot.
  */
-final class StoredLog {
+@API(status = API.Status.INTERNAL)
+public final class StoredLog {
 
   /**
    * @param snapshot empty until the first snapshot is taken
@@ -33,7 +36,7 @@ final class StoredLog {
       witnessed = witnessed == null ? Optional.empty() : witnessed;
     }
 
-    Image(
+    public Image(
         long term,
         Optional<NodeId> votedFor,
         Optional<Snapshot> snapshot,
@@ -43,11 +46,13 @@ final class StoredLog {
       this(term, votedFor, snapshot, entries, identity, founders, Optional.empty());
     }
 
-    Image(long term, Optional<NodeId> votedFor, Optional<Snapshot> snapshot, List<Entry> entries) {
+    public Image(
+        long term, Optional<NodeId> votedFor, Optional<Snapshot> snapshot, List<Entry> entries) {
       this(term, votedFor, snapshot, entries, 0, Optional.empty());
     }
 
-    boolean isBlank() {
+    @JsonIgnore
+    public boolean isBlank() {
       return snapshot.isEmpty() && entries.isEmpty();
     }
   }
@@ -64,9 +69,9 @@ final class StoredLog {
   private Optional<Snapshot> kept = Optional.empty();
 
   /** The state of a member that has never voted or acknowledged anything. */
-  static final Image BLANK = new Image(0, Optional.empty(), Optional.empty(), List.of());
+  public static final Image BLANK = new Image(0, Optional.empty(), Optional.empty(), List.of());
 
-  static StoredLog of(Image image) {
+  public static StoredLog of(Image image) {
     var log = new StoredLog();
     log.term = image.term();
     log.votedFor = image.votedFor();
@@ -78,7 +83,7 @@ final class StoredLog {
     return log;
   }
 
-  Image image() {
+  public Image image() {
     return new Image(term, votedFor, snapshot, List.copyOf(entries), identity, founders, witnessed);
   }
 
@@ -87,21 +92,21 @@ final class StoredLog {
     return snapshot.map(Snapshot::index).orElse(0L);
   }
 
-  long last() {
+  public long last() {
     return base() + entries.size();
   }
 
-  long lastTerm() {
+  public long lastTerm() {
     return entries.isEmpty() ? snapshot.map(Snapshot::term).orElse(0L) : entries.getLast().term();
   }
 
   /** Supplies the snapshot for the next {@link Event.Compacted} with its index. */
-  void keep(Snapshot taken) {
+  public void keep(Snapshot taken) {
     kept = Optional.of(taken);
   }
 
   /** Truncates the log up to the snapshot, unless a newer snapshot has already done so. */
-  StoredLog compactTo(Snapshot taken) {
+  public StoredLog compactTo(Snapshot taken) {
     if (taken.index() > base()) {
       keep(taken);
       compact(taken.index());
@@ -113,7 +118,7 @@ final class StoredLog {
    * @throws IllegalStateException if the event contradicts the state. The journal is then corrupt,
    *     and voting with it would be unsafe
    */
-  StoredLog apply(Event event) {
+  public StoredLog apply(Event event) {
     switch (event) {
       case Event.Identified(long random) -> identity = random;
       case Event.Adopted(Members members) -> founders = Optional.of(members);

@@ -60,14 +60,9 @@
  * The quorum rule (majority, weighted, zones or flexible) is recorded in the log and changes in the
  * same way. A change that the rule does not allow is rejected.
  *
- * <p><b>Structure.</b> {@code ReplicatedLogState} is the protocol state, in plain Java. {@code
- * Server} holds the state common to the roles {@code Following}, {@code Candidacy} and {@code
- * Leading}. A follower has {@code FollowerReads} and an {@code IncomingSnapshot} snapshot. A leader
- * has {@code Replication} with a {@code Progress} for each follower, {@code Proposals}, {@code
- * LeaderReads}, {@code MembershipChange}, {@code Readmission} and {@code LeadershipTransfer}.
- * {@code Log} is the log in memory, {@code Disk} tracks how much of it is durable, and {@code
- * Machine} applies it through the {@code Sessions}. The actors are {@code Replicator}, which never
- * blocks on the disk, its child {@code LogStore}, and a {@code SnapshotSaver} for each snapshot.
+ * <p><b>Structure.</b> This package has the API, and the records that are stored or sent by name.
+ * The actor {@code Replicator} runs the protocol of the subpackage {@code raft}, and never blocks
+ * on the disk: {@code storage} writes its log. {@code client} routes requests to the leader.
  *
  * <p><b>Batching.</b> The entries that arrive during one write to the leader's disk form the next
  * batch, for all disks, which write concurrently. If the leader's disk stalls, batches go out with

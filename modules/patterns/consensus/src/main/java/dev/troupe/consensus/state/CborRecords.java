@@ -14,6 +14,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -22,12 +24,18 @@ import org.apiguardian.api.API;
 
 /**
  * Serializes records as CBOR: {@code Lock.Acquire} becomes {@code ["lock.acquire", {its fields}]}.
- * Classes and fields must therefore never be renamed. An older build ignores a new field. In older
- * data a new field is 0, false or an empty {@code Optional}. It cannot be a string, because null
- * values are rejected.
+ * Fields must therefore never be renamed, and classes only with {@link StoredAs}. An older build
+ * ignores a new field. In older data a new field is 0, false or an empty {@code Optional}. It
+ * cannot be a string, because null values are rejected.
  */
 @API(status = API.Status.INTERNAL)
 public final class CborRecords {
+
+  /** Keeps the stored name of a record that was renamed. */
+  @Retention(RetentionPolicy.RUNTIME)
+  public @interface StoredAs {
+    String value();
+  }
 
   static final int VERSION = 1;
 
@@ -50,7 +58,10 @@ public final class CborRecords {
       new ClassValue<>() {
         @Override
         protected String computeValue(Class<?> type) {
-          return kebab(type.getEnclosingClass()) + "." + kebab(type);
+          StoredAs renamed = type.getAnnotation(StoredAs.class);
+          return renamed != null
+              ? renamed.value()
+              : kebab(type.getEnclosingClass()) + "." + kebab(type);
         }
       };
 

@@ -16,10 +16,10 @@ import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Asks members from within their nodes, whose guardians they are. */
-record GroupProbe(Simulation sim) {
+public record GroupProbe(Simulation sim) {
 
   /** The answers, when they come. */
-  List<Reply> ask(String node, Function<ActorRef<Reply>, Request> question) {
+  public List<Reply> ask(String node, Function<ActorRef<Reply>, Request> question) {
     List<Reply> answers = new ArrayList<>();
     sim.node(node)
         .call(
@@ -40,7 +40,7 @@ record GroupProbe(Simulation sim) {
   }
 
   /** The first answer; a time of silence later, or a node that is down, none. */
-  Optional<Reply> answer(
+  public Optional<Reply> answer(
       String node, Duration timeout, Function<ActorRef<Reply>, Request> question) {
     if (!sim.node(node).isUp()) {
       return Optional.empty();
@@ -50,13 +50,13 @@ record GroupProbe(Simulation sim) {
     return answers.stream().findFirst();
   }
 
-  Optional<Status> status(String node) {
+  public Optional<Status> status(String node) {
     return answer(node, Duration.ofMillis(100), to -> new ReplicatedLog.GetStatus(1, to))
         .map(Status.class::cast);
   }
 
   /** The members that lead or believe so, newest term first. */
-  Optional<String> leader() {
+  public Optional<String> leader() {
     return sim.nodes().stream()
         .filter(SimulatedNode::isUp)
         .map(node -> node.id().name())
@@ -68,7 +68,7 @@ record GroupProbe(Simulation sim) {
   }
 
   /** Sends the request to the current leader until the reply has this type. */
-  <R extends Reply> R retryUntil(
+  public <R extends Reply> R retryUntil(
       Class<R> type, Duration limit, Function<ActorRef<Reply>, Request> question) {
     Duration end = sim.time().plus(limit);
     Optional<Reply> last = Optional.empty();

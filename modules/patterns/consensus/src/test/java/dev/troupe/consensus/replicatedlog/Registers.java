@@ -16,9 +16,9 @@ import java.util.TreeMap;
  * A state machine for tests: registers by key, {@code write k v}, {@code cas k old new}, {@code
  * read k}; and a list of everything that was done, {@code did}.
  */
-final class Registers implements StateMachine {
+public final class Registers implements StateMachine {
 
-  static final String NOTHING = "-";
+  public static final String NOTHING = "-";
 
   private final Map<String, String> registers = new TreeMap<>();
   private final List<String> did = new ArrayList<>();

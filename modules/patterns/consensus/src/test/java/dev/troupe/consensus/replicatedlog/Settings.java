@@ -4,13 +4,13 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 
 /** The default settings with overrides. */
-final class Settings {
+public final class Settings {
 
   private static final Config DEFAULTS = ConfigFactory.load();
 
   private Settings() {}
 
-  static ReplicatedLogSettings of(String overrides) {
+  public static ReplicatedLogSettings of(String overrides) {
     return ReplicatedLogSettings.from(
         ConfigFactory.parseString("troupe.replicated-log { " + overrides + " }")
             .withFallback(DEFAULTS),
@@ -18,7 +18,7 @@ final class Settings {
   }
 
   /** Everything happens early: snapshots, refusals, full pipelines. */
-  static ReplicatedLogSettings small(String overrides) {
+  public static ReplicatedLogSettings small(String overrides) {
     return of(
         """
         voters = [n1, n2, n3], heartbeat-interval = 50ms, min-election-timeout = 200ms

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** A state machine that appends each command to a list, and replies with the list's size. */
-final class Words implements StateMachine {
+public final class Words implements StateMachine {
 
   private List<String> words = new ArrayList<>();
 
-  Duration spareLag = Duration.ZERO;
+  public Duration spareLag = Duration.ZERO;
   long maxCatchUpBytes;
 
   @Override
@@ -24,7 +24,7 @@ final class Words implements StateMachine {
     return maxCatchUpBytes;
   }
 
-  List<String> words() {
+  public List<String> words() {
     return words;
   }
 

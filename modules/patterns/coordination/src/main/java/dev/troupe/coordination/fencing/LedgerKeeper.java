@@ -1,6 +1,5 @@
 package dev.troupe.coordination.fencing;
 
-import dev.troupe.consensus.replicatedlog.GroupErrors;
 import dev.troupe.consensus.replicatedlog.ReadPolicy;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Applied;
@@ -8,6 +7,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Request;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
+import dev.troupe.consensus.replicatedlog.client.GroupErrors;
 import dev.troupe.coordination.fencing.Ledger.Answer;
 import dev.troupe.coordination.fencing.Ledger.Change;
 import dev.troupe.coordination.fencing.Ledger.Command;

@@ -1,5 +1,6 @@
 package dev.troupe.core.live.transport;
 
+import dev.troupe.core.pekko.ArterySockets;
 import dev.troupe.core.trace.Trace;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,0 +1,177 @@
+package dev.troupe.clusterjournal.operations;
+
+import dev.troupe.clusterjournal.JournalAdmin.RecoveredGroup;
+import dev.troupe.clusterjournal.JournalAdmin.Recovery;
+import dev.troupe.clusterjournal.admin.ForcedGroup;
+import dev.troupe.clusterjournal.admin.GroupSurvey;
+import dev.troupe.clusterjournal.admin.SplitHistory;
+import dev.troupe.clusterjournal.admin.Survey;
+import dev.troupe.clusterjournal.protocol.Admin.Catalog;
+import dev.troupe.clusterjournal.protocol.Admin.Forced;
+import dev.troupe.clusterjournal.protocol.Admin.ReadCatalog;
+import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
+import dev.troupe.clusterjournal.protocol.Failures;
+import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.Changes;
+import dev.troupe.clusterjournal.protocol.Slices;
+import dev.troupe.clusterjournal.protocol.Split.ReadStanding;
+import dev.troupe.clusterjournal.protocol.Split.Share;
+import dev.troupe.clusterjournal.protocol.Split.Standing;
+import dev.troupe.clusterjournal.protocol.Split.Step;
+import dev.troupe.clusterjournal.runtime.JournalRuntime;
+import dev.troupe.consensus.replicatedlog.FeatureLevel;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.ForceNewCluster;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Refused;
+import dev.troupe.core.Bytes;
+import dev.troupe.core.extension.OutcomeUnknownException;
+import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.node.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * Forces a new cluster. One request per group makes it continue with its surviving voters and apply
+ * {@link Forced}, so a group is forced completely or not at all. After an interruption, a second
+ * run forces the remaining groups.
+ *
+ * <p>The groups are forced from the highest number down. A group gives slices only to higher ones,
+ * so its request can include the end of the splits that its survivors have missed.
+ */
+record ForcedRecovery(ActorSystem<?> system, JournalRuntime groups) {
+
+  CompletionStage<Recovery> run(Survey survey, List<String> lostNodes, boolean dryRun) {
+    var forced = ForcedGroup.all(survey, lostNodes);
+    var result = new Recovery(!dryRun, forced.stream().map(it -> result(survey, it)).toList());
+    if (dryRun) {
+      return CompletableFuture.completedStage(result);
+    }
+    system.log().warn("Forcing a new cluster without {}: {}", lostNodes, result.groups());
+    var numbers = survey.existingGroups().stream().map(GroupSurvey::number).toList();
+    return all(forced, numbers)
+        .thenCompose(any -> splits(numbers))
+        .thenAccept(ForcedRecovery::requireAllSlices)
+        .thenApply(any -> result);
+  }
+
+  /** Reports a rejection as such only if it is the outcome for every group. */
+  private CompletionStage<Void> all(List<ForcedGroup> forced, List<Integer> numbers) {
+    var failed = new ArrayList<Failure>();
+    CompletionStage<Void> done = CompletableFuture.completedStage(null);
+    for (ForcedGroup it : forced.reversed()) {
+      done =
+          done.thenCompose(any -> forceAfterItsSplits(it, numbers))
+              .thenAccept(failure -> failure.ifPresent(failed::add));
+    }
+    return done.thenRun(
+        () -> {
+          String reasons = failed.stream().map(Failure::reason).collect(Collectors.joining("; "));
+          if (failed.stream().filter(Failure::wasRejected).count() == forced.size()) {
+            throw new RejectedException(reasons);
+          }
+          if (!failed.isEmpty()) {
+            throw new OutcomeUnknownException(
+                "not every group is known to be forced. See the journal's status, and repeat this if a group has no quorum. "
+                    + reasons);
+          }
+        });
+  }
+
+  private record Failure(boolean wasRejected, String reason) {}
+
+  private CompletionStage<Optional<Failure>> forceAfterItsSplits(
+      ForcedGroup it, List<Integer> numbers) {
+    int number = it.group().number();
+    return splits(numbers.stream().filter(other -> other > number).toList())
+        .handle((splits, failure) -> splits)
+        .thenCompose(
+            splits -> {
+              if (splits == null) {
+                return rejected(it, "a group with a higher number has no quorum");
+              }
+              return splits.inProgressFrom(number).isPresent()
+                  ? rejected(
+                      it,
+                      "its split is incomplete, and may have copied writes that are now lost: restore a backup")
+                  : force(it, splits.completedBy(number));
+            });
+  }
+
+  /** Reads givers before takers, or a split that completes meanwhile would appear to be lost. */
+  private CompletionStage<SplitHistory> splits(List<Integer> numbers) {
+    var standings = new TreeMap<Integer, Standing>();
+    CompletionStage<Void> done = CompletableFuture.completedStage(null);
+    for (int number : numbers) {
+      done =
+          done.thenCompose(
+                  any -> Failures.orIfOlder(groups.read(number, new ReadStanding()), Standing.NONE))
+              .thenAccept(standing -> standings.put(number, (Standing) standing));
+    }
+    return done.thenApply(any -> new SplitHistory(standings));
+  }
+
+  private static void requireAllSlices(SplitHistory splits) {
+    if (splits.lost().orElse(null) instanceof Share(int group, Slices slices)) {
+      throw new IllegalStateException(
+          "the groups were forced, but the survivors of %s missed the end of its split, so slices %d to %d are lost: stop all nodes, and restore a backup"
+              .formatted(ClusterJournalSettings.group(group), slices.from(), slices.to()));
+    }
+  }
+
+  private static CompletionStage<Optional<Failure>> rejected(ForcedGroup it, String reason) {
+    return CompletableFuture.completedStage(
+        Optional.of(new Failure(true, it.group().name() + " was not forced: " + reason)));
+  }
+
+  private CompletionStage<Optional<Failure>> force(ForcedGroup it, List<Step> missed) {
+    var changes =
+        new Changes(
+            Stream.concat(Stream.of(new Forced(it.lostDisks())), missed.stream())
+                .map(Journal.CODEC::bytes)
+                .toList());
+    var command = new Bytes(Journal.CODEC.bytes(changes));
+    return groups
+        .surveyor()
+        .ask(
+            it.group(),
+            it.source().node(),
+            replyTo -> new ForceNewCluster(0, it.lost(), command, FeatureLevel.LEVEL_2, replyTo))
+        .handle((reply, timeout) -> reply)
+        .thenCompose(
+            reply ->
+                reply instanceof Refused no && no.lasting()
+                    ? rejected(it, no.reason())
+                    : confirm(it));
+  }
+
+  /** The survivors' election can take longer than the request waits, so the log decides. */
+  private CompletionStage<Optional<Failure>> confirm(ForcedGroup it) {
+    return groups
+        .read(it.group().number(), new ReadCatalog())
+        .handle(
+            (reply, failure) -> {
+              if (reply instanceof Catalog now
+                  && it.lostDisks().stream().allMatch(now.layout()::isLost)) {
+                return Optional.empty();
+              }
+              String cause =
+                  failure == null ? "its former quorum has returned" : Failures.message(failure);
+              return Optional.of(new Failure(false, it.group().name() + ": " + cause));
+            });
+  }
+
+  private static RecoveredGroup result(Survey survey, ForcedGroup it) {
+    return new RecoveredGroup(
+        it.group().name(),
+        it.source().node().name(),
+        it.source().last(),
+        it.survivors().stream().map(NodeId::name).toList(),
+        it.mayBeLost(survey));
+  }
+}

@@ -1,0 +1,267 @@
+package dev.troupe.clusterjournal.operations;
+
+import dev.troupe.clusterjournal.JournalStatus;
+import dev.troupe.clusterjournal.JournalStatus.Group;
+import dev.troupe.clusterjournal.JournalStatus.Node;
+import dev.troupe.clusterjournal.JournalStatus.Replica;
+import dev.troupe.clusterjournal.JournalStatus.ScheduledBackup;
+import dev.troupe.clusterjournal.JournalStatus.State;
+import dev.troupe.clusterjournal.admin.GroupSurvey;
+import dev.troupe.clusterjournal.admin.Survey;
+import dev.troupe.clusterjournal.protocol.Admin.Plan;
+import dev.troupe.clusterjournal.replica.NodeInfo;
+import dev.troupe.clusterjournal.replica.Placement;
+import dev.troupe.consensus.extension.MovableGroups;
+import dev.troupe.consensus.replicatedlog.Members;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Follower;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
+import dev.troupe.core.node.NodeId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/** Turns a survey into a {@link JournalStatus}. */
+@API(status = API.Status.INTERNAL)
+public final class StatusReport {
+
+  private final Survey survey;
+  private final Placement placement;
+  private final List<String> problems = new ArrayList<>();
+
+  private StatusReport(Survey survey, Placement placement) {
+    this.survey = survey;
+    this.placement = placement;
+  }
+
+  public static JournalStatus of(Survey survey, Placement placement) {
+    return new StatusReport(survey, placement).status();
+  }
+
+  private JournalStatus status() {
+    Survey deployed = survey.fullyDeployed();
+    var all = survey.allGroups().filter(GroupSurvey::exists).map(this::group).toList();
+    var counted = deployed.allGroups().map(GroupSurvey::name).toList();
+    var groups = all.stream().filter(it -> counted.contains(it.name())).toList();
+    deployed.allGroups().filter(it -> !it.exists()).map(this::whyAbsent).forEach(problems::add);
+    checkReplicationFactor(groups);
+    survey.groups().forEach(it -> placement.spaceObstacle(it.number()).ifPresent(problems::add));
+    var names = deployed.members();
+    names.addAll(survey.nodes().keySet());
+    var nodes = names.stream().map(name -> node(name, groups)).toList();
+    return new JournalStatus(
+        survey.layout().journal(),
+        groups.stream().mapToInt(Group::toleratedFailures).min().orElse(-1),
+        all,
+        nodes,
+        survey.layout().plan().filter(plan -> !plan.done()).map(this::progress),
+        lastBackup(),
+        List.copyOf(problems));
+  }
+
+  /** A resizing overrides the settings, but cannot hide from them that no failure is tolerated. */
+  private void checkReplicationFactor(List<Group> groups) {
+    int configured =
+        survey.nodes().values().stream().mapToInt(NodeInfo::replicationFactor).max().orElse(0);
+    int factor =
+        survey
+            .layout()
+            .plan()
+            .map(it -> Math.max(it.groups().getFirst().voters().size(), Math.min(configured, 3)))
+            .orElse(configured);
+    var lacking =
+        groups.stream()
+            .filter(it -> !it.voters().isEmpty() && it.voters().size() < factor)
+            .map(it -> it.name() + " has " + it.voters().size())
+            .toList();
+    if (!lacking.isEmpty()) {
+      problems.add(
+          "too few replicas: the replication factor is %d, but %s. Resize the journal, unless that is in progress"
+              .formatted(factor, String.join(", ", lacking)));
+    }
+  }
+
+  public static List<String> notices(Survey survey) {
+    var partial =
+        survey.extensions().stream()
+            .filter(survey::isPartlyDeployed)
+            .map(
+                group ->
+                    "the voters %s are running without the group %s, which is %s. Complete the deploy that adds or removes it, or start it on every voter"
+                        .formatted(
+                            survey.runningWithout(group).stream().map(NodeInfo::node).toList(),
+                            group.name(),
+                            group.leader().isPresent() ? "less redundant" : "unavailable"));
+    var unused =
+        survey.layout().extensionNames().stream()
+            .filter(MovableGroups::isDeletable)
+            .filter(name -> survey.running(name).isEmpty())
+            .map(
+                "no reachable node runs the group %1$s. Its data is kept, but does not move to new nodes. If no rollback needs it, use 'troupe journal delete-group %1$s'"
+                    ::formatted);
+    return Stream.concat(partial, unused).toList();
+  }
+
+  private String whyAbsent(GroupSurvey group) {
+    return group.isExtension()
+        ? placement
+            .bootstrapObstacle(group.name())
+            .orElse(group.name() + " starts once all troupe.voters run it, with the same list")
+        : placement.bootstrapObstacle(group.number()).orElse(group.name() + " is starting");
+  }
+
+  private String progress(Plan plan) {
+    var targets = survey.targets(plan);
+    long moved = targets.stream().filter(it -> it.group().voterNames().equals(it.voters())).count();
+    plan.groups().stream()
+        .flatMap(it -> it.voters().stream())
+        .distinct()
+        .filter(node -> !survey.nodes().containsKey(node))
+        .forEach(
+            node ->
+                problems.add(
+                    "the request to %s may be waiting for %s: start that node, or resize without it"
+                        .formatted(plan.description(), node)));
+    return "%s: %d of %d groups have their new voters"
+        .formatted(plan.description(), moved, targets.size());
+  }
+
+  private Optional<ScheduledBackup> lastBackup() {
+    return survey.nodes().values().stream()
+        .filter(info -> info.newestBackup().isPresent())
+        .max(Comparator.comparingLong(info -> info.newestBackup().orElseThrow().startedAt()))
+        .map(
+            info -> {
+              var newest = info.newestBackup().orElseThrow();
+              String startedAt = Instant.ofEpochMilli(newest.startedAt()).toString();
+              return new ScheduledBackup(info.node(), newest.file(), startedAt, newest.bytes());
+            });
+  }
+
+  private Group group(GroupSurvey group) {
+    var voting = new TreeSet<NodeId>();
+    group.members().map(Members::voters).ifPresent(voting::addAll);
+    group.members().map(Members::outgoing).ifPresent(voting::addAll);
+    var voters = voting.stream().map(node -> replica(group, node)).toList();
+    var learning = group.members().map(Members::learners).orElse(List.of());
+    var up = voters.stream().filter(it -> it.state() == State.UP).map(Replica::node).toList();
+    int spare = up.size() - (voters.size() / 2 + 1);
+    boolean runsOnAll = survey.runningWithout(group).isEmpty();
+    if (group.isExtension() && group.newest().isEmpty() && !survey.isPartlyDeployed(group)) {
+      problems.add(whyAbsent(group));
+    } else if (group.leader().isEmpty() && runsOnAll) {
+      problems.add(
+          spare >= 0
+              ? group.name()
+                  + " is electing a leader. If this lasts, check the network between "
+                  + up
+              : "%s has no quorum, so its requests fail: of its voters %s, only %s can vote. Start the others on their disks. If those are lost, force a new cluster"
+                  .formatted(group.name(), voting, up));
+    }
+    return new Group(
+        group.name(),
+        group.leader().map(it -> it.node().name()),
+        group.newest().map(Status::term).orElse(0L),
+        group.newest().map(Status::commit).orElse(0L),
+        group
+            .leader()
+            .flatMap(Status::health)
+            .map(health -> Math.max(0, Math.min(health.margin(), spare)))
+            .orElse(-1),
+        voters,
+        learning.stream().map(node -> replica(group, node)).toList());
+  }
+
+  private Replica replica(GroupSurvey group, NodeId node) {
+    long bytes =
+        Optional.ofNullable(survey.nodes().get(node.name()))
+            .flatMap(info -> info.replica(group.number()))
+            .map(NodeInfo.Replica::bytes)
+            .orElse(0L);
+    Optional<Follower> follower =
+        group.leader().stream()
+            .flatMap(leader -> leader.followers().stream())
+            .filter(it -> it.node().equals(node))
+            .findFirst();
+    if (follower.isPresent()) {
+      State state = state(group.leader().orElseThrow(), follower.get());
+      return new Replica(node.name(), state, follower.get().lag(), bytes);
+    }
+    Status own = group.replies().get(node);
+    if (own == null) {
+      return new Replica(node.name(), State.UNREACHABLE, -1, bytes);
+    }
+    boolean lacksVote = group.members().orElseThrow().isVoter(node) && !group.hasVote(node);
+    long lag = group.newest().map(it -> Math.max(0, it.last() - own.last())).orElse(-1L);
+    return new Replica(node.name(), lacksVote ? State.NO_VOTE : State.UP, lag, bytes);
+  }
+
+  private static State state(Status leader, Follower follower) {
+    if (follower.roundTrip().isEmpty()) {
+      return State.UNREACHABLE;
+    }
+    if (leader.missing().stream().anyMatch(it -> it.node().equals(follower.node()))) {
+      return State.NO_VOTE;
+    }
+    return List.of("snapshot", "disk").contains(follower.by()) ? State.CATCHING_UP : State.UP;
+  }
+
+  private Node node(String name, List<Group> groups) {
+    for (State state : State.values()) {
+      var affected =
+          groups.stream()
+              .filter(
+                  group ->
+                      group.voters().stream()
+                          .anyMatch(it -> it.node().equals(name) && it.state() == state))
+              .map(Group::name)
+              .toList();
+      if (!affected.isEmpty()) {
+        problem(name, state, affected).ifPresent(problems::add);
+      }
+    }
+    NodeInfo info = survey.nodes().get(name);
+    if (info == null) {
+      return new Node(name, false, 0, 0);
+    }
+    info.failure().ifPresent(failure -> problems.add(name + " has failed: " + failure));
+    info.problems().forEach(it -> problems.add("on " + name + ", " + it));
+    info.backups()
+        .flatMap(it -> it.task().failure())
+        .ifPresent(it -> problems.add("the last scheduled backup on " + name + " failed: " + it));
+    info.restore()
+        .flatMap(NodeInfo.Restore::obstacle)
+        .ifPresent(it -> problems.add("on " + name + ", " + it));
+    var members = survey.fullyDeployed().members();
+    if (members.contains(name) && !info.listed().containsAll(members)) {
+      problems.add(
+          "%s has troupe.cluster-journal.nodes = %s, but the journal is on %s, so that node could not rejoin with an empty disk. Update its settings and restart it"
+              .formatted(name, info.listed(), members));
+    }
+    return new Node(name, true, info.usedBytes(), info.freeBytes());
+  }
+
+  private Optional<String> problem(String node, State state, List<String> groups) {
+    boolean isStarting = survey.nodes().containsKey(node) && survey.nodes().get(node).starting();
+    Optional<String> text =
+        switch (state) {
+          case UP -> Optional.empty();
+          case CATCHING_UP ->
+              Optional.of(
+                  "%s is catching up with %s. Stop no other node yet. If this lasts, check its disk and network");
+          case NO_VOTE ->
+              Optional.of(
+                  "%s has no vote in %s, because its disk is empty or has lost data, or its version is too old. A leader re-admits such a disk once it has caught up");
+          case UNREACHABLE ->
+              Optional.of(
+                  isStarting
+                      ? "%s is starting, and still unreachable as a voter of %s. Stop no other node yet"
+                      : "%s is unreachable, and a voter of %s. Start it, or replace it");
+        };
+    return text.map(it -> it.formatted(node, groups));
+  }
+}

@@ -1,0 +1,2 @@
+/** The operations of {@code JournalAdmin}, one class each. Internal. */
+package dev.troupe.clusterjournal.operations;

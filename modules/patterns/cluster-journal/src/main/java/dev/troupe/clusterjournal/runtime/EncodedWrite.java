@@ -1,0 +1,82 @@
+package dev.troupe.clusterjournal.runtime;
+
+import dev.troupe.clusterjournal.client.ChunkReader.Owner;
+import dev.troupe.clusterjournal.protocol.ChunkedValue;
+import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
+import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.Append;
+import dev.troupe.clusterjournal.protocol.Journal.Event;
+import dev.troupe.clusterjournal.runtime.ChunkClient.Upload;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apiguardian.api.API;
+
+/**
+ * An atomic write that fits into one command.
+ *
+ * @param events in which the largest may be replaced by references
+ * @param uploads the values of those references
+ */
+@API(status = API.Status.INTERNAL)
+public record EncodedWrite(List<Event> events, List<Upload> uploads) {
+
+  /** Each upload takes at least one round trip, and the write must not time out. */
+  private static final int MAX_UPLOADS = 100;
+
+  /**
+   * Replaces as few events by references as it takes.
+   *
+   * @throws IllegalArgumentException if the write is too large, or has too many events or tags
+   */
+  public static EncodedWrite of(
+      String id, List<Event> events, JournalRuntime groups, ChunkClient chunks) {
+    if (fits(id, events, groups)) {
+      return new EncodedWrite(events, List.of());
+    }
+    String what = "the atomic write of %s from event %d".formatted(id, events.getFirst().number());
+    ChunkClient.requireWithinLimit(what, payloadBytes(events));
+    var replaced = new ArrayList<>(events);
+    var uploads = new ArrayList<Upload>();
+    long excess = maxEncodedBytes(events) - groups.maxBytes();
+    var largestFirst =
+        IntStream.range(0, events.size())
+            .boxed()
+            .sorted(Comparator.comparingInt(i -> -events.get(i).bytes().length))
+            .limit(MAX_UPLOADS)
+            .iterator();
+    while (excess > 0 && largestFirst.hasNext()) {
+      int index = largestFirst.next();
+      Event event = events.get(index);
+      Upload upload = chunks.prepare(Owner.event(id, event.number()), event.bytes());
+      uploads.add(upload);
+      replaced.set(index, new Event(event.number(), event.tags(), upload.reference().bytes()));
+      excess -= event.bytes().length - ChunkedValue.BYTES;
+    }
+    if (excess > 0) {
+      throw ClusterJournalSettings.tooLarge(
+          "%s, without its %d largest events,".formatted(what, MAX_UPLOADS),
+          Math.toIntExact(maxEncodedBytes(replaced)),
+          groups.maxBytes());
+    }
+    return new EncodedWrite(replaced, uploads);
+  }
+
+  /** Encodes the command only if the cheap bounds do not decide. */
+  private static boolean fits(String id, List<Event> events, JournalRuntime groups) {
+    int limit = groups.maxBytes();
+    return maxEncodedBytes(events) <= limit
+        || payloadBytes(events) <= limit
+            && Journal.CODEC.bytes(new Append(id, Long.MAX_VALUE, events)).length
+                <= groups.maxCommandBytes();
+  }
+
+  private static long payloadBytes(List<Event> events) {
+    return events.stream().mapToLong(event -> event.bytes().length).sum();
+  }
+
+  public static long maxEncodedBytes(List<Event> events) {
+    return events.stream().mapToLong(Event::maxEncodedBytes).sum();
+  }
+}

@@ -1,0 +1,123 @@
+package dev.troupe.clusterjournal.runtime;
+
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import dev.troupe.clusterjournal.backup.ReplayedBackup;
+import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.DeleteSnapshots;
+import dev.troupe.clusterjournal.protocol.Journal.FindSnapshot;
+import dev.troupe.clusterjournal.protocol.Journal.Found;
+import dev.troupe.clusterjournal.protocol.Journal.ReadPart;
+import dev.troupe.consensus.extension.MovableGroups;
+import dev.troupe.consensus.replicatedlog.raft.LogAccess;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListSet;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.stream.javadsl.Source;
+
+/**
+ * In a restored journal, gives each extension's group the state that the restore has left for it,
+ * whenever that group starts. Its leader's node commits the state to the group, and then deletes it
+ * from the journal. Called regularly, by one thread at a time.
+ */
+final class GroupSeeder implements Runnable {
+
+  private final ActorSystem<?> system;
+  private final JournalRuntime groups;
+
+  /** The last attempt for each group, and whether it has completed the work. */
+  private final Map<String, CompletableFuture<Boolean>> attempts = new TreeMap<>();
+
+  /** The groups that this node leads, and that lack their state. */
+  private final Set<String> loading = new ConcurrentSkipListSet<>();
+
+  GroupSeeder(ActorSystem<?> system, JournalRuntime groups) {
+    this.system = system;
+    this.groups = groups;
+  }
+
+  @Override
+  public void run() {
+    long token = groups.placement().layout().restored().orElse(0L);
+    if (token > 0) {
+      attempts.values().removeIf(it -> !it.getNow(true));
+      for (String group : MovableGroups.get(system).hosted()) {
+        attempts.computeIfAbsent(
+            group,
+            any -> attempt(group, token).exceptionally(failure -> false).toCompletableFuture());
+      }
+    }
+  }
+
+  /** Any thread. */
+  Optional<String> problem() {
+    return loading.stream()
+        .findFirst()
+        .map("the group %s is loading its restored state from the journal: wait for it"::formatted);
+  }
+
+  private CompletionStage<Boolean> attempt(String group, long token) {
+    String id = ReplayedBackup.seedId(group);
+    return LogAccess.of(system, groups.node(), group)
+        .thenCompose(
+            log ->
+                log.restored(token)
+                    .thenCompose(
+                        state -> {
+                          groups.placement().knowsOfRestore(group);
+                          if (state == LogAccess.Seeding.READY) {
+                            loading.add(group);
+                          } else {
+                            loading.remove(group);
+                          }
+                          return switch (state) {
+                            case WAITING -> completedStage(false);
+                            case READY ->
+                                (groups.placement().incarnation(group).number() > 0
+                                        ? completedStage(Found.NONE)
+                                        : find(id))
+                                    .thenCompose(found -> upload(log, id, found))
+                                    .thenApply(
+                                        done -> {
+                                          loading.remove(group);
+                                          return false;
+                                        });
+                            case DONE ->
+                                find(id)
+                                    .thenCompose(
+                                        found ->
+                                            found.parts() == 0
+                                                ? completedStage(true)
+                                                : groups
+                                                    .change(
+                                                        id,
+                                                        new DeleteSnapshots(
+                                                            id,
+                                                            Journal.NO_WRITER,
+                                                            Journal.Range.ANY))
+                                                    .thenApply(done -> true));
+                          };
+                        }));
+  }
+
+  private CompletionStage<Found> find(String id) {
+    return groups.read(id, new FindSnapshot(id, Journal.Range.ANY), Found.class);
+  }
+
+  private CompletionStage<?> upload(LogAccess log, String id, Found found) {
+    return Source.range(0, found.parts() - 1)
+        .mapAsync(
+            1,
+            part ->
+                groups
+                    .read(id, new ReadPart(id, found.snapshot(), part), Journal.Part.class)
+                    .thenCompose(it -> log.seed(part + 1, it.bytes())))
+        .run(system)
+        .thenCompose(done -> log.seed(found.parts() + 1, new byte[0]));
+  }
+}

@@ -1,0 +1,389 @@
+package dev.troupe.clusterjournal.runtime;
+
+import static java.util.concurrent.CompletableFuture.failedStage;
+
+import dev.troupe.clusterjournal.ClusterJournal;
+import dev.troupe.clusterjournal.JournalGroups;
+import dev.troupe.clusterjournal.admin.Resizer;
+import dev.troupe.clusterjournal.admin.Surveyor;
+import dev.troupe.clusterjournal.backup.BackupSettings;
+import dev.troupe.clusterjournal.backup.Exports;
+import dev.troupe.clusterjournal.client.ActorClaim;
+import dev.troupe.clusterjournal.client.Claims;
+import dev.troupe.clusterjournal.client.GroupClients;
+import dev.troupe.clusterjournal.client.GroupCount;
+import dev.troupe.clusterjournal.client.Routes;
+import dev.troupe.clusterjournal.client.Routes.Answered;
+import dev.troupe.clusterjournal.protocol.Admin.Catalog;
+import dev.troupe.clusterjournal.protocol.Admin.ExpectRestore;
+import dev.troupe.clusterjournal.protocol.Admin.Gap;
+import dev.troupe.clusterjournal.protocol.Admin.ReadCatalog;
+import dev.troupe.clusterjournal.protocol.Admin.Register;
+import dev.troupe.clusterjournal.protocol.Admin.StartAfter;
+import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
+import dev.troupe.clusterjournal.protocol.Failures;
+import dev.troupe.clusterjournal.protocol.GroupRequests;
+import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.Journal.Change;
+import dev.troupe.clusterjournal.protocol.Journal.Claim;
+import dev.troupe.clusterjournal.protocol.Journal.GroupsBegun;
+import dev.troupe.clusterjournal.protocol.Journal.Query;
+import dev.troupe.clusterjournal.protocol.Journal.ReadGroups;
+import dev.troupe.clusterjournal.protocol.Slices;
+import dev.troupe.clusterjournal.protocol.Split.Share;
+import dev.troupe.clusterjournal.replica.LocalNode;
+import dev.troupe.clusterjournal.replica.Placement;
+import dev.troupe.clusterjournal.replica.Registrar;
+import dev.troupe.clusterjournal.state.EntityKeys;
+import dev.troupe.clusterjournal.watch.Wakeups;
+import dev.troupe.consensus.extension.MovableGroups;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog;
+import dev.troupe.core.extension.Troupe;
+import dev.troupe.core.live.LiveNode;
+import dev.troupe.core.monitoring.Monitoring;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.core.node.Peers;
+import dev.troupe.core.trace.Trace;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apiguardian.api.API;
+
+/** Runs this node's members of the groups, and routes its requests to all groups. Thread-safe. */
+@API(status = API.Status.INTERNAL)
+public final class JournalRuntime {
+
+  /** Reserved for the id and the other fields of a change. */
+  private static final int CHANGE_OVERHEAD_BYTES = 4096;
+
+  private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(1);
+
+  private final ActorSystem<?> system;
+  private final ClusterJournalSettings settings;
+  private final int maxBytes;
+
+  private final NodeContext node;
+
+  private final GroupClients clients;
+  private final RandomGenerator random;
+  private final Claims claims;
+  private final GroupCount count;
+  private final Placement placement;
+  private final LocalNode local;
+  private final Surveyor surveyor;
+  private final Resizer resizer;
+  private final StartupRestore restore;
+
+  /** Null until the first use. */
+  private ActorRef<Wakeups.Message> wakeups;
+
+  public JournalRuntime(ActorSystem<?> system, ClusterJournalSettings settings) {
+    this.system = system;
+    var config = system.settings().config();
+    this.settings = settings;
+    this.maxBytes = settings.maxBytes(config) - CHANGE_OVERHEAD_BYTES;
+
+    String id = settings.node().isEmpty() ? system.address().getHost().orElse("") : settings.node();
+    this.node = LiveNode.of(new NodeId(id), system, trace(system));
+    this.placement = new Placement(settings);
+    this.surveyor = new Surveyor(system, node, settings, placement);
+    this.clients = new GroupClients(system, node, settings, placement);
+    this.random = node.random("writers");
+    this.claims = new Claims(system, this::claim);
+    this.count = new GroupCount(placement::groups, new Counted());
+    this.local = new LocalNode(system, node, settings);
+    this.resizer = new Resizer(system, clients, surveyor);
+    var backups = BackupSettings.from(config);
+    this.restore = new StartupRestore(system, this, backups);
+    local.use(restore);
+    MovableGroups.get(system).use(placement);
+    new Replicas(system, node, settings, placement, clients, local, resizer, maxBytes).start();
+    restore.start();
+    BackupSchedule.start(system, this, backups);
+  }
+
+  /** Monitoring discards protocol steps. The node's trace also reaches a simulation. */
+  private static Trace trace(ActorSystem<?> system) {
+    return system.settings().config().getBoolean("troupe.replicated-log.protocol-trace")
+        ? Troupe.get(system).node().trace()
+        : Monitoring.get(system);
+  }
+
+  /** Returns this node's instance, or throws if this journal is not configured. */
+  public static JournalRuntime in(ActorSystem<?> system) {
+    var runtime = system.registerExtension(JournalGroups.Id.getInstance()).runtime();
+    if (runtime.isEmpty()) {
+      throw new IllegalArgumentException(
+          "%s.nodes = []: list the nodes that store the journal, at least three, identically on all nodes"
+              .formatted(ClusterJournalSettings.PATH));
+    }
+    return runtime.get();
+  }
+
+  /** Returns the limit for the events of one atomic write. */
+  public int maxBytes() {
+    return maxBytes;
+  }
+
+  /** Returns the limit of an encoded change. */
+  public int maxCommandBytes() {
+    return ClusterJournalSettings.maxCommandBytes(system.settings().config(), 0);
+  }
+
+  /** Returns this node's wall clock time, in epoch milliseconds. */
+  public long now() {
+    return node.wall().now().toEpochMilli();
+  }
+
+  /** Returns the claims of this node's actors. */
+  public Claims claims() {
+    return claims;
+  }
+
+  /** Returns the actor at which this node's live queries wait. */
+  synchronized ActorRef<Wakeups.Message> wakeups() {
+    if (wakeups == null) {
+      var actor =
+          Behaviors.supervise(Wakeups.create(node, settings, placement))
+              .onFailure(SupervisorStrategy.resume());
+      wakeups = system.systemActorOf(actor, "cluster-journal-wakeups", Props.empty());
+    }
+    return wakeups;
+  }
+
+  public NodeContext node() {
+    return node;
+  }
+
+  public LocalNode local() {
+    return local;
+  }
+
+  public Surveyor surveyor() {
+    return surveyor;
+  }
+
+  public Exports exports() {
+    return new Exports(system, node, this::uniqueNumber);
+  }
+
+  public Resizer resizer() {
+    return resizer;
+  }
+
+  public StartupRestore restore() {
+    return restore;
+  }
+
+  public Duration timeout() {
+    return settings.timeout();
+  }
+
+  public Placement placement() {
+    return placement;
+  }
+
+  /** Returns group 0's catalog. It is empty while that group's leader runs an older build. */
+  public CompletionStage<Catalog> catalog() {
+    return Failures.orIfOlder(
+        read(0, new ReadCatalog()).thenApply(Catalog.class::cast), Catalog.NONE);
+  }
+
+  /** Returns the journal's identity, and records one if it has none. Needs feature level 2. */
+  public CompletionStage<Long> identity() {
+    return Registrar.register(clients, 0, uniqueNumber(), List.of());
+  }
+
+  /** Runs a request on the first groups, one after the other. */
+  public static CompletionStage<Object> each(
+      int count, IntFunction<CompletionStage<Object>> request) {
+    CompletionStage<Object> done = CompletableFuture.completedStage(null);
+    for (int i = 0; i < count; i++) {
+      int group = i;
+      done = done.thenCompose(any -> request.apply(group));
+    }
+    return done;
+  }
+
+  /** Returns the members of a group, by node. */
+  public Peers<ReplicatedLog.Command> members(String group) {
+    return node.discovery().peers(ReplicatedLog.key(group));
+  }
+
+  /** Returns the number of groups, as {@link Placement#groups} does. */
+  public int count() {
+    return placement.groups();
+  }
+
+  /** Returns the number of groups that the journal was bootstrapped with. */
+  public CompletionStage<Integer> initialGroups() {
+    return count.routes().thenApply(Routes::initialGroups);
+  }
+
+  /** Returns a random positive number, to identify a claim, a write or a backup. */
+  public synchronized long uniqueNumber() {
+    return random.nextLong(1, Long.MAX_VALUE);
+  }
+
+  /** Outlasts a slow start of the cluster, since Pekko logs each failed recovery as an error. */
+  private CompletionStage<Integer> firstContact(Duration left, BooleanSupplier isWithdrawn) {
+    Duration rest = left.minus(timeout());
+    return initialGroups()
+        .exceptionallyCompose(
+            failure ->
+                rest.isPositive() && !isWithdrawn.getAsBoolean()
+                    ? firstContact(rest, isWithdrawn)
+                    : CompletableFuture.failedStage(failure));
+  }
+
+  private CompletionStage<ActorClaim.Grant> claim(String id, BooleanSupplier isWithdrawn) {
+    long writer = uniqueNumber();
+    return firstContact(STARTUP_TIMEOUT, isWithdrawn)
+        .thenApply(groups -> new Claim(id, writer, groups, true))
+        .thenCompose(
+            claim ->
+                ask(id, group -> clients.change(group, claim, isWithdrawn))
+                    .thenApply(it -> ActorClaim.Grant.of(claim, it)));
+  }
+
+  /**
+   * Replicates a change in the id's group.
+   *
+   * @return the reply, once a majority has the change on disk. After a timeout the outcome is
+   *     unknown
+   */
+  public CompletionStage<Object> change(String id, Change change) {
+    return ask(id, group -> change(group, change)).thenApply(Answered::answer);
+  }
+
+  /** Replicates a change of a claim's writer, and fails if the writer is fenced. */
+  public CompletionStage<Object> write(String id, Change change) {
+    return change(id, change)
+        .thenApply(
+            answer -> {
+              if (answer instanceof Journal.Fenced) {
+                throw new IllegalStateException(
+                    "another actor, on this node or another, has recovered %s since this one did, or a new cluster was forced, so this one can no longer write"
+                        .formatted(id));
+              }
+              return answer;
+            });
+  }
+
+  public CompletionStage<Object> change(int group, Change change) {
+    return clients.change(group, change);
+  }
+
+  /**
+   * Replicates a change in each group that has some of these slices, one group after the other. It
+   * does not wait for {@code restore-from}.
+   */
+  public CompletionStage<Object> changeEach(Slices slices, Function<Slices, Change> change) {
+    return route(slices, share -> change(share.group(), change.apply(share.slices())))
+        .thenCompose(
+            it ->
+                slices
+                    .after(it.share().slices())
+                    .map(rest -> changeEach(rest, change))
+                    .orElse(CompletableFuture.completedStage(it.answer())));
+  }
+
+  /** Runs a linearizable query in the id's group. */
+  public <R> CompletionStage<R> read(String id, Query question, Class<R> answer) {
+    return ask(id, question).thenApply(it -> answer.cast(it.answer()));
+  }
+
+  /** The same, but also returns which group has replied. */
+  public CompletionStage<Answered> ask(String id, Query question) {
+    return ask(id, group -> read(group, question));
+  }
+
+  /** Runs a linearizable query in the first slice's group, about the slices that it has. */
+  public CompletionStage<Answered> read(Slices slices, Function<Slices, Query> question) {
+    return ask(slices, share -> read(share.group(), question.apply(share.slices())));
+  }
+
+  public CompletionStage<Object> read(int group, Query question) {
+    return clients.read(group, GroupRequests.LINEARIZABLE, question);
+  }
+
+  /** Runs a query for a recovering actor. Any member that has applied its claim can answer. */
+  public <R> CompletionStage<R> readClaimed(String id, Query question, Class<R> answer) {
+    return ask(
+            id,
+            group ->
+                clients.read(
+                    group, claims.index(id, group).orElse(GroupRequests.LINEARIZABLE), question))
+        .thenApply(it -> answer.cast(it.answer()));
+  }
+
+  private CompletionStage<Answered> ask(String id, IntFunction<CompletionStage<Object>> group) {
+    if (id.length() > EntityKeys.MAX_ID_LENGTH) {
+      return CompletableFuture.failedStage(
+          new IllegalArgumentException(ClusterJournal.tooLong(id)));
+    }
+    if (id.codePoints().anyMatch(it -> Character.getType(it) == Character.SURROGATE)) {
+      return CompletableFuture.failedStage(
+          new IllegalArgumentException(
+              "the persistence id '%s' contains an unpaired surrogate: use valid Unicode"
+                  .formatted(id)));
+    }
+    return ask(Slices.of(id), share -> group.apply(share.group()));
+  }
+
+  private CompletionStage<Answered> ask(
+      Slices slices, Function<Share, CompletionStage<Object>> group) {
+    return restore.whenRestored(() -> route(slices, group));
+  }
+
+  private CompletionStage<Answered> route(
+      Slices slices, Function<Share, CompletionStage<Object>> group) {
+    return count.routes().thenCompose(routes -> routes.ask(slices, group));
+  }
+
+  /** The requests that precede all routing. */
+  private final class Counted implements GroupCount.Groups {
+    @Override
+    public CompletionStage<Integer> initialGroups(int group) {
+      return read(group, new ReadGroups()).thenApply(answer -> ((GroupsBegun) answer).count());
+    }
+
+    /** Either all groups start after the gap, or none, if one is below feature level 2. */
+    @Override
+    public CompletionStage<?> identify(int count) {
+      return Failures.orIfOlder(
+          identity()
+              .thenCompose(
+                  id ->
+                      each(count, group -> change(group, new Register(id, List.of())))
+                          .thenCompose(
+                              any ->
+                                  each(
+                                      count,
+                                      group -> change(group, new StartAfter(Gap.atStart(id)))))),
+          new Journal.Done());
+    }
+
+    /** Uses a claim, which older builds understand too, of an id that no actor has. */
+    @Override
+    public CompletionStage<Object> begin(int group, int count) {
+      var claim = new Claim("", 0, count);
+      return placement.expectsRestore()
+          ? change(group, new ExpectRestore(count))
+              .exceptionallyCompose(
+                  it -> Failures.isOlderBuild(it) ? change(group, claim) : failedStage(it))
+          : change(group, claim);
+    }
+  }
+}

@@ -1,0 +1,313 @@
+package dev.troupe.clusterjournal.runtime;
+
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import dev.troupe.clusterjournal.admin.SingleRunner;
+import dev.troupe.clusterjournal.backup.BackupFolder;
+import dev.troupe.clusterjournal.backup.BackupSettings;
+import dev.troupe.clusterjournal.backup.Blocking;
+import dev.troupe.clusterjournal.backup.Chain;
+import dev.troupe.clusterjournal.protocol.Admin.Catalog;
+import dev.troupe.clusterjournal.protocol.Admin.ReadUse;
+import dev.troupe.clusterjournal.protocol.Admin.Use;
+import dev.troupe.clusterjournal.protocol.Archive.Point;
+import dev.troupe.clusterjournal.protocol.Failures;
+import dev.troupe.clusterjournal.replica.LocalNode;
+import dev.troupe.clusterjournal.replica.NodeInfo.Restore;
+import dev.troupe.core.extension.Troupe;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.pattern.Patterns;
+import org.apache.pekko.persistence.JournalProtocol.ReplayMessages;
+import org.apache.pekko.persistence.SnapshotProtocol.LoadSnapshot;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apiguardian.api.API;
+
+/**
+ * Implements {@code restore-from}. It holds this node's requests back until the logs say that the
+ * journal has data, and restores the file if they say that it has none. The groups themselves
+ * reject the requests of nodes without the setting. Thread-safe.
+ */
+@API(status = API.Status.INTERNAL)
+public final class StartupRestore implements LocalNode.Restores {
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+  private static final int SECONDS_PER_PROGRESS_LINE = 10;
+
+  private final ActorSystem<?> system;
+  private final JournalRuntime groups;
+  private final Optional<Path> file;
+  private final Optional<Instant> until;
+  private final GroupSeeder seeder;
+  private final SingleRunner runner;
+  private final List<Runnable> recoveries = new ArrayList<>();
+  private volatile boolean defersRecoveries;
+  private volatile boolean isOpen;
+  private volatile long reaches = Long.MAX_VALUE;
+
+  /** Why this node cannot restore its files. */
+  private volatile Optional<String> unusable = Optional.empty();
+
+  /** Whether the journal has data, and no restore is in its layout. */
+  private volatile boolean isSkipped;
+
+  /** Whether it was not restored by an older build either. */
+  private volatile boolean wasNeverRestored;
+
+  StartupRestore(ActorSystem<?> system, JournalRuntime groups, BackupSettings settings) {
+    this.system = system;
+    this.groups = groups;
+    this.file = settings.restoreFrom();
+    this.until = settings.restoreUntil();
+    this.seeder = new GroupSeeder(system, groups);
+    this.isOpen = file.isEmpty();
+    this.defersRecoveries = file.isPresent();
+    this.runner =
+        new SingleRunner(
+            groups.node(),
+            info -> info.restore().filter(it -> it.reaches() >= reaches).flatMap(Restore::task),
+            reason -> system.log().error("The backup could not be restored: {}", reason));
+  }
+
+  @Override
+  public Optional<Restore> report() {
+    var ignored =
+        file.filter(any -> wasNeverRestored)
+            .map(
+                "troupe.cluster-journal.restore-from = %s was not restored, because the journal already had data. Remove the setting, or start all nodes with it and with empty folders"
+                    ::formatted);
+    var problem = obstacle().or(() -> ignored).or(seeder::problem);
+    return file.isEmpty()
+        ? problem.map(any -> new Restore(problem, Optional.empty(), 0))
+        : Optional.of(
+            new Restore(
+                problem, Optional.of(runner.state()).filter(task -> unusable.isEmpty()), reaches));
+  }
+
+  @Override
+  public boolean isExpected() {
+    return file.isPresent() && !isSkipped;
+  }
+
+  /** This node's actors, leases and routes belong to a history that is lost. */
+  @Override
+  public void sawOtherJournal() {
+    groups
+        .catalog()
+        .thenApply(it -> it.layout().journal())
+        .thenAccept(
+            journal -> {
+              if (journal != 0 && journal != groups.placement().layout().journal()) {
+                Troupe.get(system)
+                    .shutDown(
+                        "The cluster journal was restored or replaced while this node was running, so this node shuts down. Restart it");
+              }
+            });
+  }
+
+  @Override
+  public void tick() {
+    seeder.run();
+  }
+
+  void start() {
+    if (file.isPresent()) {
+
+      Runnable checking =
+          () ->
+              Source.tick(Duration.ZERO, POLL_INTERVAL, Done.getInstance())
+                  .mapAsync(1, tick -> check().exceptionally(unavailable -> false))
+                  .takeWhile(isSettled -> !isSettled)
+                  .run(system);
+      system.scheduler().scheduleOnce(POLL_INTERVAL, checking, system.executionContext());
+    }
+  }
+
+  /**
+   * Keeps a recovery's request out of a plugin, and so out of its circuit breaker, until the
+   * journal has data. Failing it would not do: Cluster Sharding's coordinator does not restart its
+   * store of remembered entities.
+   *
+   * @return whether the request will be sent to the plugin again later
+   */
+  public boolean defers(Object request, ActorRef plugin, ActorRef sender) {
+    if (!defersRecoveries
+        || !(request instanceof LoadSnapshot || request instanceof ReplayMessages)) {
+      return false;
+    }
+    synchronized (this) {
+      return defersRecoveries && recoveries.add(() -> plugin.tell(request, sender));
+    }
+  }
+
+  private synchronized void releaseRecoveries() {
+    defersRecoveries = false;
+    recoveries.forEach(Runnable::run);
+    recoveries.clear();
+  }
+
+  /** Returns why requests are held back, if they are. */
+  public Optional<String> obstacle() {
+    if (isOpen) {
+      return Optional.empty();
+    }
+    String detail =
+        unusable
+            .or(() -> runner.state().failure().map(it -> "The last attempt failed: " + it))
+            .map(it -> ". " + it)
+            .orElse("");
+    return Optional.of(
+        "requests are held back until the journal has data: troupe.cluster-journal.restore-from = %s%s"
+            .formatted(file.orElseThrow(), detail));
+  }
+
+  /** Sends a request once the journal has data. Fails if that takes longer than its timeout. */
+  <T> CompletionStage<T> whenRestored(Supplier<CompletionStage<T>> request) {
+    return isOpen ? request.get() : await(request, groups.timeout());
+  }
+
+  private <T> CompletionStage<T> await(Supplier<CompletionStage<T>> request, Duration left) {
+    Optional<String> obstacle = obstacle();
+    if (obstacle.isEmpty()) {
+      return request.get();
+    }
+    return left.isPositive()
+        ? Patterns.after(POLL_INTERVAL, system, () -> await(request, left.minus(POLL_INTERVAL)))
+        : CompletableFuture.failedStage(new IllegalStateException(obstacle.get()));
+  }
+
+  /** Returns whether nothing is left to do. */
+  private CompletionStage<Boolean> check() {
+    return groups
+        .initialGroups()
+        .thenCompose(
+            count -> {
+              var uses = IntStream.range(0, count).mapToObj(this::use).toList();
+              return CompletableFuture.allOf(uses.toArray(CompletableFuture<?>[]::new))
+                  .thenApply(all -> uses.stream().anyMatch(it -> it.join().restoring()));
+            })
+        .thenCompose(
+            isRestoring ->
+                isOpen && !isRestoring
+                    ? groups.catalog().thenApply(this::settle)
+                    : restore().thenApply(any -> false));
+  }
+
+  /**
+   * One group with data suffices, so another group's outage holds nothing back. A restore ends in a
+   * group only after all groups have their data, and the others reject requests until it ends
+   * there.
+   */
+  private CompletableFuture<Use> use(int group) {
+    return Failures.orIfOlder(groups.read(group, new ReadUse()), new Use(false, true))
+        .thenApply(
+            reply -> {
+              Use use = (Use) reply;
+              if (use.hasData() && !use.restoring()) {
+                open();
+              }
+              return use;
+            })
+        .toCompletableFuture();
+  }
+
+  private synchronized void open() {
+    if (!isOpen) {
+      isOpen = true;
+      releaseRecoveries();
+      system
+          .log()
+          .info(
+              "The journal has data, so restore-from = {} has no further effect",
+              file.orElseThrow());
+    }
+  }
+
+  private boolean settle(Catalog catalog) {
+    isSkipped = catalog.layout().restored().isEmpty();
+    wasNeverRestored =
+        isSkipped && catalog.gaps().size() == 1 && catalog.gaps().getFirst().after() == 0;
+    Blocking.call(system, () -> JournalRestore.deleteTemporaryFiles(system));
+    return true;
+  }
+
+  /**
+   * Nodes that do not share their folder have different backups, so the one with the newest
+   * restores.
+   */
+  private CompletionStage<Done> restore() {
+    return Blocking.call(system, this::select)
+        .thenCompose(
+            chain ->
+                groups
+                    .surveyor()
+                    .survey(List.of())
+                    .thenCompose(
+                        survey -> {
+                          boolean isNewest =
+                              survey.nodes().keySet().containsAll(survey.members())
+                                  && survey.nodes().values().stream()
+                                      .flatMap(it -> it.restore().stream())
+                                      .allMatch(it -> it.reaches() <= reaches);
+                          return isNewest
+                              ? runner.run(survey, () -> restore(chain))
+                              : completedStage(Done.getInstance());
+                        }));
+  }
+
+  private Chain select() throws IOException {
+    Path path = file.orElseThrow();
+    try {
+      if (BackupFolder.at(path).isEmpty() && !Files.isRegularFile(path)) {
+        throw new IllegalArgumentException(
+            "This node has no such file: put it on one node that has this setting");
+      }
+      Chain chain = Chain.select(path, until);
+      reaches = chain.target().map(Point::at).orElse(0L);
+      unusable = Optional.empty();
+      return chain;
+    } catch (IOException | RuntimeException e) {
+      // Damaged files may be the newest, so no other node restores older ones unasked.
+      reaches = e instanceof Chain.DamagedException it ? it.reaches() : 0;
+      unusable = Optional.of(Failures.message(e));
+      throw e;
+    }
+  }
+
+  private CompletionStage<?> restore(Chain chain) {
+    String what = file.orElseThrow() + chain.target().map(it -> " as of " + it.time()).orElse("");
+    var seconds = new AtomicLong();
+    system.log().info("Verifying and restoring the backup {}", what);
+    return new JournalRestore(system, file.orElseThrow(), chain)
+        .run(
+            progress -> {
+              if (seconds.incrementAndGet() % SECONDS_PER_PROGRESS_LINE == 0) {
+                system.log().info("Restored {} events so far", progress.events());
+              }
+            })
+        .thenAccept(
+            it ->
+                system
+                    .log()
+                    .info(
+                        "Restored the backup {}: {} events of {} ids",
+                        what,
+                        it.events(),
+                        it.ids()));
+  }
+}

@@ -1,0 +1,83 @@
+package dev.troupe.consensus.replicatedlog.raft;
+
+import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Computes the leader's lease and its check-quorum deadline. Both count from the <em>sending</em>
+ * of the latest message that a quorum acknowledged (thesis §6.2, §6.4.1).
+ */
+final class Lease {
+
+  private static final long NEVER = Long.MIN_VALUE;
+
+  private final ReplicatedLogSettings.Timing timing;
+  private final Replication replication;
+  private final LeadershipTransfer handover;
+  private final BooleanSupplier canReadmit;
+  private final long electedAt;
+  private long told;
+
+  Lease(
+      ReplicatedLogSettings.Timing timing,
+      Replication replication,
+      LeadershipTransfer handover,
+      BooleanSupplier canReadmit,
+      long electedAt) {
+    this.timing = timing;
+    this.replication = replication;
+    this.handover = handover;
+    this.canReadmit = canReadmit;
+    this.electedAt = electedAt;
+  }
+
+  /**
+   * Returns when this leader must step down unless a quorum responds. While all voters respond, it
+   * stays even if too many of them have new journals, because only a leader can re-admit them. It
+   * has no lease in the meantime.
+   */
+  long quorumLostAt() {
+    long shortest = timing.shortest().toNanos();
+    long own = Long.MAX_VALUE - shortest;
+    long confirmed = replication.confirmed(own);
+    if (canReadmit.getAsBoolean()) {
+      confirmed = Math.max(confirmed, Math.min(own, replication.confirmedByAll()));
+    }
+    return Math.max(confirmed, electedAt) + shortest;
+  }
+
+  /**
+   * Returns until when no other member can be elected. There is no such time once {@code
+   * TimeoutNow} was sent, because the voters then do not wait for the lease to expire.
+   */
+  long until(long now) {
+    long confirmed = replication.confirmed(now);
+    return handover.sentTimeoutNow() || confirmed == NEVER
+        ? NEVER
+        : confirmed + timing.lease().toNanos();
+  }
+
+  boolean isValidAt(long now) {
+    return now < until(now);
+  }
+
+  long left(long now) {
+    return isValidAt(now) ? until(now) - now : 0;
+  }
+
+  /** Returns the lease's new expiry if it has been extended since the last call. */
+  Optional<Long> renewal(long now) {
+    long until = until(now);
+    if (until <= told) {
+      return Optional.empty();
+    }
+    told = until;
+    return Optional.of(until);
+  }
+
+  /** Returns until when a subscriber may still act on the lease. */
+  long promised() {
+    return handover.sentTimeoutNow() ? NEVER : told;
+  }
+}

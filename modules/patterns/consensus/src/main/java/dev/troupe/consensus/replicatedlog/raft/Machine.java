@@ -1,0 +1,383 @@
+package dev.troupe.consensus.replicatedlog.raft;
+
+import dev.troupe.consensus.replicatedlog.Entry;
+import dev.troupe.consensus.replicatedlog.Entry.Blank;
+import dev.troupe.consensus.replicatedlog.Entry.Command;
+import dev.troupe.consensus.replicatedlog.Entry.NewMembers;
+import dev.troupe.consensus.replicatedlog.Entry.NewSession;
+import dev.troupe.consensus.replicatedlog.FeatureLevel;
+import dev.troupe.consensus.replicatedlog.Members;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog;
+import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
+import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
+import dev.troupe.consensus.replicatedlog.SizeLimits;
+import dev.troupe.consensus.replicatedlog.Snapshot;
+import dev.troupe.consensus.replicatedlog.StateMachine;
+import dev.troupe.consensus.replicatedlog.Transcript;
+import dev.troupe.consensus.replicatedlog.raft.Sessions.Done;
+import dev.troupe.consensus.replicatedlog.raft.Sessions.Expired;
+import dev.troupe.consensus.replicatedlog.raft.Sessions.Taken;
+import dev.troupe.consensus.replicatedlog.raft.Sessions.Unseen;
+import dev.troupe.core.Bytes;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apiguardian.api.API;
+
+/**
+ * Applies entries to the user's state machine, and uses the sessions to apply each command once.
+ */
+@API(status = API.Status.INTERNAL)
+public final class Machine {
+
+  /** The formats of {@link #image}, without and with the group time. */
+  private static final int VERSION = 2;
+
+  private static final int TIMED = 3;
+
+  /** Laid out as {@link #TIMED}. Builds that predate feature levels reject it, as they must. */
+  private static final int ABOVE_INITIAL_LEVEL = 4;
+
+  /** Laid out as {@link #TIMED}, and says that the group has applied its {@link Seed}. */
+  private static final int SEEDED = 5;
+
+  /** Marks a forced new cluster, from feature level 3. The parts of a seed start at 1. */
+  static final Command SKIP_TOKENS = new Command(Seed.SESSION, 0, Bytes.NONE);
+
+  private static final long MAX_LOST_TOKENS = 1L << 32;
+
+  /** The result of applying an entry. */
+  sealed interface Outcome {}
+
+  /** The entry was not for a client. */
+  record Noted() implements Outcome {}
+
+  record Opened(long session) implements Outcome {}
+
+  /**
+   * @param index the index at which the command was first applied
+   */
+  record Answered(long index, Bytes answer) implements Outcome {}
+
+  record Forgotten() implements Outcome {}
+
+  /**
+   * Another command of the session has the same sequence number.
+   *
+   * @param index the index at which that command was applied
+   */
+  record Conflicting(long index) implements Outcome {}
+
+  final StateMachine user;
+  final Seed seed = new Seed();
+  private final ReplicatedLogSettings.Clients limits;
+  private final Sessions sessions;
+  private long applied;
+
+  /** The total size of all entries applied since the group began. */
+  private long bytes;
+
+  private long moment;
+  private boolean isSeeded;
+
+  /** The last applied configuration; null before the first. */
+  private Members members;
+
+  private int featureLevel = FeatureLevel.INITIAL;
+
+  /**
+   * @param limits apply until the log sets others
+   */
+  Machine(StateMachine user, ReplicatedLogSettings.Clients limits) {
+    this.user = user;
+    this.limits = limits;
+    this.sessions = new Sessions(limits.sessions(), limits.answersEach());
+  }
+
+  /** The index of the last applied entry. */
+  long applied() {
+    return applied;
+  }
+
+  /** The approximate total size of the applied entries. It is the same on all members. */
+  long bytes() {
+    return bytes;
+  }
+
+  boolean needsTime() {
+    return user.needsTime();
+  }
+
+  public long maxCatchUpBytes() {
+    return user.maxCatchUpBytes();
+  }
+
+  Duration spareLag() {
+    return user.spareLag();
+  }
+
+  /** The group time at the last applied entry. */
+  long moment() {
+    return moment;
+  }
+
+  /** The group time of the next expiry. */
+  long nextDue() {
+    return user.nextDue();
+  }
+
+  /** Applies the next entry. */
+  Outcome apply(Entry entry) {
+    if (entry.index() != applied + 1) {
+      throw new IllegalStateException(
+          "entry %d cannot be applied after %d".formatted(entry.index(), applied));
+    }
+    applied = entry.index();
+    bytes += entry.bytes();
+    if (entry.moment() > moment) {
+      moment = entry.moment();
+      user.timeIs(moment);
+    }
+    return switch (entry.payload()) {
+      case Blank blank -> new Noted();
+      case NewMembers(Members next) -> {
+        follow(next);
+        user.membersAre(next);
+        yield new Noted();
+      }
+      case NewSession session -> {
+        sessions.open(entry.index());
+        yield new Opened(entry.index());
+      }
+      case Command(long session, long sequence, Bytes bytes) when session == Propose.NO_SESSION ->
+          new Answered(entry.index(), new Bytes(user.apply(entry.index(), bytes.array())));
+      case Command it when it.equals(SKIP_TOKENS) && featureLevel >= FeatureLevel.LEVEL_3 -> {
+        user.skipTokens(MAX_LOST_TOKENS);
+        yield new Answered(entry.index(), Bytes.NONE);
+      }
+      case Command part when part.session() == Seed.SESSION && entry.term() >= Seed.FIRST_TERM -> {
+        if (!isSeeded) {
+          seed.add(part).ifPresent(whole -> continueFrom(whole, entry.term()));
+        }
+        yield new Answered(entry.index(), Bytes.NONE);
+      }
+      case Command command -> once(entry.index(), command);
+    };
+  }
+
+  boolean isSeeded() {
+    return isSeeded;
+  }
+
+  /**
+   * Replays another group's history into the state machine. Sessions and members stay this one's.
+   */
+  private void continueFrom(InputStream transcript, long firstToken) {
+    var former = new Machine(user, limits);
+    former.featureLevel = featureLevel;
+    try {
+      Transcript.read(
+          transcript,
+          part -> {
+            part.snapshot().ifPresent(former::restore);
+            part.entries().forEach(former::apply);
+          });
+    } catch (IOException e) {
+      throw new UncheckedIOException("the restored state cannot be read", e);
+    }
+    featureLevel = former.featureLevel;
+    follow(members);
+    user.membersAre(members);
+    user.continueAfterRestore(firstToken);
+    moment = Math.max(moment, former.moment);
+    user.timeIs(moment);
+    isSeeded = true;
+  }
+
+  /** Applies the feature level and the limits of a configuration. */
+  private void follow(Members members) {
+    this.members = members;
+    if (members.featureLevel() > FeatureLevel.NEWEST) {
+      throw new IllegalStateException(
+          "the group has feature level %d, but this build supports only up to %d: upgrade this node"
+              .formatted(members.featureLevel(), FeatureLevel.NEWEST));
+    }
+    if (members.featureLevel() != featureLevel) {
+      featureLevel = members.featureLevel();
+      user.featureLevelIs(featureLevel);
+    }
+    members
+        .rules()
+        .ifPresent(
+            rules -> {
+              long maxBytes =
+                  featureLevel >= FeatureLevel.LEVEL_1
+                      ? SizeLimits.of(rules.limits()).sessionBytes()
+                      : Long.MAX_VALUE;
+              sessions.limit(rules.sessions(), rules.answersEach(), maxBytes);
+              user.follow(rules.effectiveLimits());
+            });
+  }
+
+  private Outcome once(long index, Command command) {
+    return switch (sessions.find(command)) {
+      case Done(long first, Bytes answer) -> new Answered(first, answer);
+      case Taken(long first) -> new Conflicting(first);
+      case Expired expired -> new Forgotten();
+      case Unseen unseen -> {
+        var done = new Done(index, new Bytes(user.apply(index, command.bytes().array())));
+        sessions.answered(command, done);
+        yield new Answered(index, done.answer());
+      }
+    };
+  }
+
+  /** Looks a command up in the sessions. An unseen command may be in the log, not yet applied. */
+  Sessions.Lookup peek(Command command) {
+    return sessions.peek(command);
+  }
+
+  /** Returns the reason why a command must not enter the log, if there is one. */
+  Optional<String> fault(Command command, int level) {
+    if (command.session() == Seed.SESSION) {
+      return Optional.of("a restore needs feature level 3: raise max-feature-level")
+          .filter(any -> level < FeatureLevel.LEVEL_3);
+    }
+    return user.fault(command.bytes().array(), level);
+  }
+
+  boolean takesOver(ReplicatedLog.Request request, int level) {
+    return !(request instanceof Propose it && it.session() == Seed.SESSION)
+        && user.takesOver(request, level);
+  }
+
+  boolean allowsFeatureLevel(int level) {
+    return user.allowsFeatureLevel(level);
+  }
+
+  Bytes query(Bytes query) {
+    return new Bytes(user.query(query.array()));
+  }
+
+  /**
+   * Captures the sessions and the state machine. The supplier serializes them, and reads them back.
+   * Format 2 has the version, the bytes applied, the sessions and the user's snapshot. Formats 3
+   * and 4 have the group time after the bytes applied. Format 1 had neither number, and no
+   * fingerprints.
+   */
+  Supplier<Bytes> image() {
+    var head = new ByteArrayOutputStream();
+    try (var out = new DataOutputStream(head)) {
+      int version = imageVersion();
+      out.writeByte(version);
+      out.writeLong(bytes);
+      if (version >= TIMED) {
+        out.writeLong(moment);
+      }
+      sessions.write(out);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e); // an in-memory stream does not fail
+    }
+    var state = user.beginSnapshot();
+    Optional<StateMachine> copy = user.emptyCopy();
+    int level = featureLevel;
+    return () -> {
+      try {
+        byte[] all = concatenate(head, state);
+        int length = all.length - head.size();
+        state.verify(new ByteArrayInputStream(all, head.size(), length));
+        if (copy.isPresent()) {
+          copy.get().featureLevelIs(level);
+          copy.get().restore(new ByteArrayInputStream(all, head.size(), length));
+        }
+        return new Bytes(all);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    };
+  }
+
+  /** A method of its own, so that the buffer is garbage before the snapshot is read back. */
+  private static byte[] concatenate(ByteArrayOutputStream head, StateMachine.SnapshotWriter state)
+      throws IOException {
+    var all = new ByteArrayOutputStream();
+    head.writeTo(all);
+    state.writeTo(all);
+    return all.toByteArray();
+  }
+
+  private int imageVersion() {
+    if (featureLevel > FeatureLevel.INITIAL) {
+      return isSeeded ? SEEDED : ABOVE_INITIAL_LEVEL;
+    }
+    return user.needsTime() ? TIMED : VERSION;
+  }
+
+  /** The fields at the start of an image. */
+  private record Head(int version, long bytes, long moment) {
+
+    static Head read(DataInputStream in, Snapshot of) throws IOException {
+      int version = in.readByte();
+      if (version < 1 || version > SEEDED) {
+        throw new IllegalStateException(
+            "the snapshot at %d has format %d, this build reads up to %d: use the build that wrote it"
+                .formatted(of.index(), version, SEEDED));
+      }
+      return new Head(
+          version, version > 1 ? in.readLong() : 0, version >= TIMED ? in.readLong() : 0);
+    }
+  }
+
+  /** Whether {@link #restore} can take this snapshot now. It may name files to be copied first. */
+  boolean isReadyFor(Snapshot snapshot) {
+    try (var in = new DataInputStream(new ByteArrayInputStream(snapshot.image().array()))) {
+      var head = Head.read(in, snapshot);
+      new Sessions(1, 1).read(in, head.version() > 1);
+      return user.isReadyFor(in);
+    } catch (IOException e) {
+      throw new IllegalStateException("the leader's snapshot is truncated", e);
+    }
+  }
+
+  boolean allowsBootstrap() {
+    return user.allowsBootstrap();
+  }
+
+  boolean wantsSnapshot() {
+    return user.wantsSnapshot();
+  }
+
+  void snapshotSaved() {
+    user.snapshotSaved();
+  }
+
+  void restore(Snapshot snapshot) {
+    try (var in = new DataInputStream(new ByteArrayInputStream(snapshot.image().array()))) {
+      var head = Head.read(in, snapshot);
+      bytes = head.bytes();
+      moment = head.moment();
+      isSeeded = head.version() == SEEDED;
+      seed.clear();
+      follow(snapshot.members());
+      sessions.read(in, head.version() > 1);
+      user.restore(in);
+      user.membersAre(snapshot.members());
+      if (user.needsTime()) {
+        user.timeIs(moment);
+      }
+      applied = snapshot.index();
+    } catch (IOException e) {
+      throw new IllegalStateException(
+          "the snapshot at %d cannot be read (%s): restart this member with an empty disk, and it copies the state from the leader"
+              .formatted(snapshot.index(), e.getMessage()),
+          e);
+    }
+  }
+}

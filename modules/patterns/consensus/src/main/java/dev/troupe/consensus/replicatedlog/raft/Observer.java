@@ -1,0 +1,35 @@
+package dev.troupe.consensus.replicatedlog.raft;
+
+import dev.troupe.consensus.replicatedlog.Effect;
+import dev.troupe.consensus.replicatedlog.Letter;
+import java.util.List;
+import org.apiguardian.api.API;
+
+/** Observes each step of a member, for traces and tests. It must not change the state. */
+@API(status = API.Status.INTERNAL)
+public interface Observer {
+
+  /** Ignores all steps. */
+  Observer NONE =
+      new Observer() {
+        @Override
+        public void received(Letter letter) {
+          // Nothing to do.
+        }
+
+        @Override
+        public void stepped(ReplicatedLogState protocol, List<Effect> effects) {
+          // Nothing to do.
+        }
+      };
+
+  /** Called before a message from another member is handled. */
+  void received(Letter letter);
+
+  /**
+   * Called after each step of the protocol state.
+   *
+   * @param effects the effects of the step, which have not run yet
+   */
+  void stepped(ReplicatedLogState protocol, List<Effect> effects);
+}
