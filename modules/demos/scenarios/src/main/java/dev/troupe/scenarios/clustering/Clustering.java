@@ -7,7 +7,7 @@ import dev.troupe.harness.run.Clients;
 import dev.troupe.node.Roles;
 import dev.troupe.scenarios.clustering.SigningSingleton.Right;
 import dev.troupe.scenarios.coordination.checkers.CountsRise;
-import dev.troupe.scenarios.coordination.checkers.OneLeader;
+import dev.troupe.scenarios.coordination.checkers.OneLeaderAtATime;
 import dev.troupe.scenarios.stage.Children;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.Job;
@@ -71,7 +71,7 @@ public final class Clustering {
             "wal",
             "an increment is acknowledged at once, and saved once per second",
             counters(false))
-        .checkedBy(new OneLeader(), new CountsRise())
+        .checkedBy(new OneLeaderAtATime(), new CountsRise())
         .reached("counter-moved", run -> Moves.of(run).moved())
         .tracePoints("member-up")
         .marks(Marks.GENERAL.line("counted", "signed").unlisted("counted"))
@@ -143,7 +143,7 @@ public final class Clustering {
         .inCluster()
         .group(SigningSingleton.NAME)
         .sharing(SignatureTable.SCHEMA)
-        .checkedBy(new OneLeader())
+        .checkedBy(new OneLeaderAtATime())
         .reached("another-singleton", Clustering::successors)
         .reached("stale-write-attempted", Clustering::stale)
         .tracePoints("signing")

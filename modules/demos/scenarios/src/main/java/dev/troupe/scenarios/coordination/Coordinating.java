@@ -11,11 +11,11 @@ import dev.troupe.node.Roles;
 import dev.troupe.scenarios.coordination.DefectiveCoordination.Lack;
 import dev.troupe.scenarios.coordination.checkers.EachJobDone;
 import dev.troupe.scenarios.coordination.checkers.EveryChangeOnce;
-import dev.troupe.scenarios.coordination.checkers.LockGoesOn;
 import dev.troupe.scenarios.coordination.checkers.NoUpdateLost;
-import dev.troupe.scenarios.coordination.checkers.OneLeader;
+import dev.troupe.scenarios.coordination.checkers.OneLeaderAtATime;
+import dev.troupe.scenarios.coordination.checkers.TheLockGoesOn;
 import dev.troupe.scenarios.coordination.checkers.TokensRise;
-import dev.troupe.scenarios.coordination.checkers.WithinLimit;
+import dev.troupe.scenarios.coordination.checkers.WithinTheLimit;
 import dev.troupe.scenarios.raft.checkers.LinearizableClients;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.FixedRateClients;
@@ -53,7 +53,7 @@ public final class Coordinating {
         .checkedBy(
             new LinearizableClients("mutex", "acquire", "release"),
             new TokensRise(),
-            new LockGoesOn())
+            new TheLockGoesOn())
         .reached(
             "holder-died",
             run ->
@@ -95,7 +95,7 @@ public final class Coordinating {
     return job("limiting", LimitingClients::new)
         .settings(Map.of(LIMIT, Setting.COUNT))
         .twin("ratelimit", "each node has the whole limit", lacking(Defects.SHARES))
-        .checkedBy(new WithinLimit())
+        .checkedBy(new WithinTheLimit())
         .reached("request-refused", run -> run.calls("permit", Type.FAIL))
         .figures(run -> Map.of("let-through", run.calls("permit", Type.OK)));
   }
@@ -109,7 +109,7 @@ public final class Coordinating {
             "each node follows the first node that appears alive",
             Roles.standard().with("boss", LeaderApplication::firstAlive))
         .hosting("coordination", "boss")
-        .checkedBy(new OneLeader())
+        .checkedBy(new OneLeaderAtATime())
         .figures(run -> Map.of("signed", run.history().calls("signed").size()));
   }
 

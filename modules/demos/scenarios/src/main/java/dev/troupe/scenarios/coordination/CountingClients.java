@@ -7,7 +7,6 @@ import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.NodeApi.Question;
-import dev.troupe.scenarios.stage.NodeApi.Reply;
 import dev.troupe.scenarios.stage.Rounds;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -42,7 +41,6 @@ final class CountingClients extends FixedRateClients {
             "look",
             JSON.objectNode(),
             READ,
-            Reply::found,
             page -> {
               caller.ok(view(page));
               add(caller, page);
@@ -62,10 +60,6 @@ final class CountingClients extends FixedRateClients {
         .put("key", "visits")
         .put("value", Long.toString(value(page) + 1));
     caller.ask(
-        "add",
-        JSON.objectNode(),
-        Question.post("write", "/keys", write),
-        Reply::found,
-        written -> caller.ok());
+        "add", JSON.objectNode(), Question.post("write", "/keys", write), written -> caller.ok());
   }
 }

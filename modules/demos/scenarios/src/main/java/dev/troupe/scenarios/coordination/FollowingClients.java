@@ -7,7 +7,6 @@ import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.NodeApi.Question;
-import dev.troupe.scenarios.stage.NodeApi.Reply;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +33,6 @@ final class FollowingClients extends FixedRateClients {
           "write",
           JSON.objectNode().put("key", key),
           Question.post("write", "/keys", write),
-          Reply::found,
           written ->
               caller.ok(JSON.objectNode().put("revision", written.path("revision").asLong())));
     };

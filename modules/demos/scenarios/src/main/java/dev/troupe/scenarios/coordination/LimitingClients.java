@@ -5,7 +5,6 @@ import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.NodeApi.Question;
-import dev.troupe.scenarios.stage.NodeApi.Reply;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -28,7 +27,6 @@ final class LimitingClients extends FixedRateClients {
             "permit",
             JSON.objectNode().put("per_second", limit),
             Question.post("permit", "/limits/mail/permits?per_second=" + limit),
-            Reply::found,
             granted -> caller.ok());
   }
 }

@@ -7,7 +7,6 @@ import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.NodeApi.Question;
-import dev.troupe.scenarios.stage.NodeApi.Reply;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -49,7 +48,6 @@ final class LockingClients extends FixedRateClients {
             "lease",
             "/leases",
             JSON.objectNode().put("owner", caller.name()).put("ttl", lease.toMillis())),
-        Reply::found,
         granted -> {
           caller.ok();
           acquire(caller, granted.path("lease").asLong(), asked.plus(lease), dies);

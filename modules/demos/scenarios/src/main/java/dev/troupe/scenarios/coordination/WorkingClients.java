@@ -10,6 +10,7 @@ import dev.troupe.scenarios.stage.NodeApi.Question;
 import dev.troupe.scenarios.stage.NodeApi.Reply;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -31,7 +32,6 @@ final class WorkingClients extends FixedRateClients {
           "enqueue",
           payload,
           Question.post("enqueue", "/jobs/mail?attempts=1000", payload),
-          Reply::found,
           enqueued -> caller.ok());
     };
   }
@@ -79,13 +79,9 @@ final class WorkingClients extends FixedRateClients {
       givenUp = true;
     }
 
-    private boolean isOver() {
-      return drained || givenUp;
-    }
-
     /** A worker's lease is its time limit for a job. */
     private void lease(Caller worker) {
-      if (isOver()) {
+      if (settled()) {
         return;
       }
       worker.ask(
@@ -100,7 +96,7 @@ final class WorkingClients extends FixedRateClients {
           });
     }
 
-    private java.util.Optional<JsonNode> orLater(Caller worker, Reply reply) {
+    private Optional<JsonNode> orLater(Caller worker, Reply reply) {
       if (reply.found().isEmpty()) {
         context.world().after(PAUSE, () -> lease(worker));
       }
@@ -114,7 +110,7 @@ final class WorkingClients extends FixedRateClients {
           Question.post("take", "/jobs/mail/attempts?timeout=3s&lease=" + lease),
           reply -> {
             if (reply.with(404, 409).isPresent() && finishing) {
-              look(worker);
+              context.world().after(PAUSE, () -> checkDrained(worker));
               return reply.found();
             }
             return orLater(worker, reply);
@@ -144,23 +140,17 @@ final class WorkingClients extends FixedRateClients {
     }
 
     /** No job is available: either all are done, or the rest belong to crashed workers. */
-    private void look(Caller worker) {
-      context
-          .world()
-          .after(
-              PAUSE,
-              () ->
-                  worker.ask(
-                      "drain",
-                      JSON.objectNode(),
-                      Question.get("drain", "/jobs/mail?limit=1"),
-                      reply ->
-                          orLater(worker, reply)
-                              .filter(page -> page.path("jobs").isEmpty() || later(worker)),
-                      page -> {
-                        worker.ok();
-                        drained = true;
-                      }));
+    private void checkDrained(Caller worker) {
+      worker.ask(
+          "drain",
+          JSON.objectNode(),
+          Question.get("drain", "/jobs/mail?limit=1"),
+          reply ->
+              orLater(worker, reply).filter(page -> page.path("jobs").isEmpty() || later(worker)),
+          page -> {
+            worker.ok();
+            drained = true;
+          });
     }
 
     private boolean later(Caller worker) {

@@ -9,6 +9,7 @@ import dev.troupe.coordination.fencing.Ledger;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.Recording;
 import dev.troupe.scenarios.stage.Latencies;
+import dev.troupe.scenarios.statistics.TraceStatistics;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,17 +19,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Counts the situations that a run reached after its clients started, and its metrics. */
-final class RunStatistics {
-
-  private final Recording run;
-  private final List<TraceEvent> events;
+final class RunStatistics extends TraceStatistics {
 
   RunStatistics(Recording run) {
-    this.run = run;
-    this.events =
-        ordered(run).stream()
-            .filter(event -> event.text("group").isEmpty() || isOf(GROUP, event))
-            .toList();
+    super(run, run.events().stream().filter(it -> isOf("", it) || isOf(GROUP, it)));
   }
 
   private static List<TraceEvent> ordered(Recording run) {
@@ -49,9 +43,7 @@ final class RunStatistics {
   }
 
   private long since(String what) {
-    return events.stream()
-        .filter(event -> event.what().equals(what) && event.atMicros() > run.zeroMicros())
-        .count();
+    return events(what).filter(event -> event.atMicros() > run.zeroMicros()).count();
   }
 
   /** How often the leader of the newest generation so far was paused. */
@@ -130,7 +122,7 @@ final class RunStatistics {
   }
 
   private boolean asked(TraceEvent event) {
-    long nanos = run.zeroNanos() + (event.atMicros() - run.zeroMicros()) * 1000;
+    long nanos = nanos(event);
     return run.history().calls("submit").stream()
         .anyMatch(call -> call.invocation().timeNanos() <= nanos && nanos < end(call));
   }
@@ -163,10 +155,5 @@ final class RunStatistics {
     figures.put("overlapping-pairs", overlaps());
     Latencies.of(submissions, "submit", figures);
     return figures;
-  }
-
-  /** Includes events before the clients started. */
-  long count(String what) {
-    return events.stream().filter(event -> event.what().equals(what)).count();
   }
 }

@@ -1,9 +1,10 @@
 package dev.troupe.scenarios.gossip;
 
+import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
-import dev.troupe.checkers.history.Operation.Type;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.Recording;
+import dev.troupe.scenarios.statistics.TraceStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,14 +13,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Counts the situations that a run reached after its clients started, and its metrics. */
-final class RunStatistics {
-
-  private final Recording run;
-  private final List<TraceEvent> events;
+final class RunStatistics extends TraceStatistics {
 
   RunStatistics(Recording run) {
-    this.run = run;
-    this.events = run.later().stream().filter(event -> !isTheLiars(event)).toList();
+    super(run, run.later().stream().filter(event -> !isTheLiars(event)));
   }
 
   /** The liar's own view is not evidence. */
@@ -27,52 +24,34 @@ final class RunStatistics {
     return event.node().equals(Gossiping.LIAR) && !event.what().equals("lie-told");
   }
 
-  long count(String what) {
-    return events.stream().filter(event -> event.what().equals(what)).count();
-  }
-
   long lies(String kind) {
-    return events.stream()
-        .filter(event -> event.what().equals("lie-told") && event.text("kind").equals(kind))
-        .count();
+    return count("lie-told", "kind", kind);
   }
 
   /** How often a node saw a member as failed. */
   long failures() {
-    return events.stream()
-        .filter(
-            event -> event.what().equals("member-changed") && event.text("status").equals("down"))
-        .count();
+    return count("member-changed", "status", "down");
   }
 
   /** Counts the restarts of crashed nodes. */
   long restarts() {
-    Set<String> down = new TreeSet<>();
-    long restarts = 0;
-    for (TraceEvent event : events) {
-      switch (event.what()) {
-        case "crashed" -> down.add(event.node());
-        case "member-changed" -> restarts += down.remove(event.node()) ? 1 : 0;
-        default -> {}
-      }
-    }
-    return restarts;
+    String changed = "member-changed";
+    return countWhile(
+        "crashed", changed, (it, down) -> it.what().equals(changed) && down.contains(it.node()));
   }
 
   /** Counts the updates that were published while a link was broken. */
   long rumoursInACut() {
     var cuts = new TreeMap<Long, Boolean>();
     Set<String> shut = new TreeSet<>();
-    for (TraceEvent event : events) {
-      if (event.what().equals("link")) {
-        String way = event.node() + " " + event.text("to");
-        if (List.of("pass", "slow", "reset").contains(event.text("rule"))) {
-          shut.remove(way);
-        } else {
-          shut.add(way);
-        }
-        cuts.put(event.atMicros() - run.zeroMicros(), !shut.isEmpty());
+    for (TraceEvent event : events("link").toList()) {
+      String way = event.node() + " " + event.text("to");
+      if (isOpen(event)) {
+        shut.remove(way);
+      } else {
+        shut.add(way);
       }
+      cuts.put(event.atMicros() - run.zeroMicros(), !shut.isEmpty());
     }
     return rumours().stream()
         .map(call -> cuts.floorEntry(call.argument().path("at").asLong()))
@@ -81,15 +60,12 @@ final class RunStatistics {
   }
 
   List<Call> rumours() {
-    return run.history().calls("rumour").stream()
-        .filter(call -> call.outcome() == Type.OK)
-        .toList();
+    return Values.succeeded(run.history(), "rumour");
   }
 
   /** The most that a node sent in ten seconds, in kbit/s. */
   double mostSent() {
-    return events.stream()
-        .filter(event -> event.what().equals("gossip-traffic"))
+    return events("gossip-traffic")
         .mapToDouble(event -> 8.0 * event.number("bytes") / Math.max(1, event.number("millis")))
         .max()
         .orElse(0);

@@ -2,15 +2,15 @@ package dev.troupe.scenarios.heartbeat;
 
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.Recording;
+import dev.troupe.scenarios.statistics.TraceStatistics;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Counts the situations that a run reached after its clients started, and its metrics. */
-final class RunStatistics {
+final class RunStatistics extends TraceStatistics {
 
   /** Longer than the twin's timeout plus one heartbeat interval. */
   private static final long LONG_PAUSE = 2_600_000;
@@ -18,16 +18,12 @@ final class RunStatistics {
   /** Long enough for a node to suspect all its peers and to be due to declare them failed. */
   private static final long LONG_CUT = 5_000_000;
 
-  private final Recording run;
-  private final List<TraceEvent> events;
-
   RunStatistics(Recording run) {
-    this.run = run;
-    this.events = run.later();
+    super(run, run.later().stream());
   }
 
   long changes(String to) {
-    return events.stream().filter(event -> isChange(event, to)).count();
+    return count("level-changed", "to", to);
   }
 
   private static boolean isChange(TraceEvent event, String to) {
@@ -59,14 +55,10 @@ final class RunStatistics {
     Map<String, Set<String>> shut = new TreeMap<>();
     Map<String, Long> since = new TreeMap<>();
     long isolations = 0;
-    for (TraceEvent event : events) {
-      if (!event.what().equals("link")) {
-        continue;
-      }
+    for (TraceEvent event : events("link").toList()) {
       String to = event.text("to");
       Set<String> from = shut.computeIfAbsent(to, any -> new TreeSet<>());
-      boolean passes = List.of("pass", "slow", "reset").contains(event.text("rule"));
-      if (passes) {
+      if (isOpen(event)) {
         from.remove(event.node());
         Long began = since.remove(to);
         isolations += began != null && event.atMicros() - began >= LONG_CUT ? 1 : 0;
@@ -82,18 +74,10 @@ final class RunStatistics {
 
   /** Counts how often a node that was down was declared failed. */
   long deathsFound() {
-    Set<String> down = new TreeSet<>();
-    long found = 0;
-    for (TraceEvent event : events) {
-      switch (event.what()) {
-        case "crashed" -> down.add(event.node());
-        case "restarted" -> down.remove(event.node());
-        case "level-changed" ->
-            found += isChange(event, "FAILED") && down.contains(event.text("peer")) ? 1 : 0;
-        default -> {}
-      }
-    }
-    return found;
+    return countWhile(
+        "crashed",
+        "restarted",
+        (it, down) -> isChange(it, "FAILED") && down.contains(it.text("peer")));
   }
 
   /** Counts how often an already slow link became slower than ever before. */

@@ -7,7 +7,6 @@ import dev.troupe.harness.run.Clients;
 import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.NodeApi.Question;
-import dev.troupe.scenarios.stage.NodeApi.Reply;
 import dev.troupe.scenarios.stage.RequestSchedule;
 import dev.troupe.scenarios.stage.Rounds;
 import dev.troupe.scenarios.stage.Rounds.Look;
@@ -60,7 +59,6 @@ final class DecidingClients implements Clients {
         "propose",
         about(decree).put("value", value),
         Question.put("propose", "/decrees/" + decree, JSON.objectNode().put("value", value)),
-        Reply::found,
         decided -> proposer.ok(chosen(decided)));
   }
 

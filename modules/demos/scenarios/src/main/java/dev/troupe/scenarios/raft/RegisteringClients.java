@@ -5,7 +5,6 @@ import dev.troupe.harness.world.WorldException;
 import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.FixedRateClients;
-import dev.troupe.scenarios.stage.NodeApi.Reply;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -102,7 +101,6 @@ final class RegisteringClients extends FixedRateClients {
         "write",
         Values.keyed(key).put("value", value),
         RegisterRequests.put(key, value),
-        Reply::found,
         written -> {
           see(caller, key, Optional.of(value));
           caller.ok();

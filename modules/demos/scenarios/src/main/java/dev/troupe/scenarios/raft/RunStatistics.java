@@ -6,9 +6,9 @@ import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.Recording;
 import dev.troupe.node.registers.Registers;
 import dev.troupe.scenarios.stage.Latencies;
+import dev.troupe.scenarios.statistics.TraceStatistics;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,19 +19,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Counts the situations that a run reached after its clients started, and its metrics. */
-final class RunStatistics {
-
-  private final Recording run;
-  private final List<TraceEvent> events;
+final class RunStatistics extends TraceStatistics {
 
   RunStatistics(Recording run) {
-    this.run = run;
-    this.events =
-        run.events().stream().sorted(Comparator.comparingLong(TraceEvent::atMicros)).toList();
-  }
-
-  private boolean isLater(TraceEvent event) {
-    return event.atMicros() > run.zeroMicros();
+    super(run, run.events().stream());
   }
 
   long leaderCrashes() {
@@ -52,7 +43,7 @@ final class RunStatistics {
         generation = event.number("generation");
       } else if (event.what().equals("crashed") && event.node().equals(leader)) {
         leader = "";
-        if (isLater(event)) {
+        if (event.atMicros() > run.zeroMicros()) {
           crashes.add(event);
         }
       }
@@ -95,16 +86,14 @@ final class RunStatistics {
   private TreeMap<Long, Integer> slowNodes() {
     var slow = new TreeMap<String, Set<String>>();
     var counts = new TreeMap<Long, Integer>(Map.of(Long.MIN_VALUE, 0));
-    for (TraceEvent event : events) {
-      if (event.what().equals("link")) {
-        var to = slow.computeIfAbsent(event.node(), any -> new TreeSet<>());
-        if (event.text("rule").equals("slow")) {
-          to.add(event.text("to"));
-        } else {
-          to.remove(event.text("to"));
-        }
-        counts.put(nanos(event), (int) slow.values().stream().filter(this::isAll).count());
+    for (TraceEvent event : events("link").toList()) {
+      var to = slow.computeIfAbsent(event.node(), any -> new TreeSet<>());
+      if (event.text("rule").equals("slow")) {
+        to.add(event.text("to"));
+      } else {
+        to.remove(event.text("to"));
       }
+      counts.put(nanos(event), (int) slow.values().stream().filter(this::isAll).count());
     }
     return counts;
   }
@@ -120,23 +109,15 @@ final class RunStatistics {
   SortedMap<Integer, List<Call>> writesBySlowNodes() {
     var counts = slowNodes();
     var by = new TreeMap<Integer, List<Call>>();
-    writes()
-        .filter(write -> write.outcome() == Type.OK)
-        .forEach(
-            write -> {
-              long begin = write.invocation().timeNanos();
-              long end = write.completion().orElseThrow().timeNanos();
-              if (counts.subMap(begin, false, end, true).isEmpty()) {
-                int count = counts.floorEntry(begin).getValue();
-                by.computeIfAbsent(count, any -> new ArrayList<>()).add(write);
-              }
-            });
+    for (Call write : writes().filter(it -> it.outcome() == Type.OK).toList()) {
+      long begin = write.invocation().timeNanos();
+      long end = write.completion().orElseThrow().timeNanos();
+      if (counts.subMap(begin, false, end, true).isEmpty()) {
+        int count = counts.floorEntry(begin).getValue();
+        by.computeIfAbsent(count, any -> new ArrayList<>()).add(write);
+      }
+    }
     return by;
-  }
-
-  /** Returns the event's time on the history's clock. */
-  private long nanos(TraceEvent event) {
-    return run.zeroNanos() + 1000 * (event.atMicros() - run.zeroMicros());
   }
 
   Stream<Call> writes() {

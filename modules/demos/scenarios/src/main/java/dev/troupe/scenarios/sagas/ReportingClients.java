@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.NodeApi.Question;
-import dev.troupe.scenarios.stage.NodeApi.Reply;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -39,7 +38,6 @@ final class ReportingClients extends OrderingClients {
               "report",
               NOTHING,
               Question.get("report", "/payments/by-day?limit=1"),
-              Reply::found,
               page -> caller.ok(NOTHING.objectNode().set("events", page.path("events"))));
     }
     return super.next(random);

@@ -4,32 +4,23 @@ import dev.troupe.checkers.history.Operation.Type;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.Recording;
 import dev.troupe.scenarios.stage.Latencies;
+import dev.troupe.scenarios.statistics.TraceStatistics;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** Counts the situations that a run reached after its clients started, and its metrics. */
-final class RunStatistics {
-
-  private final Recording run;
-  private final List<TraceEvent> events;
+final class RunStatistics extends TraceStatistics {
 
   RunStatistics(Recording run) {
-    this.run = run;
-    this.events = run.later();
-  }
-
-  private Stream<TraceEvent> events(String what) {
-    return events.stream().filter(event -> event.what().equals(what));
+    super(run, run.later().stream());
   }
 
   /** Counts the orders with this outcome. */
   long ended(String outcome) {
-    return events("saga-ended").filter(event -> event.text("outcome").equals(outcome)).count();
+    return count("saga-ended", "outcome", outcome);
   }
 
   /** Counts the crashes of a node that had an order in progress. */
@@ -50,17 +41,10 @@ final class RunStatistics {
 
   /** Crashes of a node on which a view was being built. */
   long crashedWhileBuilding() {
-    Set<String> building = new TreeSet<>();
-    long crashes = 0;
-    for (TraceEvent event : events) {
-      switch (event.what()) {
-        case "view-building" -> building.add(event.node());
-        case "view-built" -> building.remove(event.node());
-        case "crashed" -> crashes += building.contains(event.node()) ? 1 : 0;
-        default -> {}
-      }
-    }
-    return crashes;
+    return countWhile(
+        "view-building",
+        "view-built",
+        (it, building) -> it.what().equals("crashed") && building.contains(it.node()));
   }
 
   /** Returns the metrics of the payments view. */

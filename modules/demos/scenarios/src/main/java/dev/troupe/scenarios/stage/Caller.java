@@ -116,6 +116,12 @@ public final class Caller {
             reply -> answer.apply(reply).ifPresentOrElse(then, () -> unanswered(question, reply)));
   }
 
+  /** Sends a request whose valid response has the status 200. */
+  public void ask(
+      String function, ObjectNode argument, Question question, Consumer<JsonNode> then) {
+    ask(function, argument, question, Reply::found, then);
+  }
+
   private void unanswered(Question question, Reply reply) {
     if (!others.isEmpty()) {
       node = others.get((others.indexOf(node) + 1) % others.size());

@@ -2,37 +2,23 @@ package dev.troupe.scenarios.store;
 
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.Operation.Type;
-import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.Recording;
 import dev.troupe.scenarios.stage.Latencies;
+import dev.troupe.scenarios.statistics.TraceStatistics;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /** Counts the situations that a run reached after its clients started, and its metrics. */
-final class RunStatistics {
-
-  private final Recording run;
-  private final List<TraceEvent> events;
+final class RunStatistics extends TraceStatistics {
 
   RunStatistics(Recording run) {
-    this.run = run;
-    this.events = run.later();
+    super(run, run.later().stream());
   }
 
   /** Counts the writes that replicas accepted while another node was down. */
   long writtenWhileDown() {
-    int down = 0;
-    long written = 0;
-    for (TraceEvent event : events) {
-      switch (event.what()) {
-        case "crashed" -> down++;
-        case "restarted" -> down--;
-        case "dot-given" -> written += down > 0 ? 1 : 0;
-        default -> {}
-      }
-    }
-    return written;
+    return countWhile(
+        "crashed", "restarted", (it, down) -> it.what().equals("dot-given") && !down.isEmpty());
   }
 
   /** Clients' reads that showed several values. */
@@ -47,10 +33,7 @@ final class RunStatistics {
 
   /** Hints that their targets acknowledged. */
   long hintsReplayed() {
-    return events.stream()
-        .filter(event -> event.what().equals("hints-replayed"))
-        .mapToLong(event -> event.number("hints"))
-        .sum();
+    return events("hints-replayed").mapToLong(event -> event.number("hints")).sum();
   }
 
   /** Returns the metrics of the workload {@code visiting}. */

@@ -31,7 +31,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Nodes that store keys, and clients that read and write them. */
 public final class Storing {
@@ -42,6 +41,14 @@ public final class Storing {
   private static final Config OFF = ConfigFactory.parseMap(Map.of(REPAIR, "off"));
   private static final int PARTITIONS = 16;
   private static final int COPIES = 3;
+
+  /** The checkers of every workload without sessions. */
+  private static final Checker[] CHECKERS = {
+    new EveryWriteSurvives(),
+    new NobodyIsStale(),
+    new OnlyConcurrentSiblings(),
+    new NothingInvented()
+  };
 
   private Storing() {}
 
@@ -57,7 +64,8 @@ public final class Storing {
             context ->
                 new StoringClients(
                     context, StoredValues.NOTES, looks(context, StoredValues.NOTES), true))
-        .checkedBy(checkedBy(new QuorumReadsSeeWrites()))
+        .checkedBy(CHECKERS)
+        .checkedBy(new QuorumReadsSeeWrites())
         .nodeSetting(REPAIR, "off")
         .twin(
             "store",
@@ -95,7 +103,8 @@ public final class Storing {
   /** {@code growing}: a node joins while clients read and write. */
   public static Job growing() {
     return moving("growing", 1, false, Duration.ofSeconds(5))
-        .checkedBy(checkedBy(new QuorumReadsSeeWrites(), new OnlyTheShareMoves()))
+        .checkedBy(CHECKERS)
+        .checkedBy(new QuorumReadsSeeWrites(), new OnlyTheShareMoves())
         .twin(
             "partition",
             "a key's placement is its hash modulo the number of nodes",
@@ -105,7 +114,8 @@ public final class Storing {
   /** {@code churning}: two nodes join, and then the first node leaves. */
   public static Job churning() {
     return moving("churning", 2, true, Duration.ofSeconds(25))
-        .checkedBy(checkedBy(new QuorumReadsSeeWrites()))
+        .checkedBy(CHECKERS)
+        .checkedBy(new QuorumReadsSeeWrites())
         .twin(
             "store",
             "one replica's reply is enough, at every consistency level",
@@ -190,18 +200,8 @@ public final class Storing {
               listening.accept(context);
               return new StoringClients(context, goods, looks(context, goods), false);
             })
-        .checkedBy(checkedBy(judges));
-  }
-
-  private static Checker[] checkedBy(Checker... more) {
-    return Stream.concat(
-            Stream.of(
-                new EveryWriteSurvives(),
-                new NobodyIsStale(),
-                new OnlyConcurrentSiblings(),
-                new NothingInvented()),
-            Stream.of(more))
-        .toArray(Checker[]::new);
+        .checkedBy(CHECKERS)
+        .checkedBy(judges);
   }
 
   private static Job store(String name, Function<ClientContext, Clients> clients) {

@@ -6,7 +6,6 @@ import dev.troupe.harness.run.Clients;
 import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.FixedRateClients;
-import dev.troupe.scenarios.stage.NodeApi.Reply;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -76,7 +75,6 @@ final class StoringClients extends FixedRateClients {
         put,
         StoreRequests.put(
             key, goods.level(), goods.value(write, siblings), read.path("context").asText()),
-        Reply::found,
         written -> caller.ok());
   }
 }

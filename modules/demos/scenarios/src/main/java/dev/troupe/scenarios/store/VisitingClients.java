@@ -131,7 +131,6 @@ final class VisitingClients extends FixedRateClients {
             "put",
             path(key, session(visitor)),
             JSON.objectNode().put("value", value).put("context", "")),
-        reply -> reply.found(),
         written -> {
           sessions.put(visitor.number(), written.path("session").asText());
           visitor.ok();

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -42,24 +43,18 @@ public final class FaultTimeline {
     }
   }
 
-  private record Ends(String from, String to) implements Comparable<Ends> {
+  private record Ends(String from, String to) {
     boolean has(String node) {
       return from.equals(node) || to.equals(node);
-    }
-
-    @Override
-    public int compareTo(Ends other) {
-      int first = from.compareTo(other.from);
-      return first == 0 ? to.compareTo(other.to) : first;
     }
   }
 
   private final NavigableSet<Long> moments = new TreeSet<>(List.of(Long.MIN_VALUE));
   private final Map<String, StateOverTime<Condition>> nodes = new TreeMap<>();
-  private final Map<Ends, StateOverTime<Link>> links = new TreeMap<>();
+  private final Map<Ends, StateOverTime<Link>> links = new LinkedHashMap<>();
   private final Map<String, List<Long>> starts = new TreeMap<>();
   private final Map<String, List<Long>> deaths = new TreeMap<>();
-  private final Map<Ends, List<Long>> losses = new TreeMap<>();
+  private final Map<Ends, List<Long>> losses = new LinkedHashMap<>();
   private final NavigableSet<Long> resets = new TreeSet<>();
   private final long begin;
   private final long end;
@@ -85,9 +80,7 @@ public final class FaultTimeline {
   }
 
   private static List<Fields> fields(History history, String function) {
-    return history.calls(function).stream()
-        .map(call -> new Fields(call.invocation().index(), call.argument(), "fault"))
-        .toList();
+    return history.calls(function).stream().map(Fields::argument).toList();
   }
 
   private void take(Fields fault) {

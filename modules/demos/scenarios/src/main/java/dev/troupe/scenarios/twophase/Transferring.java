@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /** The workload of this package. */
 public final class Transferring {
 
-  private static final int ACCOUNTS = 12;
+  static final int ACCOUNTS = 12;
 
   private Transferring() {}
 
@@ -53,9 +53,5 @@ public final class Transferring {
       homes.put(account(i), nodes.get(i % nodes.size()));
     }
     return homes;
-  }
-
-  static int accounts() {
-    return ACCOUNTS;
   }
 }

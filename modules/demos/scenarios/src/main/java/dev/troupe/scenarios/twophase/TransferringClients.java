@@ -7,7 +7,6 @@ import dev.troupe.scenarios.stage.Caller;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.FixedRateClients;
 import dev.troupe.scenarios.stage.NodeApi.Question;
-import dev.troupe.scenarios.stage.NodeApi.Reply;
 import dev.troupe.scenarios.stage.Rounds;
 import java.util.List;
 import java.util.function.Consumer;
@@ -35,12 +34,11 @@ final class TransferringClients extends FixedRateClients {
 
   @Override
   protected Consumer<Caller> next(RandomGenerator random) {
-    int from = random.nextInt(Transferring.accounts());
-    int to = (from + 1 + random.nextInt(Transferring.accounts() - 1)) % Transferring.accounts();
+    int from = random.nextInt(Transferring.ACCOUNTS);
+    int to = (from + 1 + random.nextInt(Transferring.ACCOUNTS - 1)) % Transferring.ACCOUNTS;
     long cents = 1 + random.nextInt(1_000);
     if (random.nextInt(10) == 0) {
-      return caller ->
-          caller.ask("read", JSON.objectNode(), READ, Reply::found, it -> caller.ok(balances(it)));
+      return caller -> caller.ask("read", JSON.objectNode(), READ, it -> caller.ok(balances(it)));
     }
     return caller -> transfer(caller, Transferring.account(from), Transferring.account(to), cents);
   }
@@ -52,7 +50,6 @@ final class TransferringClients extends FixedRateClients {
         wanted.deepCopy().put("amount", cents),
         Question.post(
             "transfer", "/transfers", wanted.put("id", caller.label()).put("cents", cents)),
-        Reply::found,
         done -> caller.ok());
   }
 }

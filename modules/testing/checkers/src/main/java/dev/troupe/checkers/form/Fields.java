@@ -1,9 +1,12 @@
 package dev.troupe.checkers.form;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.HistoryException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 
 /**
@@ -18,6 +21,26 @@ public record Fields(long index, JsonNode value, String form) {
   public Fields {
     Objects.requireNonNull(value, "value");
     Objects.requireNonNull(form, "form");
+  }
+
+  /** Returns the fields of a call's argument. Errors name the call's function. */
+  public static Fields argument(Call call) {
+    return new Fields(call.invocation().index(), call.argument(), call.function());
+  }
+
+  /** Returns the fields of a successful call's result. Errors name the call's function. */
+  public static Fields result(Call call) {
+    return new Fields(call.endIndex(), Values.result(call).value(), call.function());
+  }
+
+  /** Reads a constant of an enum, ignoring case. */
+  public <E extends Enum<E>> E constant(String name, Class<E> type) {
+    for (E constant : type.getEnumConstants()) {
+      if (constant.name().equalsIgnoreCase(text(name))) {
+        return constant;
+      }
+    }
+    throw bad(name, "one of " + Arrays.toString(type.getEnumConstants()).toLowerCase(Locale.ROOT));
   }
 
   /** Reads a string. */

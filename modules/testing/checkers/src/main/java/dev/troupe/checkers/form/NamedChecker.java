@@ -3,15 +3,18 @@ package dev.troupe.checkers.form;
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.Checker;
 import java.util.List;
+import java.util.Locale;
 
-/** A scenario's checker, which creates its results under the name that scripts use for it. */
+/**
+ * A scenario's checker. Scripts name it by its class in kebab case: {@code NoItemLost} is {@code
+ * no-item-lost}. Renaming the class therefore breaks scripts.
+ *
+ * <p>A checker either returns at the first violation, or collects all of them in {@link #findings}.
+ */
 public abstract class NamedChecker implements Checker {
 
-  private final String name;
-
-  protected NamedChecker(String name) {
-    this.name = name;
-  }
+  private final String name =
+      getClass().getSimpleName().replaceAll("(?<=.)(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
 
   @Override
   public final String name() {
@@ -19,8 +22,8 @@ public abstract class NamedChecker implements Checker {
   }
 
   /** See {@link CheckResult#holds}. */
-  protected final CheckResult holds(String detail) {
-    return CheckResult.holds(name, detail);
+  protected final CheckResult holds(String format, Object... values) {
+    return CheckResult.holds(name, Findings.text(format, values));
   }
 
   /** See {@link CheckResult#broken}. */
@@ -28,18 +31,18 @@ public abstract class NamedChecker implements Checker {
     return CheckResult.broken(name, detail, evidence);
   }
 
-  /** Returns a broken result whose counterexample shows the first line of the evidence. */
-  protected final CheckResult broken(String detail, List<String> evidence, Sketch sketch) {
-    return broken(detail, evidence).shownBy(sketch.draw(evidence.getFirst()));
-  }
-
   /** Returns a broken result for a single violation. */
   protected final CheckResult broken(String violation, Sketch sketch) {
-    return broken(violation, List.of(violation), sketch);
+    return broken(violation, List.of(violation)).shownBy(sketch.draw(violation));
   }
 
   /** See {@link CheckResult#unknown}. */
-  protected final CheckResult unknown(String detail) {
-    return CheckResult.unknown(name, detail);
+  protected final CheckResult unknown(String format, Object... values) {
+    return CheckResult.unknown(name, Findings.text(format, values));
+  }
+
+  /** Returns an empty collection of violations, for one check of one history. */
+  protected final Findings findings() {
+    return new Findings(name);
   }
 }

@@ -5,13 +5,19 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.checkers.history.Call;
+import dev.troupe.checkers.history.History;
 import dev.troupe.checkers.history.HistoryException;
 import dev.troupe.checkers.history.Operation;
 import dev.troupe.checkers.history.Operation.Type;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads and formats the JSON values of a history. */
 public final class Values {
@@ -44,6 +50,22 @@ public final class Values {
   /** Returns whether the call definitely took effect. */
   public static boolean ok(Call call) {
     return call.outcome() == Type.OK;
+  }
+
+  /** Returns the successful calls of a function, in invocation order. */
+  public static List<Call> succeeded(History history, String function) {
+    return history.calls(function).stream().filter(Values::ok).toList();
+  }
+
+  /** Returns the successful calls of a function, in completion order. */
+  public static Stream<Call> byCompletion(History history, String function) {
+    return succeeded(history, function).stream().sorted(Comparator.comparingLong(Call::endIndex));
+  }
+
+  /** Groups the items by key. Keys and items keep the order of their first occurrence. */
+  public static <K, T> Map<K, List<T>> grouped(List<T> items, Function<T, K> key) {
+    return items.stream()
+        .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
   }
 
   /** Returns whether the call may have taken effect. */

@@ -10,23 +10,20 @@ import java.util.TreeMap;
 
 /** Checks that each node's timestamps strictly increase, also across restarts. */
 public final class DatesRise extends NamedChecker {
-  public DatesRise() {
-    super("dates-rise");
-  }
 
   @Override
   public CheckResult check(History history) {
     var last = new TreeMap<String, Call>();
     for (Call said : history.calls("said")) {
-      Fields now = TimestampHistory.of(said);
+      Fields now = Fields.argument(said);
       Call before = last.put(now.text("node"), said);
-      if (before != null && TimestampHistory.of(before).number("date") >= now.number("date")) {
+      if (before != null && Fields.argument(before).number("date") >= now.number("date")) {
         String story = "the timestamps of %s did not increase".formatted(now.text("node"));
         return broken(story, new Sketch().context(before).culprit(said));
       }
     }
     return last.isEmpty()
         ? unknown("no messages were recorded")
-        : holds("%d nodes, each with increasing timestamps".formatted(last.size()));
+        : holds("%d nodes, each with increasing timestamps", last.size());
   }
 }

@@ -3,68 +3,34 @@ package dev.troupe.scenarios.coordination.checkers;
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.form.Fields;
 import dev.troupe.checkers.form.NamedChecker;
-import dev.troupe.checkers.form.Sketch;
-import dev.troupe.checkers.history.Call;
+import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.History;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import dev.troupe.scenarios.timeline.TimedValue;
+import java.util.TreeSet;
 
 /**
  * Checks that an increment that starts after another was acknowledged returns a higher count, so
  * that none is lost or shared. Unknown without two such increments.
  */
 public final class CountsRise extends NamedChecker {
-  /** An increment, with its start and end in microseconds on the world's clock. */
-  private record Addition(Call call, long begun, long done, long count) {
-    static Addition of(Call call) {
-      Fields told = CoordinationHistory.argument(call);
-      long done = told.number("at");
-      return new Addition(call, done - told.number("took"), done, told.number("count"));
-    }
-  }
-
-  public CountsRise() {
-    super("counts-rise");
-  }
 
   @Override
   public CheckResult check(History history) {
-    Map<String, List<Addition>> counters = new TreeMap<>();
-    for (Call call : history.calls("counted")) {
-      String counter = CoordinationHistory.argument(call).text("of");
-      counters.computeIfAbsent(counter, any -> new ArrayList<>()).add(Addition.of(call));
-    }
+    var counters = Values.grouped(history.calls("counted"), it -> Fields.argument(it).text("of"));
     int compared = 0;
-    for (var counter : counters.entrySet()) {
-      List<Addition> byEnd = new ArrayList<>(counter.getValue());
-      byEnd.sort(Comparator.comparingLong(Addition::done));
-      List<Addition> byBegin = new ArrayList<>(byEnd);
-      byBegin.sort(Comparator.comparingLong(Addition::begun));
-      Addition highest = null;
-      int ended = 0;
-      for (Addition next : byBegin) {
-        while (byEnd.get(ended).done() < next.begun()) {
-          Addition done = byEnd.get(ended++);
-          highest = highest == null || done.count() > highest.count() ? done : highest;
+    for (String counter : new TreeSet<>(counters.keySet())) {
+      for (var pair : TimedValue.successions(counters.get(counter), "count")) {
+        if (pair.increase() <= 0) {
+          String story =
+              "%s was at %d, but a later increment returned %d"
+                  .formatted(counter, pair.earlier().value(), pair.later().value());
+          return broken(story, pair.sketch());
         }
-        if (highest != null && highest.count() >= next.count()) {
-          return violation(counter.getKey(), highest, next);
-        }
-        compared += highest == null ? 0 : 1;
+        compared++;
       }
     }
     return compared == 0
         ? unknown("no increment started after another was acknowledged")
-        : holds("%d increments, each on top of the earlier ones".formatted(compared));
-  }
-
-  private CheckResult violation(String counter, Addition before, Addition after) {
-    String story =
-        "%s was at %d, but a later increment returned %d"
-            .formatted(counter, before.count(), after.count());
-    return broken(story, new Sketch().context(before.call()).culprit(after.call()));
+        : holds("%d increments, each on top of the earlier ones", compared);
   }
 }

@@ -1,18 +1,15 @@
 package dev.troupe.scenarios.coordination.checkers;
 
 import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.form.Fields;
 import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
-import java.util.ArrayList;
 import java.util.TreeMap;
 
 /** Checks that each enqueued job is completed exactly once, even if workers crash. */
 public final class EachJobDone extends NamedChecker {
-  public EachJobDone() {
-    super("each-job-done");
-  }
 
   @Override
   public CheckResult check(History history) {
@@ -21,29 +18,27 @@ public final class EachJobDone extends NamedChecker {
     for (Call complete : history.calls("complete")) {
       if (Values.possible(complete)) {
         (Values.ok(complete) ? done : perhaps)
-            .merge(CoordinationHistory.argument(complete).text("payload"), 1, Integer::sum);
+            .merge(Fields.argument(complete).text("payload"), 1, Integer::sum);
       }
     }
-    var evidence = new ArrayList<String>();
-    var jobs = CoordinationHistory.ok(history, "enqueue");
+    var findings = findings();
+    var jobs = Values.succeeded(history, "enqueue");
     for (Call enqueue : jobs) {
-      String payload = CoordinationHistory.argument(enqueue).text("payload");
+      String payload = Fields.argument(enqueue).text("payload");
       int times = done.getOrDefault(payload, 0);
       if (times == 0 && !perhaps.containsKey(payload)) {
-        evidence.add("job %s was never completed".formatted(payload));
+        findings.add("job %s was never completed", payload);
       } else if (times > 1) {
-        evidence.add("job %s was completed %d times".formatted(payload, times));
+        findings.add("job %s was completed %d times", payload, times);
       }
     }
-    if (jobs.isEmpty() || CoordinationHistory.ok(history, "drain").isEmpty()) {
-      return unknown(
-          "%d jobs were enqueued, but no worker saw the queue drain".formatted(jobs.size()));
+    if (jobs.isEmpty() || Values.succeeded(history, "drain").isEmpty()) {
+      return unknown("%d jobs were enqueued, but no worker saw the queue drain", jobs.size());
     }
-    return evidence.isEmpty()
-        ? holds("%d jobs, each completed once".formatted(jobs.size()))
-        : broken(
-            "%d of %d jobs were not completed exactly once: %s"
-                .formatted(evidence.size(), jobs.size(), evidence.getFirst()),
-            evidence);
+    return findings
+        .ifBroken(
+            "%d of %d jobs were not completed exactly once: %s",
+            findings.count(), jobs.size(), findings.first())
+        .elseHolds("%d jobs, each completed once", jobs.size());
   }
 }

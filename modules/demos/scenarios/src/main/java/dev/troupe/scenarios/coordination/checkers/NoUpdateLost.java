@@ -1,6 +1,7 @@
 package dev.troupe.scenarios.coordination.checkers;
 
 import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.form.Fields;
 import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.form.Values;
@@ -13,21 +14,17 @@ import java.util.List;
  * requested.
  */
 public final class NoUpdateLost extends NamedChecker {
-  public NoUpdateLost() {
-    super("no-update-lost");
-  }
 
   @Override
   public CheckResult check(History history) {
-    long least = CoordinationHistory.ok(history, "add").size();
+    long least = Values.succeeded(history, "add").size();
     long most = history.calls("add").stream().filter(Values::possible).count();
-    List<Call> reads = CoordinationHistory.ok(history, "read");
+    List<Call> reads = Values.succeeded(history, "read");
     if (least == 0 || reads.isEmpty()) {
-      return unknown(
-          "nothing to check: %d increments and %d reads succeeded".formatted(least, reads.size()));
+      return unknown("nothing to check: %d increments and %d reads succeeded", least, reads.size());
     }
     Call last = reads.getLast();
-    long value = CoordinationHistory.result(last).number("value");
+    long value = Fields.result(last).number("value");
     String detail =
         "the final count is %d; it must be between %d and %d".formatted(value, least, most);
     return value < least || value > most

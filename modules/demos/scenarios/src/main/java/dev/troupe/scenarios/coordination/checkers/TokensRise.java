@@ -1,21 +1,20 @@
 package dev.troupe.scenarios.coordination.checkers;
 
 import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.form.Fields;
 import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Sketch;
+import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
 import java.util.List;
 
 /** Checks that each acquisition of a lock has a higher fencing token than all earlier ones. */
 public final class TokensRise extends NamedChecker {
-  public TokensRise() {
-    super("tokens-rise");
-  }
 
   @Override
   public CheckResult check(History history) {
-    List<Call> acquired = CoordinationHistory.ok(history, "acquire");
+    List<Call> acquired = Values.succeeded(history, "acquire");
     for (Call call : acquired) {
       for (Call before : acquired) {
         if (before.endedBefore(call) && token(before) >= token(call)) {
@@ -25,11 +24,11 @@ public final class TokensRise extends NamedChecker {
       }
     }
     return acquired.size() < 2
-        ? unknown("%d tokens were issued; the check needs 2".formatted(acquired.size()))
-        : holds("%d tokens, strictly increasing".formatted(acquired.size()));
+        ? unknown("%d tokens were issued; the check needs 2", acquired.size())
+        : holds("%d tokens, strictly increasing", acquired.size());
   }
 
   private static long token(Call acquire) {
-    return CoordinationHistory.result(acquire).number("token");
+    return Fields.result(acquire).number("token");
   }
 }

@@ -1,15 +1,13 @@
 package dev.troupe.scenarios.fencing.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.Checker;
+import dev.troupe.checkers.form.NamedChecker;
+import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
 import dev.troupe.checkers.once.Once;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -27,35 +25,22 @@ import java.util.stream.Collectors;
  * invoice, which is acknowledged if any attempt was, and rejected only if all were. Unknown without
  * a read or an acknowledgement, or if an acknowledgement came after the last read was invoked.
  */
-public final class EveryInvoiceOnce implements Checker {
-  public static final String NAME = "every-invoice-once";
-  private static final Once.Words WORDS =
-      new Once.Words(NAME, "booked", "submitted", "submission", "invoice", "ledger read");
+public final class EveryInvoiceOnce extends NamedChecker {
 
-  @Override
-  public String name() {
-    return NAME;
-  }
+  private final Once.Words words =
+      new Once.Words(name(), "booked", "submitted", "submission", "invoice", "ledger read");
 
   @Override
   public CheckResult check(History history) {
     InvoicingHistory invoicing = InvoicingHistory.of(history);
     Optional<LedgerRead> last = invoicing.lastRead();
     if (last.isEmpty()) {
-      return CheckResult.unknown(NAME, "nothing to check: the ledger was never read");
+      return unknown("nothing to check: the ledger was never read");
     }
     LedgerRead read = last.get();
-    Map<String, List<Booked>> entries = new LinkedHashMap<>();
-    for (Booked entry : read.booked()) {
-      entries.computeIfAbsent(entry.invoice(), any -> new ArrayList<>()).add(entry);
-    }
-    return new Once<>(
-            WORDS,
-            new Booking(new LinkedHashSet<>(read.due())),
-            invoicing.attempts(),
-            entries,
-            read.call())
-        .result();
+    var entries = Values.grouped(read.booked(), Booked::invoice);
+    var booking = new Booking(new LinkedHashSet<>(read.due()));
+    return new Once<>(words, booking, invoicing.attempts(), entries, read.call()).result();
   }
 
   /**

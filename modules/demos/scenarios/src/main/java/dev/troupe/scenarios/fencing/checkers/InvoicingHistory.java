@@ -1,10 +1,9 @@
 package dev.troupe.scenarios.fencing.checkers;
 
+import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.History;
 import dev.troupe.checkers.history.Operation.Type;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,17 +17,9 @@ import java.util.Optional;
 record InvoicingHistory(Map<String, List<Submission>> attempts, List<LedgerRead> reads) {
 
   static InvoicingHistory of(History history) {
-    Map<String, List<Submission>> attempts = new LinkedHashMap<>();
-    history.calls("submit").stream()
-        .map(Submission::of)
-        .forEach(s -> attempts.computeIfAbsent(s.invoice(), any -> new ArrayList<>()).add(s));
-    List<LedgerRead> reads =
-        history.calls("read-ledger").stream()
-            .filter(call -> call.outcome() == Type.OK)
-            .map(LedgerRead::of)
-            .sorted(Comparator.comparingLong(LedgerRead::end))
-            .toList();
-    return new InvoicingHistory(attempts, reads);
+    var submissions = history.calls("submit").stream().map(Submission::of).toList();
+    var reads = Values.byCompletion(history, "read-ledger").map(LedgerRead::of).toList();
+    return new InvoicingHistory(Values.grouped(submissions, Submission::invoice), reads);
   }
 
   Optional<LedgerRead> lastRead() {

@@ -13,18 +13,10 @@ import java.util.List;
 record LedgerRead(Call call, List<String> due, List<Booked> booked) {
 
   static LedgerRead of(Call call) {
-    Fields fields = new Fields(endOf(call), call.completion().orElseThrow().value(), "invoicing");
+    Fields fields = Fields.result(call);
     return new LedgerRead(
         call,
         fields.list("due").stream().map(due -> due.text("invoice")).toList(),
         fields.list("booked").stream().map(Booked::of).toList());
-  }
-
-  long end() {
-    return endOf(call);
-  }
-
-  private static long endOf(Call call) {
-    return call.completion().orElseThrow().index();
   }
 }

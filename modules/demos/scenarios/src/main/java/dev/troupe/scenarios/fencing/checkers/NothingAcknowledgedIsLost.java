@@ -3,7 +3,6 @@ package dev.troupe.scenarios.fencing.checkers;
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,9 +14,6 @@ import java.util.Set;
  * <p>Unknown without a read or an acknowledgement, or if no read followed some acknowledgement.
  */
 public final class NothingAcknowledgedIsLost extends NamedChecker {
-  public NothingAcknowledgedIsLost() {
-    super("nothing-acknowledged-is-lost");
-  }
 
   @Override
   public CheckResult check(History history) {
@@ -30,7 +26,7 @@ public final class NothingAcknowledgedIsLost extends NamedChecker {
       return unknown("nothing to check: the ledger was never read");
     }
     Set<String> lost = new LinkedHashSet<>();
-    List<String> evidence = new ArrayList<>();
+    var findings = findings();
     Set<Long> seen = new LinkedHashSet<>();
     for (LedgerRead read : invoicing.reads()) {
       Set<String> present = present(read);
@@ -40,34 +36,26 @@ public final class NothingAcknowledgedIsLost extends NamedChecker {
         }
         seen.add(submission.call().endIndex());
         if (!present.contains(submission.invoice()) && lost.add(submission.invoice())) {
-          evidence.add(
-              "%s acknowledged by operation %d, missing in the ledger read by operation %d"
-                  .formatted(submission.invoice(), submission.call().endIndex(), read.end()));
+          findings.add(
+              "%s acknowledged by operation %d, missing in the ledger read by operation %d",
+              submission.invoice(), submission.call().endIndex(), read.call().endIndex());
         }
       }
     }
-    if (!evidence.isEmpty()) {
-      return broken(
-          "%d of %d acknowledged invoices were lost: neither due nor booked"
-              .formatted(evidence.size(), invoices(acknowledged)),
-          evidence);
-    }
     int unseen = acknowledged.size() - seen.size();
-    if (unseen > 0) {
-      return unknown(
-          "%d acknowledged after the last ledger read was invoked: read again at the end"
-              .formatted(unseen));
-    }
-    return holds(
-        "%d acknowledged, all there in %d ledger %s"
-            .formatted(
-                invoices(acknowledged),
-                invoicing.reads().size(),
-                invoicing.reads().size() == 1 ? "read" : "reads"));
-  }
-
-  private static long invoices(List<Submission> acknowledged) {
-    return acknowledged.stream().map(Submission::invoice).distinct().count();
+    int reads = invoicing.reads().size();
+    long invoices = acknowledged.stream().map(Submission::invoice).distinct().count();
+    return findings
+        .ifBroken(
+            "%d of %d acknowledged invoices were lost: neither due nor booked",
+            findings.count(), invoices)
+        .unknownIf(
+            unseen > 0,
+            "%d acknowledged after the last ledger read was invoked: read again at the end",
+            unseen)
+        .elseHolds(
+            "%d acknowledged, all there in %d ledger %s",
+            invoices, reads, reads == 1 ? "read" : "reads");
   }
 
   private static Set<String> present(LedgerRead read) {

@@ -19,9 +19,6 @@ import java.util.TreeMap;
  * <p>Unknown if no read showed an entry.
  */
 public final class OneWriterPerGeneration extends NamedChecker {
-  public OneWriterPerGeneration() {
-    super("one-writer-per-generation");
-  }
 
   @Override
   public CheckResult check(History history) {
@@ -37,21 +34,18 @@ public final class OneWriterPerGeneration extends NamedChecker {
     if (writers.isEmpty()) {
       return unknown("nothing to check: no read showed a booked invoice");
     }
-    List<String> evidence = new ArrayList<>();
+    var findings = findings();
     writers.forEach(
         (generation, entries) -> {
           if (entries.size() > 1) {
-            evidence.add(
-                "generation %d has %d writers: %s"
-                    .formatted(generation, entries.size(), firsts(entries)));
+            findings.add(
+                "generation %d has %d writers: %s", generation, entries.size(), firsts(entries));
           }
         });
-    return evidence.isEmpty()
-        ? holds(held(writers))
-        : broken(
-            "%d of %d generations have more than one writer"
-                .formatted(evidence.size(), writers.size()),
-            evidence);
+    return findings
+        .ifBroken(
+            "%d of %d generations have more than one writer", findings.count(), writers.size())
+        .elseHolds(held(writers));
   }
 
   private static String firsts(Map<String, Booked> entries) {

@@ -11,7 +11,7 @@ import dev.troupe.checkers.history.Call;
 record Submission(Call call, String invoice, String customer, long cents) {
 
   static Submission of(Call call) {
-    Fields fields = new Fields(call.invocation().index(), call.argument(), "invoicing");
+    Fields fields = Fields.argument(call);
     return new Submission(
         call, fields.text("invoice"), fields.text("customer"), fields.number("cents"));
   }

@@ -1,9 +1,9 @@
 package dev.troupe.scenarios.gossip.checkers;
 
 import dev.troupe.checkers.form.Fields;
+import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
-import dev.troupe.checkers.history.Operation.Type;
 import dev.troupe.scenarios.timeline.FaultTimeline;
 import java.util.Comparator;
 import java.util.List;
@@ -28,14 +28,18 @@ record MembershipHistory(
     SortedMap<String, View> views,
     FaultTimeline faults) {
 
-  static final String FORM = "membership";
-
   /**
    * A metadata update of a member.
    *
    * @param said whether it was acknowledged
    */
-  record Rumour(long at, String member, long number, boolean said) {}
+  record Rumour(long at, String member, long number, boolean said) {
+
+    static Rumour of(Call call) {
+      var it = Fields.argument(call);
+      return new Rumour(it.number("at"), it.text("node"), it.number("rumour"), Values.ok(call));
+    }
+  }
 
   /** A node's view of all members, including itself. */
   record View(String leader, SortedMap<String, MemberView> members) {}
@@ -43,26 +47,17 @@ record MembershipHistory(
   static MembershipHistory of(History history) {
     var nodes =
         history.calls("view").stream()
-            .map(call -> fields(call).text("node"))
+            .map(call -> Fields.argument(call).text("node"))
             .distinct()
             .sorted()
             .toList();
     var changes =
         history.calls("changed").stream()
-            .map(MembershipHistory::fields)
+            .map(Fields::argument)
             .map(it -> new Change(it.number("at"), it.text("node"), MemberView.of(it)))
             .sorted(Comparator.comparingLong(Change::at))
             .toList();
-    var rumours =
-        history.calls("rumour").stream()
-            .map(
-                call ->
-                    new Rumour(
-                        fields(call).number("at"),
-                        fields(call).text("node"),
-                        fields(call).number("rumour"),
-                        call.outcome() == Type.OK))
-            .toList();
+    var rumours = history.calls("rumour").stream().map(Rumour::of).toList();
     var faults = FaultTimeline.of(history);
     return new MembershipHistory(
         nodes, changes, rumours, releases(history), lastViews(history, faults), faults);
@@ -70,9 +65,7 @@ record MembershipHistory(
 
   private static SortedMap<String, String> releases(History history) {
     var releases = new TreeMap<String, String>();
-    history.calls("view").stream()
-        .filter(it -> it.outcome() == Type.OK)
-        .sorted(Comparator.comparingLong(Call::endIndex))
+    Values.byCompletion(history, "view")
         .flatMap(call -> view(call).members().values().stream())
         .forEach(sight -> releases.putIfAbsent(sight.member(), sight.release()));
     return releases;
@@ -80,24 +73,19 @@ record MembershipHistory(
 
   private static SortedMap<String, View> lastViews(History history, FaultTimeline faults) {
     var views = new TreeMap<String, View>();
-    history.calls("view").stream()
-        .filter(it -> it.outcome() == Type.OK && faults.isOver(it))
-        .sorted(Comparator.comparingLong(Call::endIndex))
-        .forEach(call -> views.put(fields(call).text("node"), view(call)));
+    Values.byCompletion(history, "view")
+        .filter(faults::isOver)
+        .forEach(call -> views.put(Fields.argument(call).text("node"), view(call)));
     return views;
   }
 
   private static View view(Call call) {
-    var result = new Fields(call.endIndex(), call.completion().orElseThrow().value(), FORM);
+    var result = Fields.result(call);
     var members = new TreeMap<String, MemberView>();
     result.list("members").stream()
         .map(MemberView::of)
         .forEach(sight -> members.put(sight.member(), sight));
     return new View(result.text("leader"), members);
-  }
-
-  static Fields fields(Call call) {
-    return new Fields(call.invocation().index(), call.argument(), FORM);
   }
 
   Reachability reach() {

@@ -3,8 +3,6 @@ package dev.troupe.scenarios.gossip.checkers;
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -15,15 +13,12 @@ import java.util.TreeMap;
  * <p>Unknown if no member was ever removed.
  */
 public final class NobodyComesBack extends NamedChecker {
-  public NobodyComesBack() {
-    super("nobody-comes-back");
-  }
 
   @Override
   public CheckResult check(History history) {
     var seen = MembershipHistory.of(history);
     Map<String, Map<String, Change>> gone = new TreeMap<>();
-    List<String> evidence = new ArrayList<>();
+    var findings = findings();
     long removals = 0;
     for (Change change : seen.changes()) {
       MemberView sight = change.sight();
@@ -38,17 +33,13 @@ public final class NobodyComesBack extends NamedChecker {
           here.put(sight.member(), change);
         }
       } else if (older) {
-        evidence.add("%s, which had been removed; %s".formatted(change, before));
+        findings.add("%s, which had been removed; %s", change, before);
       }
     }
-    if (removals == 0) {
-      return unknown("nothing to check: no member was removed");
-    }
-    return evidence.isEmpty()
-        ? holds("%d removals, all permanent".formatted(removals))
-        : broken(
-            "%d removals; %d times stale gossip resurrected a member"
-                .formatted(removals, evidence.size()),
-            evidence);
+    return findings
+        .unknownIf(removals == 0, "nothing to check: no member was removed")
+        .ifBroken(
+            "%d removals; %d times stale gossip resurrected a member", removals, findings.count())
+        .elseHolds("%d removals, all permanent", removals);
   }
 }

@@ -3,7 +3,6 @@ package dev.troupe.scenarios.gossip.checkers;
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -14,9 +13,6 @@ import java.util.List;
  * <p>Unknown if no node was queried.
  */
 public final class NobodyFailedNeedlessly extends NamedChecker {
-  public NobodyFailedNeedlessly() {
-    super("nobody-failed-needlessly");
-  }
 
   @Override
   public CheckResult check(History history) {
@@ -25,22 +21,20 @@ public final class NobodyFailedNeedlessly extends NamedChecker {
       return unknown("nothing to check: no node was asked for its view");
     }
     List<Change> failures = seen.changes().stream().filter(it -> it.sight().isDown()).toList();
-    List<String> evidence = new ArrayList<>();
+    var findings = findings();
     for (Change failure : failures) {
       long trouble =
           seen.reach()
               .faultyTime(
                   failure.sight().member(), failure.at() - Times.HELD_AGAINST, failure.at());
       if (trouble < Times.TOLERATED) {
-        evidence.add("%s; it had been faulty for %s".formatted(failure, Times.seconds(trouble)));
+        findings.add("%s; it had been faulty for %s", failure, Times.seconds(trouble));
       }
     }
-    return evidence.isEmpty()
-        ? holds(
-            "%d times a member was seen as failed, each with a cause".formatted(failures.size()))
-        : broken(
-            "%d of %d failure verdicts were about a reachable member"
-                .formatted(evidence.size(), failures.size()),
-            evidence);
+    return findings
+        .ifBroken(
+            "%d of %d failure verdicts were about a reachable member",
+            findings.count(), failures.size())
+        .elseHolds("%d times a member was seen as failed, each with a cause", failures.size());
   }
 }

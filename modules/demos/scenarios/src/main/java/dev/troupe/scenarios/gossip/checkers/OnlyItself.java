@@ -3,10 +3,9 @@ package dev.troupe.scenarios.gossip.checkers;
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Checks that gossip about a member is authentic: the update is one that the member published, the
@@ -17,16 +16,7 @@ import java.util.TreeMap;
  * <p>Unknown if no change was seen.
  */
 public final class OnlyItself extends NamedChecker {
-  private record Word(String member, long incarnation, long version) implements Comparable<Word> {
-    @Override
-    public int compareTo(Word other) {
-      return toString().compareTo(other.toString());
-    }
-  }
-
-  public OnlyItself() {
-    super("only-itself");
-  }
+  private record Version(String member, long incarnation, long version) {}
 
   @Override
   public CheckResult check(History history) {
@@ -35,27 +25,27 @@ public final class OnlyItself extends NamedChecker {
     if (own.isEmpty()) {
       return unknown("nothing to check: no change was seen");
     }
-    Map<Word, Change> words = new TreeMap<>();
-    List<String> evidence = new ArrayList<>();
+    Map<Version, Change> versions = new LinkedHashMap<>();
+    var findings = findings();
     for (Change change : own) {
       MemberView sight = change.sight();
       String release = seen.releases().getOrDefault(sight.member(), sight.release());
       if (sight.isLeave()) {
-        evidence.add(change + ", which was not told to leave");
+        findings.add(change + ", which was not told to leave");
       } else if (!sight.release().equals(release)) {
-        evidence.add("%s, whose release is %s".formatted(change, release));
+        findings.add("%s, whose release is %s", change, release);
       } else if (!seen.wasTold(sight.member(), sight.rumour())) {
-        evidence.add("%s, which never published update %d".formatted(change, sight.rumour()));
+        findings.add("%s, which never published update %d", change, sight.rumour());
       } else {
-        var word = new Word(sight.member(), sight.incarnation(), sight.version());
-        Change first = words.putIfAbsent(word, change);
+        var version = new Version(sight.member(), sight.incarnation(), sight.version());
+        Change first = versions.putIfAbsent(version, change);
         if (first != null && !first.sight().equals(sight)) {
-          evidence.add("%s, but %s".formatted(change, first));
+          findings.add("%s, but %s", change, first);
         }
       }
     }
-    return evidence.isEmpty()
-        ? holds("%d changes, each made by the member itself".formatted(own.size()))
-        : broken("%d of %d changes were forged".formatted(evidence.size(), own.size()), evidence);
+    return findings
+        .ifBroken("%d of %d changes were forged", findings.count(), own.size())
+        .elseHolds("%d changes, each made by the member itself", own.size());
   }
 }

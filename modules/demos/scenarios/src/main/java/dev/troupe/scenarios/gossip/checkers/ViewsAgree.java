@@ -4,8 +4,6 @@ import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import dev.troupe.scenarios.gossip.checkers.MembershipHistory.View;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Checks that at the end all running nodes see each other as up, with the same metadata and the
@@ -14,9 +12,6 @@ import java.util.List;
  * <p>Unknown if a running node was not queried, or did not respond, after the last fault.
  */
 public final class ViewsAgree extends NamedChecker {
-  public ViewsAgree() {
-    super("views-agree");
-  }
 
   @Override
   public CheckResult check(History history) {
@@ -27,7 +22,7 @@ public final class ViewsAgree extends NamedChecker {
     }
     String first = views.get().firstKey();
     View model = views.get().get(first);
-    List<String> evidence = new ArrayList<>();
+    var findings = findings();
     views
         .get()
         .forEach(
@@ -35,27 +30,26 @@ public final class ViewsAgree extends NamedChecker {
               for (String up : seen.upInTheEnd()) {
                 MemberView sight = view.members().get(up);
                 if (sight == null || !sight.status().equals("up")) {
-                  evidence.add(
-                      "%s sees %s, which runs, %s"
-                          .formatted(node, up, sight == null ? "nowhere" : sight.status()));
+                  findings.add(
+                      "%s sees %s, which runs, %s",
+                      node, up, sight == null ? "nowhere" : sight.status());
                 }
               }
               if (view.leader().isEmpty() || !view.leader().equals(model.leader())) {
-                evidence.add(
-                    "%s sees '%s' as leader, %s sees '%s'"
-                        .formatted(node, view.leader(), first, model.leader()));
+                findings.add(
+                    "%s sees '%s' as leader, %s sees '%s'",
+                    node, view.leader(), first, model.leader());
               }
               if (!view.members().equals(model.members())) {
-                evidence.add(
-                    "%s sees %s, %s sees %s"
-                        .formatted(node, view.members().values(), first, model.members().values()));
+                findings.add(
+                    "%s sees %s, %s sees %s",
+                    node, view.members().values(), first, model.members().values());
               }
             });
     String counted =
         "%d nodes are running, %s is the leader".formatted(views.get().size(), model.leader());
-    return evidence.isEmpty()
-        ? holds(counted + ", and all views agree")
-        : broken(
-            "%d nodes are running, and their views differ".formatted(views.get().size()), evidence);
+    return findings
+        .ifBroken("%d nodes are running, and their views differ", views.get().size())
+        .elseHolds(counted + ", and all views agree");
   }
 }

@@ -4,7 +4,6 @@ import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import dev.troupe.scenarios.heartbeat.checkers.WatchHistory.View;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,9 +13,6 @@ import java.util.Optional;
  * <p>Unknown if a running node did not respond after the last fault.
  */
 public final class AllHealthyInTheEnd extends NamedChecker {
-  public AllHealthyInTheEnd() {
-    super("all-healthy-in-the-end");
-  }
 
   @Override
   public CheckResult check(History history) {
@@ -25,7 +21,7 @@ public final class AllHealthyInTheEnd extends NamedChecker {
     if (up.isEmpty()) {
       return unknown("nothing to check: no running node was queried");
     }
-    List<String> evidence = new ArrayList<>();
+    var findings = findings();
     for (String node : up) {
       Optional<View> last =
           watched.views().stream()
@@ -37,13 +33,13 @@ public final class AllHealthyInTheEnd extends NamedChecker {
       for (String peer : up) {
         Level level = last.get().levels().getOrDefault(peer, Level.UNKNOWN);
         if (!peer.equals(node) && level != Level.HEALTHY) {
-          evidence.add("at the end %s sees %s as %s".formatted(node, peer, level));
+          findings.add("at the end %s sees %s as %s", node, peer, level);
         }
       }
     }
     String counted = "%d nodes are running".formatted(up.size());
-    return evidence.isEmpty()
-        ? holds(counted + ", and see each other as healthy")
-        : broken(counted + ", %d verdicts are not healthy".formatted(evidence.size()), evidence);
+    return findings
+        .ifBroken(counted + ", %d verdicts are not healthy".formatted(findings.count()))
+        .elseHolds(counted + ", and see each other as healthy");
   }
 }

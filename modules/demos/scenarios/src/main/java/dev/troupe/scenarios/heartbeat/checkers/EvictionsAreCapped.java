@@ -1,10 +1,9 @@
 package dev.troupe.scenarios.heartbeat.checkers;
 
 import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.form.Findings;
 import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Checks that no observer declares more than a third of its peers failed within 60 s, and none
@@ -15,9 +14,6 @@ import java.util.List;
  * <p>Unknown if no node was queried.
  */
 public final class EvictionsAreCapped extends NamedChecker {
-  public EvictionsAreCapped() {
-    super("evictions-are-capped");
-  }
 
   @Override
   public CheckResult check(History history) {
@@ -27,24 +23,24 @@ public final class EvictionsAreCapped extends NamedChecker {
     }
     int cap = DetectorBounds.mostFailures(watched.nodes().size() - 1);
     var levels = new Levels(watched);
-    List<String> evidence = new ArrayList<>();
+    var findings = findings();
     int failures = 0;
     for (Change change : watched.changes()) {
       if (change.isFailure()) {
         failures++;
-        evaluate(change, watched, levels, cap, evidence);
+        evaluate(change, watched, levels, cap, findings);
       }
       levels.take(change);
     }
     String counted =
         "%d failure verdicts; one observer may give %d within 60 s".formatted(failures, cap);
-    return evidence.isEmpty()
-        ? holds(counted)
-        : broken(counted + "; %d exceeded the cap".formatted(evidence.size()), evidence);
+    return findings
+        .ifBroken(counted + "; %d exceeded the cap".formatted(findings.count()))
+        .elseHolds(counted);
   }
 
   private static void evaluate(
-      Change failure, WatchHistory watched, Levels levels, int cap, List<String> evidence) {
+      Change failure, WatchHistory watched, Levels levels, int cap, Findings findings) {
     int failed = 0;
     int vanished = 1; // the peer being failed
     int of = 1;
@@ -63,9 +59,9 @@ public final class EvictionsAreCapped extends NamedChecker {
       of += recent || there ? 1 : 0;
     }
     if (failed >= cap) {
-      evidence.add("%s, after %d others within 60 s".formatted(failure, failed));
+      findings.add("%s, after %d others within 60 s", failure, failed);
     } else if (vanished >= 2 && 2 * vanished > of) {
-      evidence.add("%s, when %d of %d had vanished".formatted(failure, vanished, of));
+      findings.add("%s, when %d of %d had vanished", failure, vanished, of);
     }
   }
 }

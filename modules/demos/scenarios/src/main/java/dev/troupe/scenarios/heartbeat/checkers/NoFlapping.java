@@ -3,8 +3,6 @@ package dev.troupe.scenarios.heartbeat.checkers;
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -18,10 +16,6 @@ import java.util.TreeMap;
 public final class NoFlapping extends NamedChecker {
   private static final int MOST = 1;
 
-  public NoFlapping() {
-    super("no-flapping");
-  }
-
   @Override
   public CheckResult check(History history) {
     var watched = WatchHistory.of(history);
@@ -34,18 +28,18 @@ public final class NoFlapping extends NamedChecker {
         flaps.merge("%s of %s".formatted(change.node(), change.peer()), 1, Integer::sum);
       }
     }
-    List<String> evidence = new ArrayList<>();
+    var findings = findings();
     flaps.forEach(
         (pair, times) -> {
           if (times > MOST) {
-            evidence.add("%s: marked unhealthy %d times".formatted(pair, times));
+            findings.add("%s: marked unhealthy %d times", pair, times);
           }
         });
     int most = flaps.values().stream().mapToInt(times -> times).max().orElse(0);
     String counted =
         "a slow but live peer was marked unhealthy up to %d times by one observer; %d is allowed"
             .formatted(most, MOST);
-    return evidence.isEmpty() ? holds(counted) : broken(counted, evidence);
+    return findings.ifBroken(counted).elseHolds(counted);
   }
 
   private static boolean isOnlyLate(WatchHistory watched, Change change) {

@@ -1,7 +1,6 @@
 package dev.troupe.scenarios.heartbeat.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 
 /**
@@ -11,14 +10,10 @@ import dev.troupe.checkers.history.History;
  *
  * <p>Unknown if no node was queried.
  */
-public final class NobodyFailedNeedlessly extends NamedChecker {
-  public NobodyFailedNeedlessly() {
-    super("nobody-failed-needlessly");
-  }
+public final class NobodyFailedNeedlessly extends UnjustifiedVerdicts {
 
   @Override
   public CheckResult check(History history) {
-    return new UnjustifiedVerdicts(name(), Change::isFailure, DetectorBounds.TOLERATED)
-        .check(history);
+    return check(history, Change::isFailure, DetectorBounds.TOLERATED);
   }
 }

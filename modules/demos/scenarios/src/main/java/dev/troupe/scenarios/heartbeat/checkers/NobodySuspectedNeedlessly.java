@@ -1,7 +1,6 @@
 package dev.troupe.scenarios.heartbeat.checkers;
 
 import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 
 /**
@@ -10,14 +9,10 @@ import dev.troupe.checkers.history.History;
  *
  * <p>Unknown if no node was queried.
  */
-public final class NobodySuspectedNeedlessly extends NamedChecker {
-  public NobodySuspectedNeedlessly() {
-    super("nobody-suspected-needlessly");
-  }
+public final class NobodySuspectedNeedlessly extends UnjustifiedVerdicts {
 
   @Override
   public CheckResult check(History history) {
-    return new UnjustifiedVerdicts(name(), Change::isSuspicion, DetectorBounds.ACCEPTABLE)
-        .check(history);
+    return check(history, Change::isSuspicion, DetectorBounds.ACCEPTABLE);
   }
 }

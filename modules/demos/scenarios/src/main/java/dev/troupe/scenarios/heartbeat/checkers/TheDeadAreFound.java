@@ -1,11 +1,10 @@
 package dev.troupe.scenarios.heartbeat.checkers;
 
 import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.form.Findings;
 import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.history.History;
 import dev.troupe.scenarios.timeline.FaultTimeline.Condition;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.OptionalLong;
 
 /**
@@ -22,14 +21,11 @@ import java.util.OptionalLong;
  * check holds and says so.
  */
 public final class TheDeadAreFound extends NamedChecker {
-  public TheDeadAreFound() {
-    super("the-dead-are-found");
-  }
 
   @Override
   public CheckResult check(History history) {
     var watched = WatchHistory.of(history);
-    List<String> evidence = new ArrayList<>();
+    var findings = findings();
     int deaths = 0;
     int checked = 0;
     long slowest = 0;
@@ -44,24 +40,11 @@ public final class TheDeadAreFound extends NamedChecker {
           if (levels.of(observer, dead, death).level() == Level.HEALTHY
               && isJudged(watched, levels, dead, death, observer)) {
             checked++;
-            var suspected = first(watched, observer, dead, death, Level.SUSPECT);
-            var failed = first(watched, observer, dead, death, Level.FAILED);
-            late(
-                dead,
-                death,
-                observer,
-                "suspected",
-                suspected,
-                DetectorBounds.SUSPECTED + watched.faults().slack(),
-                evidence);
-            late(
-                dead,
-                death,
-                observer,
-                "failed",
-                failed,
-                DetectorBounds.FAILED + watched.faults().slack(),
-                evidence);
+            var detection = new Detection(watched, observer, dead, death);
+            var suspected = detection.first(Level.SUSPECT);
+            var failed = detection.first(Level.FAILED);
+            detection.check("suspected", suspected, DetectorBounds.SUSPECTED, findings);
+            detection.check("failed", failed, DetectorBounds.FAILED, findings);
             slowest = Math.max(slowest, failed.orElse(death) - death);
           }
         }
@@ -73,9 +56,7 @@ public final class TheDeadAreFound extends NamedChecker {
     String counted =
         "%d crashes, %d detections checked, the slowest after %s"
             .formatted(deaths, checked, DetectorBounds.seconds(slowest));
-    return evidence.isEmpty()
-        ? holds(counted)
-        : broken(counted + ", %d late".formatted(evidence.size()), evidence);
+    return findings.ifBroken(counted + ", %d late".formatted(findings.count())).elseHolds(counted);
   }
 
   private static boolean lasts(WatchHistory watched, String dead, long death) {
@@ -114,35 +95,31 @@ public final class TheDeadAreFound extends NamedChecker {
         .reduce(Long.MIN_VALUE, Math::max);
   }
 
-  private static OptionalLong first(
-      WatchHistory watched, String observer, String dead, long death, Level least) {
-    return watched.changes().stream()
-        .filter(change -> change.node().equals(observer) && change.peer().equals(dead))
-        .filter(change -> change.at() >= death && change.to().compareTo(least) >= 0)
-        .mapToLong(Change::at)
-        .findFirst();
-  }
+  /** One observer's detection of one crash. */
+  private record Detection(WatchHistory watched, String observer, String dead, long death) {
 
-  private static void late(
-      String dead,
-      long death,
-      String observer,
-      String what,
-      OptionalLong at,
-      long limit,
-      List<String> evidence) {
-    if (at.isEmpty() || at.getAsLong() - death > limit) {
-      String when =
-          at.isEmpty() ? "never" : "after " + DetectorBounds.seconds(at.getAsLong() - death);
-      evidence.add(
-          "%s: %s died; %s %s it %s, not within %s"
-              .formatted(
-                  DetectorBounds.seconds(death),
-                  dead,
-                  observer,
-                  what,
-                  when,
-                  DetectorBounds.seconds(limit)));
+    OptionalLong first(Level least) {
+      return watched.changes().stream()
+          .filter(change -> change.node().equals(observer) && change.peer().equals(dead))
+          .filter(change -> change.at() >= death && change.to().compareTo(least) >= 0)
+          .mapToLong(Change::at)
+          .findFirst();
+    }
+
+    void check(String what, OptionalLong at, long bound, Findings findings) {
+      long limit = bound + watched.faults().slack();
+      if (at.isEmpty() || at.getAsLong() - death > limit) {
+        String when =
+            at.isEmpty() ? "never" : "after " + DetectorBounds.seconds(at.getAsLong() - death);
+        findings.add(
+            "%s: %s died; %s %s it %s, not within %s",
+            DetectorBounds.seconds(death),
+            dead,
+            observer,
+            what,
+            when,
+            DetectorBounds.seconds(limit));
+      }
     }
   }
 }

@@ -16,10 +16,6 @@ import java.util.TreeMap;
 public final class EveryNoteIsTold extends NamedChecker {
   private static final long SOON = Duration.ofSeconds(10).toNanos() / 1000;
 
-  public EveryNoteIsTold() {
-    super("every-note-is-told");
-  }
-
   @Override
   public CheckResult check(History history) {
     var told = new TreeMap<String, Long>();
@@ -50,8 +46,8 @@ public final class EveryNoteIsTold extends NamedChecker {
     return told.isEmpty() || noted.isEmpty()
         ? unknown("too few notes were persisted or delivered")
         : holds(
-            "%d pages from %d nodes were delivered, each once and in order"
-                .formatted(told.values().stream().mapToLong(it -> it).sum(), told.size()));
+            "%d pages from %d nodes were delivered, each once and in order",
+            told.values().stream().mapToLong(it -> it).sum(), told.size());
   }
 
   private CheckResult violation(String story, Call culprit) {

@@ -16,10 +16,6 @@ import java.util.function.Predicate;
 public final class FullDiskOnlyRefuses extends NamedChecker {
   private static final long SOON = Duration.ofSeconds(3).toNanos() / 1000;
 
-  public FullDiskOnlyRefuses() {
-    super("full-disk-only-refuses");
-  }
-
   @Override
   public CheckResult check(History history) {
     long times = 0;
@@ -38,7 +34,7 @@ public final class FullDiskOnlyRefuses extends NamedChecker {
     }
     return times == 0
         ? unknown("no disk became full and was freed again")
-        : holds("a disk was full %d times, and its node kept running".formatted(times));
+        : holds("a disk was full %d times, and its node kept running", times);
   }
 
   private Optional<CheckResult> evaluate(History history, Call full, Call room) {

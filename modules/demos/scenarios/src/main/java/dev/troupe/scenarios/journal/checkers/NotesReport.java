@@ -14,7 +14,7 @@ final class NotesReport {
   private final Fields fields;
 
   NotesReport(Call call) {
-    fields = new Fields(call.invocation().index(), call.argument(), "noting");
+    fields = Fields.argument(call);
   }
 
   String node() {

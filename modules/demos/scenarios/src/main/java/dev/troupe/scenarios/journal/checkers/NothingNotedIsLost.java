@@ -17,10 +17,6 @@ public final class NothingNotedIsLost extends NamedChecker {
   /** The size of a batch. The next batch is sent when this one is acknowledged. */
   public static final int AT_ONCE = 10;
 
-  public NothingNotedIsLost() {
-    super("nothing-noted-is-lost");
-  }
-
   @Override
   public CheckResult check(History history) {
     var newest = new TreeMap<String, Call>(); // for each node, the event that has its latest note
@@ -47,9 +43,8 @@ public final class NothingNotedIsLost extends NamedChecker {
     return starts == 0
         ? unknown("no node was restarted")
         : holds(
-            "%d notes survived %d recoveries"
-                .formatted(
-                    newest.values().stream().mapToLong(NothingNotedIsLost::last).sum(), starts));
+            "%d notes survived %d recoveries",
+            newest.values().stream().mapToLong(NothingNotedIsLost::last).sum(), starts);
   }
 
   private static boolean follows(OptionalLong now, long before) {

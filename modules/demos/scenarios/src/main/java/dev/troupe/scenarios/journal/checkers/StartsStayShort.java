@@ -14,10 +14,6 @@ public final class StartsStayShort extends NamedChecker {
   private static final long MOST = 50;
   private static final long LONG = 10 * MOST;
 
-  public StartsStayShort() {
-    super("starts-stay-short");
-  }
-
   @Override
   public CheckResult check(History history) {
     long longest = 0;
@@ -36,8 +32,6 @@ public final class StartsStayShort extends NamedChecker {
     }
     String detail =
         "recovery replayed at most %d events, for up to %d notes".formatted(most, longest);
-    return longest < LONG
-        ? unknown("%s; the check needs %d notes".formatted(detail, LONG))
-        : holds(detail);
+    return longest < LONG ? unknown("%s; the check needs %d notes", detail, LONG) : holds(detail);
   }
 }

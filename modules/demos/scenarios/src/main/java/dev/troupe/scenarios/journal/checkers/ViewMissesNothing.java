@@ -9,9 +9,6 @@ import java.util.TreeMap;
 
 /** Checks that a view has processed each note once and in order, from the first to its offset. */
 public final class ViewMissesNothing extends NamedChecker {
-  public ViewMissesNothing() {
-    super("view-misses-nothing");
-  }
 
   @Override
   public CheckResult check(History history) {
@@ -27,7 +24,7 @@ public final class ViewMissesNothing extends NamedChecker {
     return seen.isEmpty()
         ? unknown("no view processed a note")
         : holds(
-            "%d views processed %d notes, each once and in order"
-                .formatted(seen.size(), seen.values().stream().mapToLong(it -> it).sum()));
+            "%d views processed %d notes, each once and in order",
+            seen.size(), seen.values().stream().mapToLong(it -> it).sum());
   }
 }

@@ -27,17 +27,13 @@ record DecreeCalls(List<Call> proposals, List<Call> asks) {
 
   private static DecreeCalls of(SortedMap<String, DecreeCalls> decrees, Call call) {
     return decrees.computeIfAbsent(
-        argument(call).text("decree"),
+        Fields.argument(call).text("decree"),
         any -> new DecreeCalls(new ArrayList<>(), new ArrayList<>()));
-  }
-
-  private static Fields argument(Call call) {
-    return new Fields(call.invocation().index(), call.argument(), "decrees");
   }
 
   /** Returns a proposal's value. */
   static String proposed(Call proposal) {
-    return argument(proposal).text("value");
+    return Fields.argument(proposal).text("value");
   }
 
   /** Returns the chosen value that the call learned, if any. */

@@ -13,10 +13,6 @@ public final class DuelsEnd extends NamedChecker {
   /** The share of decrees that may stay undecided, because faults can remove the majority. */
   private static final double MOST = 0.5;
 
-  public DuelsEnd() {
-    super("duels-end");
-  }
-
   @Override
   public CheckResult check(History history) {
     var decrees = DecreeCalls.byDecree(history);

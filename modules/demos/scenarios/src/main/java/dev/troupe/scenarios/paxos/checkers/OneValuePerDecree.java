@@ -1,78 +1,54 @@
 package dev.troupe.scenarios.paxos.checkers;
 
 import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.form.Findings;
 import dev.troupe.checkers.form.NamedChecker;
-import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Checks that all clients learn the same value for a decree, and that it was proposed. */
 public final class OneValuePerDecree extends NamedChecker {
-  public OneValuePerDecree() {
-    super("one-value-per-decree");
-  }
 
   @Override
   public CheckResult check(History history) {
     var decrees = DecreeCalls.byDecree(history);
-    List<String> evidence = new ArrayList<>();
-    Sketch sketch = new Sketch();
-    decrees.forEach((decree, told) -> evaluate(decree, told, evidence, sketch));
-    if (!evidence.isEmpty()) {
-      return broken(
-          "%d of %d decrees have conflicting or unproposed values"
-              .formatted(evidence.size(), decrees.size()),
-          evidence,
-          sketch);
+    var findings = findings();
+    long answers = 0;
+    for (var decree : decrees.entrySet()) {
+      var calls = decree.getValue();
+      var learned =
+          Stream.concat(calls.proposals().stream(), calls.asks().stream())
+              .filter(call -> DecreeCalls.chosen(call).isPresent())
+              .toList();
+      answers += learned.size();
+      evaluate(decree.getKey(), calls.proposals(), learned, findings);
     }
-    long answers =
-        decrees.values().stream().flatMap(OneValuePerDecree::calls).filter(this::told).count();
-    return answers == 0
-        ? unknown("no client learned a chosen value")
-        : holds("%d answers on %d decrees agree".formatted(answers, decrees.size()));
-  }
-
-  private boolean told(Call call) {
-    return DecreeCalls.chosen(call).isPresent();
-  }
-
-  private static Stream<Call> calls(DecreeCalls told) {
-    return Stream.concat(told.proposals().stream(), told.asks().stream());
+    return findings
+        .ifBroken(
+            "%d of %d decrees have conflicting or unproposed values",
+            findings.count(), decrees.size())
+        .unknownIf(answers == 0, "no client learned a chosen value")
+        .elseHolds("%d answers on %d decrees agree", answers, decrees.size());
   }
 
   private static void evaluate(
-      String decree, DecreeCalls told, List<String> evidence, Sketch sketch) {
-    Optional<Call> first = Optional.empty();
-    for (Call call : calls(told).toList()) {
-      Optional<String> chosen = DecreeCalls.chosen(call);
-      if (chosen.isEmpty()) {
-        continue;
-      }
-      String problem = problem(decree, told, first, chosen.get());
-      if (!problem.isEmpty()) {
-        if (evidence.isEmpty()) {
-          first.ifPresent(sketch::context);
-          sketch.culprit(call);
-        }
-        evidence.add(problem);
+      String decree, List<Call> proposals, List<Call> learned, Findings findings) {
+    for (Call call : learned) {
+      String first = DecreeCalls.chosen(learned.getFirst()).orElseThrow();
+      String chosen = DecreeCalls.chosen(call).orElseThrow();
+      if (!first.equals(chosen)) {
+        findings
+            .add("%s was reported as both %s and %s", decree, first, chosen)
+            .context(learned.getFirst())
+            .culprit(call);
         return;
       }
-      first = first.or(() -> Optional.of(call));
+      if (proposals.stream().map(DecreeCalls::proposed).noneMatch(chosen::equals)) {
+        findings.add("%s is %s, which was never proposed", decree, chosen).culprit(call);
+        return;
+      }
     }
-  }
-
-  private static String problem(
-      String decree, DecreeCalls told, Optional<Call> first, String chosen) {
-    Optional<String> before = first.flatMap(DecreeCalls::chosen);
-    if (before.isPresent() && !before.get().equals(chosen)) {
-      return "%s was reported as both %s and %s".formatted(decree, before.get(), chosen);
-    }
-    boolean proposed =
-        told.proposals().stream().anyMatch(call -> DecreeCalls.proposed(call).equals(chosen));
-    return proposed ? "" : "%s is %s, which was never proposed".formatted(decree, chosen);
   }
 }

@@ -20,7 +20,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Checks availability: once a minority of the nodes has been down, paused, isolated or slow for 4
@@ -35,10 +34,6 @@ public final class WritesGoOn extends NamedChecker {
   private static final Duration BOUND = Duration.ofMillis(250);
   private static final int FEWEST = 20;
   private static final int LATE_ONE_IN = 20;
-
-  public WritesGoOn() {
-    super("writes-go-on");
-  }
 
   @Override
   public CheckResult check(History history) {
@@ -59,7 +54,7 @@ public final class WritesGoOn extends NamedChecker {
       this.faults = FaultTimeline.of(history);
       var all = new TreeSet<String>();
       for (Call view : history.calls("view")) {
-        all.add(fields(view).text("node"));
+        all.add(Fields.argument(view).text("node"));
         if (Values.ok(view)) {
           JsonNode said = Values.result(view).value();
           leaders.put(Long.MIN_VALUE, said.path("leader").asText());
@@ -68,10 +63,10 @@ public final class WritesGoOn extends NamedChecker {
       this.nodes = List.copyOf(all);
       this.minorities = minorities(nodes);
       for (Call note : history.calls("client")) {
-        clients.put(fields(note).text("client"), fields(note).text("node"));
+        clients.put(Fields.argument(note).text("client"), Fields.argument(note).text("node"));
       }
       for (Call note : history.calls("leader")) {
-        leaders.put(fields(note).number("at"), fields(note).text("node"));
+        leaders.put(Fields.argument(note).number("at"), Fields.argument(note).text("node"));
       }
       this.boundNanos = BOUND.toNanos() + 1000 * faults.slack();
     }
@@ -86,41 +81,27 @@ public final class WritesGoOn extends NamedChecker {
           .toList();
     }
 
-    private static Fields fields(Call call) {
-      return new Fields(call.invocation().index(), call.argument(), "group");
-    }
-
     CheckResult result() {
-      var late = new ArrayList<Call>();
-      int counted = 0;
-      for (Call write : writes()) {
-        if (counts(write)) {
-          counted++;
-          if (!isInTime(write)) {
-            late.add(write);
-          }
-        }
-      }
+      var writes = history.calls().stream().filter(it -> isWrite(it) && counts(it)).toList();
+      var late = writes.stream().filter(write -> !isInTime(write)).toList();
+      int counted = writes.size();
       String detail =
           "%d of %d writes through the healthy majority missed the %d ms deadline; 1 in %d may"
               .formatted(late.size(), counted, boundNanos / 1_000_000, LATE_ONE_IN);
       if (counted < FEWEST) {
         return unknown(
-            "%d writes while a minority was faulty; the check needs %d".formatted(counted, FEWEST));
+            "%d writes while a minority was faulty; the check needs %d", counted, FEWEST);
       }
       if (late.size() * LATE_ONE_IN <= counted) {
         return holds(detail);
       }
       var sketch = new Sketch();
       late.stream().limit(3).forEach(sketch::culprit);
-      var evidence = late.stream().map(Values::text).toList();
-      return broken(detail, evidence).shownBy(sketch.draw(detail));
+      return broken(detail, late.stream().map(Values::text).toList()).shownBy(sketch.draw(detail));
     }
 
-    private List<Call> writes() {
-      return Stream.concat(history.calls("write").stream(), history.calls("cas").stream())
-          .sorted((a, b) -> Long.compare(a.invocation().index(), b.invocation().index()))
-          .toList();
+    private static boolean isWrite(Call call) {
+      return call.function().equals("write") || call.function().equals("cas");
     }
 
     private boolean counts(Call write) {

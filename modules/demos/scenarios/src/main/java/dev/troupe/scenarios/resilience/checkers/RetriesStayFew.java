@@ -7,9 +7,6 @@ import java.util.List;
 
 /** Checks that no service receives more than 1.2 requests per user call. */
 public final class RetriesStayFew extends NamedChecker {
-  public RetriesStayFew() {
-    super("retries-stay-few");
-  }
 
   @Override
   public CheckResult check(History history) {

@@ -23,17 +23,13 @@ record UserCall(String node, long begun, long ended, boolean alone, boolean ok) 
   private static final long TIMEOUT = 1_000_000;
 
   private static UserCall of(Call call) {
-    Fields fields = fields(call);
+    Fields fields = Fields.argument(call);
     return new UserCall(
         fields.text("node"),
         fields.number("at") - fields.number("took"),
         fields.number("at"),
         fields.number("alone") == 1,
         fields.number("ok") == 1);
-  }
-
-  private static Fields fields(Call call) {
-    return new Fields(call.invocation().index(), call.argument(), "calls");
   }
 
   /** Returns either the calls that need all services, or those that need only the first. */
@@ -66,7 +62,7 @@ record UserCall(String node, long begun, long ended, boolean alone, boolean ok) 
   static Map<String, Long> atEach(History history, String did, long since, long until) {
     var times = new TreeMap<String, Long>();
     history.calls(did).stream()
-        .map(UserCall::fields)
+        .map(Fields::argument)
         .filter(fields -> fields.number("at") >= since && fields.number("at") <= until)
         .forEach(fields -> times.merge(fields.text("node"), 1L, Long::sum));
     return times;

@@ -10,9 +10,6 @@ import java.util.List;
  * Checks goodput: at least 70 % of the calls that the first service processes are answered in time.
  */
 public final class WorkIsOfUse extends NamedChecker {
-  public WorkIsOfUse() {
-    super("work-is-of-use");
-  }
 
   @Override
   public CheckResult check(History history) {

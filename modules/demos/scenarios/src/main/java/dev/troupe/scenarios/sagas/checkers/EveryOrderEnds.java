@@ -1,14 +1,8 @@
 package dev.troupe.scenarios.sagas.checkers;
 
-import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.form.NamedChecker;
-import dev.troupe.checkers.history.History;
-import dev.troupe.scenarios.sagas.checkers.OrdersHistory.Finding;
-import java.util.ArrayList;
+import dev.troupe.checkers.form.Findings;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.StringJoiner;
 
 /**
@@ -22,18 +16,10 @@ import java.util.StringJoiner;
  *
  * <p>Orders that are missing from the read are left to {@link NothingAcknowledgedIsLost}.
  */
-public final class EveryOrderEnds extends NamedChecker {
-  public EveryOrderEnds() {
-    super("every-order-ends");
-  }
+public final class EveryOrderEnds extends OrdersChecker {
 
   @Override
-  public CheckResult check(History history) {
-    return OrdersHistory.of(history).checked(name(), EveryOrderEnds::look);
-  }
-
-  private static Finding look(ShopRead read) {
-    List<String> evidence = new ArrayList<>();
+  String inspect(OrdersHistory seen, ShopRead read, Findings findings) {
     Map<State, Integer> ends = new LinkedHashMap<>();
     read.orders()
         .forEach(
@@ -41,12 +27,12 @@ public final class EveryOrderEnds extends NamedChecker {
               ends.merge(state, 1, Integer::sum);
               String wrong = wrong(read, order, state);
               if (!wrong.isEmpty()) {
-                evidence.add("%s is %s%s".formatted(order, state.label(), wrong));
+                findings.add("%s is %s%s", order, state.label(), wrong);
               }
             });
     StringJoiner held = new StringJoiner(", ");
     ends.forEach((state, count) -> held.add(count + " " + state.label()));
-    return new Finding(evidence, held.toString(), Optional.empty());
+    return held.toString();
   }
 
   /** What contradicts the state; empty when nothing does. */
@@ -54,32 +40,23 @@ public final class EveryOrderEnds extends NamedChecker {
     return switch (state) {
       case RUNNING, COMPENSATING -> " in the end";
       case PARKED, ABANDONED -> "";
-      case COMPLETED -> {
-        StringJoiner missing = new StringJoiner(", ", ", but not ", "").setEmptyValue("");
-        if (!read.reserved(order)) {
-          missing.add("reserved");
-        }
-        if (!read.paid(order)) {
-          missing.add("paid");
-        }
-        if (!read.shipped(order)) {
-          missing.add("shipped");
-        }
-        yield missing.toString();
-      }
-      case COMPENSATED -> {
-        StringJoiner left = new StringJoiner(", ", ", but still ", "").setEmptyValue("");
-        if (read.reserved(order)) {
-          left.add("reserved");
-        }
-        if (read.paid(order)) {
-          left.add("paid");
-        }
-        if (read.shipped(order)) {
-          left.add("shipped");
-        }
-        yield left.toString();
-      }
+      case COMPLETED -> effects(", but not ", read, order, false);
+      case COMPENSATED -> effects(", but still ", read, order, true);
     };
+  }
+
+  /** Lists the order's effects that are present, or those that are missing; empty if none is. */
+  private static String effects(String prefix, ShopRead read, String order, boolean present) {
+    var effects = new StringJoiner(", ", prefix, "").setEmptyValue("");
+    if (read.reserved(order) == present) {
+      effects.add("reserved");
+    }
+    if (read.paid(order) == present) {
+      effects.add("paid");
+    }
+    if (read.shipped(order) == present) {
+      effects.add("shipped");
+    }
+    return effects.toString();
   }
 }

@@ -1,38 +1,24 @@
 package dev.troupe.scenarios.sagas.checkers;
 
-import dev.troupe.checkers.CheckResult;
-import dev.troupe.checkers.form.NamedChecker;
-import dev.troupe.checkers.history.History;
-import dev.troupe.scenarios.sagas.checkers.OrdersHistory.Finding;
-import java.util.ArrayList;
+import dev.troupe.checkers.form.Findings;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Checks that every shipped order has a charge that was not refunded, whatever the order's state.
  */
-public final class NoParcelWithoutPayment extends NamedChecker {
-  public NoParcelWithoutPayment() {
-    super("no-parcel-without-payment");
-  }
+public final class NoParcelWithoutPayment extends OrdersChecker {
 
   @Override
-  public CheckResult check(History history) {
-    return OrdersHistory.of(history).checked(name(), NoParcelWithoutPayment::look);
-  }
-
-  private static Finding look(ShopRead read) {
+  String inspect(OrdersHistory seen, ShopRead read, Findings findings) {
     List<String> shipped = read.effects().keySet().stream().filter(read::shipped).toList();
-    List<String> evidence = new ArrayList<>();
     for (String order : shipped) {
       if (!read.paid(order)) {
         boolean charged = !read.done(order, Effect.Kind.CHARGED).isEmpty();
-        evidence.add(
-            "%s was shipped, and %s: it is %s"
-                .formatted(order, charged ? "refunded" : "never charged", read.standing(order)));
+        findings.add(
+            "%s was shipped, and %s: it is %s",
+            order, charged ? "refunded" : "never charged", read.standing(order));
       }
     }
-    return new Finding(
-        evidence, "%d parcels, each paid for".formatted(shipped.size()), Optional.empty());
+    return "%d parcels, each paid for".formatted(shipped.size());
   }
 }

@@ -13,7 +13,7 @@ import dev.troupe.checkers.history.Call;
 record Placement(Call call, String order, String item, long count) {
 
   static Placement of(Call call) {
-    Fields fields = new Fields(call.invocation().index(), call.argument(), "orders");
+    Fields fields = Fields.argument(call);
     return new Placement(call, fields.text("order"), fields.text("item"), fields.number("count"));
   }
 

@@ -1,9 +1,9 @@
 package dev.troupe.scenarios.sagas.checkers;
 
 import dev.troupe.checkers.form.Fields;
+import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.scenarios.sagas.checkers.Effect.Kind;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,15 +35,12 @@ record ShopRead(
   }
 
   static ShopRead of(Call call) {
-    var end = call.completion().orElseThrow();
-    Fields fields = new Fields(end.index(), end.value(), "orders");
+    Fields fields = Fields.result(call);
     Map<String, State> orders = new LinkedHashMap<>();
     fields.list("orders").forEach(order -> orders.put(order.text("order"), State.of(order)));
-    Map<String, List<Effect>> effects = new LinkedHashMap<>();
     List<Effect> inOrder = fields.list("effects").stream().map(Effect::of).toList();
-    inOrder.forEach(e -> effects.computeIfAbsent(e.order(), any -> new ArrayList<>()).add(e));
     List<Shelf> shelves = fields.list("shelves").stream().map(Shelf::of).toList();
-    return new ShopRead(call, orders, shelves, inOrder, effects);
+    return new ShopRead(call, orders, shelves, inOrder, Values.grouped(inOrder, Effect::order));
   }
 
   long endIndex() {

@@ -1,7 +1,6 @@
 package dev.troupe.scenarios.sagas.checkers;
 
 import dev.troupe.checkers.form.Fields;
-import dev.troupe.checkers.history.HistoryException;
 import java.util.Locale;
 
 /** The state of an order. */
@@ -27,14 +26,6 @@ enum State {
   }
 
   static State of(Fields fields) {
-    String label = fields.text("state");
-    for (State state : values()) {
-      if (state.label().equals(label)) {
-        return state;
-      }
-    }
-    throw new HistoryException(
-        "operation %d: no order is '%s'; use running, compensating, completed, compensated, parked or abandoned"
-            .formatted(fields.index(), label));
+    return fields.constant("state", State.class);
   }
 }

@@ -2,9 +2,7 @@ package dev.troupe.scenarios.store.checkers;
 
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.form.NamedChecker;
-import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.History;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -14,46 +12,34 @@ import java.util.List;
  * <p>Unknown if nothing was acknowledged, or a key was not read afterwards.
  */
 public final class EveryWriteSurvives extends NamedChecker {
-  public EveryWriteSurvives() {
-    super("every-write-survives");
-  }
 
   @Override
   public CheckResult check(History history) {
     var store = StoreHistory.of(history);
     List<Written> acknowledged = store.acknowledged();
-    List<String> evidence = new ArrayList<>();
-    Sketch sketch = new Sketch();
+    var findings = findings();
     int unseen = 0;
     for (Written write : acknowledged) {
-      var looks =
-          store.looksAt(write.key()).stream()
-              .filter(look -> write.call().endedBefore(look.call()))
-              .toList();
+      var looks = store.finalReadsAfter(write);
       var key = store.key(write.key());
       if (looks.isEmpty()) {
         unseen++;
       } else if (looks.stream().noneMatch(look -> key.covers(look.values(), write.value()))) {
-        if (evidence.isEmpty()) {
-          sketch.context(write.call()).culprit(looks.getFirst().call());
-        }
-        evidence.add(
-            "%s, acknowledged by operation %d, is missing at the end: %s"
-                .formatted(write, write.call().endIndex(), looks.getFirst()));
+        findings
+            .add(
+                "%s, acknowledged by operation %d, is missing at the end: %s",
+                write, write.call().endIndex(), looks.getFirst())
+            .context(write.call())
+            .culprit(looks.getFirst().call());
       }
     }
-    if (!evidence.isEmpty()) {
-      return broken(
-          "%d of %d acknowledged writes were lost".formatted(evidence.size(), acknowledged.size()),
-          evidence,
-          sketch);
-    }
-    if (acknowledged.isEmpty() || unseen > 0) {
-      return unknown(
-          "%d writes were acknowledged; %d of them were not read at the end"
-              .formatted(acknowledged.size(), unseen));
-    }
-    return holds(
-        "%d acknowledged writes, all present or overwritten".formatted(acknowledged.size()));
+    return findings
+        .ifBroken("%d of %d acknowledged writes were lost", findings.count(), acknowledged.size())
+        .unknownIf(
+            acknowledged.isEmpty() || unseen > 0,
+            "%d writes were acknowledged; %d of them were not read at the end",
+            acknowledged.size(),
+            unseen)
+        .elseHolds("%d acknowledged writes, all present or overwritten", acknowledged.size());
   }
 }

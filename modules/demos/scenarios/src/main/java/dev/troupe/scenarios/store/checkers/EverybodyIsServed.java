@@ -3,13 +3,10 @@ package dev.troupe.scenarios.store.checkers;
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.form.Fields;
 import dev.troupe.checkers.form.NamedChecker;
-import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
 import dev.troupe.checkers.history.Operation.Type;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -35,7 +32,7 @@ public final class EverybodyIsServed extends NamedChecker {
    * @param timeout the limit
    */
   public EverybodyIsServed(String function, String field, Duration timeout) {
-    super("everybody-is-served");
+
     this.function = function;
     this.field = field;
     this.timeout = timeout;
@@ -45,10 +42,9 @@ public final class EverybodyIsServed extends NamedChecker {
   public CheckResult check(History history) {
     Map<String, Long> servedAt = new TreeMap<>();
     Duration longest = Duration.ZERO;
-    List<String> evidence = new ArrayList<>();
-    Sketch sketch = new Sketch();
+    var findings = findings();
     for (Call call : history.calls(function)) {
-      var asked = new Fields(call.invocation().index(), call.argument(), function);
+      var asked = Fields.argument(call);
       String client = asked.text(field).replaceFirst("/[^/]*$", "");
       long since = servedAt.computeIfAbsent(client, any -> call.invocation().timeNanos());
       if (call.outcome() == Type.OK) {
@@ -58,20 +54,16 @@ public final class EverybodyIsServed extends NamedChecker {
       var time = Duration.ofNanos(call.invocation().timeNanos() - since);
       longest = longest.compareTo(time) < 0 ? time : longest;
       if (time.compareTo(timeout) > 0) {
-        if (evidence.isEmpty()) {
-          sketch.culprit(call);
-        }
-        evidence.add(
-            "operation %d: %s has tried for %.1f s"
-                .formatted(call.invocation().index(), client, time.toMillis() / 1e3));
+        findings
+            .add(
+                "operation %d: %s has tried for %.1f s",
+                call.invocation().index(), client, time.toMillis() / 1e3)
+            .culprit(call);
       }
     }
-    if (!evidence.isEmpty()) {
-      return broken("a client was not served for %d s".formatted(longest.toSeconds()), evidence)
-          .shownBy(sketch.draw(evidence.getFirst()));
-    }
-    return servedAt.isEmpty()
-        ? unknown("no requests were made")
-        : holds("no client retried for longer than %.1f s".formatted(longest.toMillis() / 1e3));
+    return findings
+        .ifBroken("a client was not served for %d s", longest.toSeconds())
+        .unknownIf(servedAt.isEmpty(), "no requests were made")
+        .elseHolds("no client retried for longer than %.1f s", longest.toMillis() / 1e3);
   }
 }

@@ -2,10 +2,7 @@ package dev.troupe.scenarios.store.checkers;
 
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.form.NamedChecker;
-import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.History;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,43 +12,35 @@ import java.util.Optional;
  * <p>Unknown if nothing was acknowledged, or a node did not respond.
  */
 public final class NobodyIsStale extends NamedChecker {
-  public NobodyIsStale() {
-    super("nobody-is-stale");
-  }
 
   @Override
   public CheckResult check(History history) {
     var store = StoreHistory.of(history);
-    List<String> evidence = new ArrayList<>();
-    Sketch sketch = new Sketch();
+    var findings = findings();
     for (ReadResult look : store.looks()) {
       for (Written write : store.key(look.key()).acknowledged()) {
         if (write.call().endedBefore(look.call())) {
           stale(store.key(look.key()), look, write)
               .ifPresent(
-                  reason -> {
-                    if (evidence.isEmpty()) {
-                      sketch.context(write.call()).culprit(look.call());
-                    }
-                    evidence.add("%s: %s".formatted(look, reason));
-                  });
+                  reason ->
+                      findings
+                          .add("%s: %s", look, reason)
+                          .context(write.call())
+                          .culprit(look.call()));
         }
       }
     }
-    if (!evidence.isEmpty()) {
-      return broken(
-          "%d times a replica was stale at the end".formatted(evidence.size()), evidence, sketch);
-    }
-    if (store.acknowledged().isEmpty()
-        || store.looks().isEmpty()
-        || !store.unanswered().isEmpty()) {
-      return unknown(
-          "%d writes were acknowledged; %d final reads got a response and %d did not"
-              .formatted(
-                  store.acknowledged().size(), store.looks().size(), store.unanswered().size()));
-    }
-    return holds(
-        "%d final reads, each with all acknowledged writes".formatted(store.looks().size()));
+    return findings
+        .ifBroken("%d times a replica was stale at the end", findings.count())
+        .unknownIf(
+            store.acknowledged().isEmpty()
+                || store.looks().isEmpty()
+                || !store.unanswered().isEmpty(),
+            "%d writes were acknowledged; %d final reads got a response and %d did not",
+            store.acknowledged().size(),
+            store.looks().size(),
+            store.unanswered().size())
+        .elseHolds("%d final reads, each with all acknowledged writes", store.looks().size());
   }
 
   private static Optional<String> stale(Replacements key, ReadResult look, Written write) {

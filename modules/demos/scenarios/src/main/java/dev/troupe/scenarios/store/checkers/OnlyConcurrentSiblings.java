@@ -2,7 +2,6 @@ package dev.troupe.scenarios.store.checkers;
 
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.form.NamedChecker;
-import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.History;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -14,36 +13,23 @@ import java.util.List;
  * <p>Unknown if nothing was read.
  */
 public final class OnlyConcurrentSiblings extends NamedChecker {
-  public OnlyConcurrentSiblings() {
-    super("only-concurrent-siblings");
-  }
 
   @Override
   public CheckResult check(History history) {
     var store = StoreHistory.of(history);
-    List<String> evidence = new ArrayList<>();
-    Sketch sketch = new Sketch();
+    var findings = findings();
     int beside = 0;
     for (ReadResult read : store.reads()) {
       beside += read.values().size() > 1 ? 1 : 0;
       for (String wrong : wrong(store.key(read.key()), read)) {
-        if (evidence.isEmpty()) {
-          sketch.culprit(read.call());
-        }
-        evidence.add("%s: %s".formatted(read, wrong));
+        findings.add("%s: %s", read, wrong).culprit(read.call());
       }
     }
-    if (!evidence.isEmpty()) {
-      return broken(
-          "%d siblings are duplicates or were overwritten".formatted(evidence.size()),
-          evidence,
-          sketch);
-    }
-    return store.reads().isEmpty()
-        ? unknown("nothing to check: nothing was read")
-        : holds(
-            "%d reads, %d of them with siblings, all concurrent"
-                .formatted(store.reads().size(), beside));
+    return findings
+        .ifBroken("%d siblings are duplicates or were overwritten", findings.count())
+        .unknownIf(store.reads().isEmpty(), "nothing to check: nothing was read")
+        .elseHolds(
+            "%d reads, %d of them with siblings, all concurrent", store.reads().size(), beside);
   }
 
   private static List<String> wrong(Replacements key, ReadResult read) {

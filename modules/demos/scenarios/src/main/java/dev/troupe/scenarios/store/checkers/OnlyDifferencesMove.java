@@ -14,16 +14,12 @@ import java.util.List;
 public final class OnlyDifferencesMove extends NamedChecker {
   private static final int WAYS = 3;
 
-  public OnlyDifferencesMove() {
-    super("only-differences-move");
-  }
-
   @Override
   public CheckResult check(History history) {
     long differing = 0;
     long moved = 0;
     for (var call : history.calls("homes-settled")) {
-      var fields = new Fields(call.invocation().index(), call.argument(), "replica comparisons");
+      var fields = Fields.argument(call);
       differing += fields.number("brought") + fields.number("sent");
       moved += fields.number("moved");
     }

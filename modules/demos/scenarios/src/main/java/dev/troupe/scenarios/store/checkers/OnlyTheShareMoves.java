@@ -14,10 +14,6 @@ import java.util.List;
 public final class OnlyTheShareMoves extends NamedChecker {
   private static final int COPIES = 3;
 
-  public OnlyTheShareMoves() {
-    super("only-the-share-moves");
-  }
-
   @Override
   public CheckResult check(History history) {
     var taken = history.calls("partition-taken");
@@ -25,7 +21,7 @@ public final class OnlyTheShareMoves extends NamedChecker {
       return unknown("nothing moved");
     }
     var first = taken.getFirst();
-    var fields = new Fields(first.invocation().index(), first.argument(), "moves of partitions");
+    var fields = Fields.argument(first);
     long all = COPIES * fields.number("of");
     String detail =
         "%d of %d partition replicas moved (%d %%); 25 %% are allowed"

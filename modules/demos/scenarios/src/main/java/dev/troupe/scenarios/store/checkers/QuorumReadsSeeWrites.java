@@ -2,10 +2,7 @@ package dev.troupe.scenarios.store.checkers;
 
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.form.NamedChecker;
-import dev.troupe.checkers.form.Sketch;
 import dev.troupe.checkers.history.History;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Checks that a quorum read reflects every quorum write that was acknowledged before it began.
@@ -13,15 +10,11 @@ import java.util.List;
  * <p>Unknown if no quorum read followed such a write.
  */
 public final class QuorumReadsSeeWrites extends NamedChecker {
-  public QuorumReadsSeeWrites() {
-    super("quorum-reads-see-writes");
-  }
 
   @Override
   public CheckResult check(History history) {
     var store = StoreHistory.of(history);
-    List<String> evidence = new ArrayList<>();
-    Sketch sketch = new Sketch();
+    var findings = findings();
     long checked = 0;
     for (ReadResult read : store.gets()) {
       if (!read.byQuorum()) {
@@ -32,24 +25,19 @@ public final class QuorumReadsSeeWrites extends NamedChecker {
         if (write.byQuorum() && write.call().endedBefore(read.call())) {
           checked++;
           if (!key.covers(read.values(), write.value())) {
-            if (evidence.isEmpty()) {
-              sketch.context(write.call()).culprit(read.call());
-            }
-            evidence.add(
-                "%s: lacks %s, acknowledged by operation %d"
-                    .formatted(read, write.value(), write.call().endIndex()));
+            findings
+                .add(
+                    "%s: lacks %s, acknowledged by operation %d",
+                    read, write.value(), write.call().endIndex())
+                .context(write.call())
+                .culprit(read.call());
           }
         }
       }
     }
-    if (!evidence.isEmpty()) {
-      return broken(
-          "%d times a quorum read missed an acknowledged write".formatted(evidence.size()),
-          evidence,
-          sketch);
-    }
-    return checked == 0
-        ? unknown("nothing to check: no quorum read followed a quorum write")
-        : holds("%d pairs of a write and a later read".formatted(checked));
+    return findings
+        .ifBroken("%d times a quorum read missed an acknowledged write", findings.count())
+        .unknownIf(checked == 0, "nothing to check: no quorum read followed a quorum write")
+        .elseHolds("%d pairs of a write and a later read", checked);
   }
 }

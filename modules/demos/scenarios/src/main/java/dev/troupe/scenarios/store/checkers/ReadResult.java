@@ -16,23 +16,22 @@ record ReadResult(
     Call call, String node, String key, List<String> values, List<String> items, boolean byQuorum) {
 
   static ReadResult get(Call call) {
-    return of(call, "", Written.isQuorum(StoreHistory.argument(call)));
+    return of(call, "", Written.isQuorum(Fields.argument(call)));
   }
 
   static ReadResult look(Call call) {
-    return of(call, StoreHistory.argument(call).text("node"), false);
+    return of(call, Fields.argument(call).text("node"), false);
   }
 
   private static ReadResult of(Call call, String node, boolean byQuorum) {
     var result = Values.result(call);
-    var fields = new Fields(result.index(), result.value(), StoreHistory.FORM);
     return new ReadResult(
         call,
         node,
-        StoreHistory.argument(call).text("key"),
-        StoreHistory.texts(result, fields.value().path("values"), "values"),
-        fields.value().has("items")
-            ? StoreHistory.texts(result, fields.value().path("items"), "items")
+        Fields.argument(call).text("key"),
+        StoreHistory.texts(result, result.value().path("values"), "values"),
+        result.value().has("items")
+            ? StoreHistory.texts(result, result.value().path("items"), "items")
             : List.of(),
         byQuorum);
   }

@@ -27,8 +27,6 @@ record StoreHistory(
     List<ReadResult> looks,
     List<Call> unanswered) {
 
-  static final String FORM = "store";
-
   static StoreHistory of(History history) {
     var keys = new LinkedHashMap<String, Replacements>();
     for (Call call : history.calls("put")) {
@@ -49,7 +47,7 @@ record StoreHistory(
   }
 
   private static String place(Call look) {
-    var fields = argument(look);
+    var fields = Fields.argument(look);
     return fields.text("key") + " at " + fields.text("node");
   }
 
@@ -64,16 +62,15 @@ record StoreHistory(
     return all;
   }
 
-  List<ReadResult> looksAt(String key) {
-    return looks.stream().filter(look -> look.key().equals(key)).toList();
+  /** Returns the final reads of a write's key that began after it had completed. */
+  List<ReadResult> finalReadsAfter(Written write) {
+    return looks.stream()
+        .filter(look -> look.key().equals(write.key()) && write.call().endedBefore(look.call()))
+        .toList();
   }
 
   Replacements key(String name) {
     return keys.getOrDefault(name, new Replacements());
-  }
-
-  static Fields argument(Call call) {
-    return new Fields(call.invocation().index(), call.argument(), FORM);
   }
 
   static List<String> texts(Operation op, JsonNode list, String what) {

@@ -22,7 +22,7 @@ record Written(
     boolean byQuorum) {
 
   static Written of(Call call) {
-    var fields = StoreHistory.argument(call);
+    var fields = Fields.argument(call);
     return new Written(
         call,
         fields.text("key"),

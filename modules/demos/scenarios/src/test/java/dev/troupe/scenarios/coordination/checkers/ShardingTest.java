@@ -54,8 +54,8 @@ class ShardingTest {
     signed("b", 2, "n2", 1);
     signed("a", 3, "n1", 1);
     signed("a", 4, "n2", 2);
-    assertThat(verdict(new OneLeader())).isEqualTo(Verdict.HOLDS);
+    assertThat(verdict(new OneLeaderAtATime())).isEqualTo(Verdict.HOLDS);
     signed("a", 5, "n1", 1);
-    assertThat(verdict(new OneLeader())).isEqualTo(Verdict.BROKEN);
+    assertThat(verdict(new OneLeaderAtATime())).isEqualTo(Verdict.BROKEN);
   }
 }

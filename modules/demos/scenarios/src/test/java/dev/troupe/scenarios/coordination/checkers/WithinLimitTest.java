@@ -17,7 +17,7 @@ class WithinLimitTest {
     for (int i = 0; i < permits; i++) {
       lines.call(1, "permit", "{'per_second':2}");
     }
-    CheckResult result = new WithinLimit().check(lines.history());
+    CheckResult result = new WithinTheLimit().check(lines.history());
     assertThat(result.verdict()).as(result.detail()).isEqualTo(expected);
   }
 }

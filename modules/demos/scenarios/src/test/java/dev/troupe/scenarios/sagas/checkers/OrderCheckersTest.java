@@ -93,11 +93,11 @@ class OrderCheckersTest {
     var history = new Story().placed("c/1", Type.OK).read(shop).history();
     assertThatThrownBy(() -> new EveryOrderEnds().check(history))
         .isInstanceOf(HistoryException.class)
-        .hasMessageContaining("no order is 'sold'");
+        .hasMessageContaining("but is \"sold\"");
     var other =
         new Story().placed("c/1", Type.OK).read(new Shop().money("stolen", "c/1")).history();
     assertThatThrownBy(() -> new EachEffectOnce().check(other))
         .isInstanceOf(HistoryException.class)
-        .hasMessageContaining("no effect is 'stolen'");
+        .hasMessageContaining("but is \"stolen\"");
   }
 }

@@ -4,9 +4,7 @@ import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.form.Fields;
 import dev.troupe.checkers.form.NamedChecker;
 import dev.troupe.checkers.form.Values;
-import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
-import java.util.ArrayList;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -30,37 +28,29 @@ public final class ViewEqualsEvents extends NamedChecker {
     }
   }
 
-  public ViewEqualsEvents() {
-    super("view-equals-events");
-  }
-
   @Override
   public CheckResult check(History history) {
-    var reads = history.calls("read-payments").stream().filter(Values::ok).toList();
+    var reads = Values.succeeded(history, "read-payments");
     if (reads.isEmpty()) {
       return unknown("the payments were not read at the end");
     }
-    Call last = reads.getLast();
-    var read = new Fields(Values.result(last).index(), Values.result(last).value(), "views");
+    var read = Fields.result(reads.getLast());
     var due = due(read);
     var shown = shown(read);
     var days = new TreeSet<>(due.keySet());
     days.addAll(shown.keySet());
-    var evidence = new ArrayList<String>();
+    var findings = findings();
     for (String day : days) {
       var wanted = due.getOrDefault(day, Sums.NONE);
       var found = shown.getOrDefault(day, Sums.NONE);
       if (!wanted.equals(found)) {
-        evidence.add("%s: the payment service has %s, the view %s".formatted(day, wanted, found));
+        findings.add("%s: the payment service has %s, the view %s", day, wanted, found);
       }
     }
-    if (!evidence.isEmpty()) {
-      return broken(evidence.getFirst(), evidence);
-    }
     long entries = due.values().stream().mapToLong(it -> it.payments() + it.refunds()).sum();
-    return entries == 0
-        ? unknown("no payments were made")
-        : holds("%d payments and refunds, each once".formatted(entries));
+    return findings
+        .unknownIf(entries == 0, "no payments were made")
+        .elseHolds("%d payments and refunds, each once", entries);
   }
 
   private static SortedMap<String, Sums> due(Fields read) {

@@ -18,7 +18,7 @@ public final class ViewKeepsAnswering extends NamedChecker {
    * @param limit the longest allowed time without a response while clients are reading
    */
   public ViewKeepsAnswering(Duration limit) {
-    super("view-keeps-answering");
+
     this.limit = limit;
   }
 
@@ -43,6 +43,6 @@ public final class ViewKeepsAnswering extends NamedChecker {
     }
     return answered < 0
         ? unknown("the view has never answered")
-        : holds("never longer than %d ms without an answer".formatted(longest / 1_000_000));
+        : holds("never longer than %d ms without an answer", longest / 1_000_000);
   }
 }

@@ -12,20 +12,15 @@ import java.util.TreeMap;
 
 /** Checks that a read of the view includes everything that any earlier read showed. */
 public final class ViewNeverGoesBack extends NamedChecker {
-  public ViewNeverGoesBack() {
-    super("view-never-goes-back");
-  }
 
   @Override
   public CheckResult check(History history) {
-    List<Call> reads = history.calls("report").stream().filter(Values::ok).toList();
-    var ends = new TreeMap<Long, Call>();
-    reads.forEach(read -> ends.put(read.endIndex(), read));
+    List<Call> reads = Values.succeeded(history, "report");
     var most =
         new TreeMap<Long, Call>(); // the reads that showed more than all earlier ones, by time
-    for (var end : ends.entrySet()) {
-      if (most.isEmpty() || events(end.getValue()) > events(most.lastEntry().getValue())) {
-        most.put(end.getKey(), end.getValue());
+    for (Call read : Values.byCompletion(history, "report").toList()) {
+      if (most.isEmpty() || events(read) > events(most.lastEntry().getValue())) {
+        most.put(read.endIndex(), read);
       }
     }
     for (Call read : reads) {
@@ -39,13 +34,10 @@ public final class ViewNeverGoesBack extends NamedChecker {
     }
     return most.size() < 2
         ? unknown("no read showed progress of the view")
-        : holds(
-            "%d reads, up to %d events"
-                .formatted(reads.size(), events(most.lastEntry().getValue())));
+        : holds("%d reads, up to %d events", reads.size(), events(most.lastEntry().getValue()));
   }
 
   private static long events(Call read) {
-    var result = Values.result(read);
-    return new Fields(result.index(), result.value(), "views").number("events");
+    return Fields.result(read).number("events");
   }
 }

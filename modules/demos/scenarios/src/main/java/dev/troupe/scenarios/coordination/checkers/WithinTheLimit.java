@@ -1,7 +1,9 @@
 package dev.troupe.scenarios.coordination.checkers;
 
 import dev.troupe.checkers.CheckResult;
+import dev.troupe.checkers.form.Fields;
 import dev.troupe.checkers.form.NamedChecker;
+import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
 import java.util.ArrayDeque;
@@ -11,30 +13,25 @@ import java.util.List;
  * In any 5 s the cluster grants at most six seconds' worth of permits; the extra second is the
  * burst allowance. Unknown if no window contains even one second's worth.
  */
-public final class WithinLimit extends NamedChecker {
+public final class WithinTheLimit extends NamedChecker {
   private static final long WINDOW = 5_000_000_000L;
   private static final int SECONDS = 6;
-
-  public WithinLimit() {
-    super("within-the-limit");
-  }
 
   @Override
   public CheckResult check(History history) {
     var window = new ArrayDeque<Long>();
     int most = 0;
     long limit = 0;
-    List<Call> granted = CoordinationHistory.ok(history, "permit");
+    List<Call> granted = Values.succeeded(history, "permit");
     for (Call permit : granted) {
-      limit = CoordinationHistory.argument(permit).number("per_second");
+      limit = Fields.argument(permit).number("per_second");
       long at = permit.completion().orElseThrow().timeNanos();
       window.addLast(at);
       window.removeIf(earlier -> earlier <= at - WINDOW);
       most = Math.max(most, window.size());
     }
     if (granted.isEmpty() || most < limit) {
-      return unknown(
-          "at most %d permits were granted in 5 s: too few to test the limit".formatted(most));
+      return unknown("at most %d permits were granted in 5 s: too few to test the limit", most);
     }
     String detail =
         "up to %d permits in 5 s; a limit of %d per second allows %d"

@@ -2,6 +2,7 @@ package dev.troupe.scenarios.coordination.checkers;
 
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.form.NamedChecker;
+import dev.troupe.checkers.form.Values;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.History;
 import java.time.Duration;
@@ -11,12 +12,8 @@ import java.util.List;
  * Checks that a lock outlives its holders: while clients request it, one acquires it at least every
  * 15 s. Unknown if they requested it for less time than that.
  */
-public final class LockGoesOn extends NamedChecker {
+public final class TheLockGoesOn extends NamedChecker {
   private static final Duration BOUND = Duration.ofSeconds(15);
-
-  public LockGoesOn() {
-    super("the-lock-goes-on");
-  }
 
   @Override
   public CheckResult check(History history) {
@@ -28,11 +25,11 @@ public final class LockGoesOn extends NamedChecker {
     long end = asked.getLast().invocation().timeNanos();
     if (end - since < BOUND.toNanos()) {
       return unknown(
-          "clients requested the lock for only %d s; the check needs 15 s"
-              .formatted((end - since) / 1_000_000_000));
+          "clients requested the lock for only %d s; the check needs 15 s",
+          (end - since) / 1_000_000_000);
     }
     long longest = 0;
-    for (Call acquired : CoordinationHistory.ok(history, "acquire")) {
+    for (Call acquired : Values.succeeded(history, "acquire")) {
       long at = acquired.completion().orElseThrow().timeNanos();
       longest = Math.max(longest, at - since);
       since = Math.max(since, at);

@@ -16,24 +16,20 @@ import java.util.Map;
  * Checks that once a leader has acted, no earlier leader acts again unless it is re-elected.
  * Actions with different {@code of} fields are checked separately. Unknown if no leader acted.
  */
-public final class OneLeader extends NamedChecker {
+public final class OneLeaderAtATime extends NamedChecker {
   /** One term of leadership: its subject, its node and its start. */
   private record Tenure(String of, String node, long since) {
     static Tenure of(Call signed) {
-      Fields about = CoordinationHistory.argument(signed);
+      Fields about = Fields.argument(signed);
       return new Tenure(
           signed.argument().path("of").asText(), about.text("node"), about.number("since"));
     }
   }
 
-  public OneLeader() {
-    super("one-leader-at-a-time");
-  }
-
   @Override
   public CheckResult check(History history) {
     List<Call> signed = new ArrayList<>(history.calls("signed"));
-    signed.sort(Comparator.comparingLong(call -> CoordinationHistory.argument(call).number("at")));
+    signed.sort(Comparator.comparingLong(call -> Fields.argument(call).number("at")));
     Map<Tenure, Call> last = new LinkedHashMap<>();
     Map<String, Call> newest = new LinkedHashMap<>();
     for (Call call : signed) {
@@ -53,6 +49,6 @@ public final class OneLeader extends NamedChecker {
     }
     return signed.isEmpty()
         ? unknown("no leader acted")
-        : holds("%d leaders, without overlap".formatted(last.size()));
+        : holds("%d leaders, without overlap", last.size());
   }
 }

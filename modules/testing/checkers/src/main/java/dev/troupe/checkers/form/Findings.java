@@ -1,0 +1,72 @@
+package dev.troupe.checkers.form;
+
+import dev.troupe.checkers.CheckResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Collects the violations in one history, and chooses the verdict: broken if there is any,
+ * otherwise unknown if the history shows too little, otherwise holds.
+ *
+ * <p>Texts are formatted as by {@link String#format}. A text without values is used literally.
+ */
+public final class Findings {
+
+  private final String name;
+  private final List<String> evidence = new ArrayList<>();
+  private final Sketch sketch = new Sketch();
+  private Optional<String> summary = Optional.empty();
+  private Optional<String> unknown = Optional.empty();
+
+  Findings(String name) {
+    this.name = name;
+  }
+
+  /** Records a violation, and returns the sketch for its calls. Only the first one is drawn. */
+  public Sketch add(String format, Object... values) {
+    evidence.add(text(format, values));
+    return evidence.size() == 1 ? sketch : new Sketch();
+  }
+
+  /** Returns the number of violations. */
+  public int count() {
+    return evidence.size();
+  }
+
+  /** Returns the first violation, or an empty string. */
+  public String first() {
+    return evidence.isEmpty() ? "" : evidence.getFirst();
+  }
+
+  /** Sets the detail of a broken result; by default it is the first violation. */
+  public Findings ifBroken(String format, Object... values) {
+    summary = Optional.of(text(format, values));
+    return this;
+  }
+
+  /** Prevents the verdict "holds" if the condition is true. The first such reason is reported. */
+  public Findings unknownIf(boolean condition, String format, Object... values) {
+    if (condition && unknown.isEmpty()) {
+      unknown = Optional.of(text(format, values));
+    }
+    return this;
+  }
+
+  /** Returns the result, which has this detail if the property holds. */
+  public CheckResult elseHolds(String format, Object... values) {
+    if (evidence.isEmpty()) {
+      return unknown.isPresent()
+          ? CheckResult.unknown(name, unknown.get())
+          : CheckResult.holds(name, text(format, values));
+    }
+    var broken = CheckResult.broken(name, summary.orElse(first()), evidence);
+    var counterexample = sketch.draw(first());
+    return counterexample.steps().isEmpty() ? broken : broken.shownBy(counterexample);
+  }
+
+  static String text(String format, Object... values) {
+    return values.length == 0 ? format : String.format(Locale.ROOT, format, values);
+  }
+}
