@@ -1,4 +1,4 @@
-# Alert rules for Troupe. modules/docs/operate/monitoring.md describes them, and alerts-test.yml tests them.
+# Alert rules for Troupe. alerts-test.yml tests them.
 groups:
   - name: troupe
     rules:

@@ -57,11 +57,20 @@ function metrics() {
   ].join('\n\n');
 }
 
+function alerts() {
+  return read('conf/prometheus/alerts.yml').split('- alert: ').slice(1).map(rule => {
+    const [name, ...lines] = rule.trim().split('\n');
+    return `### ${name}\n\n\`\`\`yaml\n${lines.map(line => line.slice(8)).join('\n')}\n\`\`\``;
+  }).join('\n\n');
+}
+
 /** Returns the generators by name. The folder has the output of SiteSources.java. */
 export const references = folder => ({
   settings,
   metrics,
+  alerts,
   scenarios,
+  renames: () => read(`${folder}/renames.md`),
   commands: () => read(`${folder}/commands.md`),
   routes: () => routes(JSON.parse(read(`${folder}/public/openapi.json`))),
 });

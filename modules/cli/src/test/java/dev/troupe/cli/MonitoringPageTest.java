@@ -19,13 +19,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks the tables of logs and metrics against the code, and the alert rules against the manual.
+ * Checks the tables of logs and metrics against the code, and the alert rules against those tables.
  */
 class MonitoringPageTest {
 
   private static final Path MODULES = Path.of("..");
   private static final Path RULES = Path.of("../../conf/prometheus");
-  private static final String PAGE = read(MODULES.resolve("docs/operate/monitoring.md"));
   private static final String ALERTS = read(RULES.resolve("alerts.yml"));
   private static final List<String[]> LOGS = table("logs.txt");
   private static final List<String[]> METRICS = table("metrics.txt");
@@ -64,10 +63,10 @@ class MonitoringPageTest {
   }
 
   @Test
-  void everyAlertIsDocumentedAndTestedAndUsesKnownMetrics() {
+  void everyAlertIsTestedAndUsesKnownMetrics() {
     var names = find("alert: (\\w+)", ALERTS);
 
-    assertThat(find("(?m)^\\| `(Troupe\\w+)`", PAGE)).isNotEmpty().isEqualTo(names);
+    assertThat(names).isNotEmpty();
     assertThat(read(RULES.resolve("alerts-test.yml"))).contains(names);
     assertThat(find("(troupe_\\w+)", ALERTS))
         .isSubsetOf(METRICS.stream().map(MonitoringPageTest::prometheusName).toList());

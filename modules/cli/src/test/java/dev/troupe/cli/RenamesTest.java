@@ -10,25 +10,20 @@ import dev.troupe.core.idempotent.SessionSettings;
 import dev.troupe.core.settings.Keys;
 import dev.troupe.core.settings.RenamedSettings;
 import dev.troupe.core.settings.SettingsException;
-import dev.troupe.harness.script.RenamedKeys;
 import dev.troupe.management.api.RenamedRoutes;
 import dev.troupe.membership.heartbeat.HeartbeatSettings;
 import dev.troupe.node.http.Api;
 import dev.troupe.resilience.ResilienceSettings;
 import dev.troupe.resilience.retry.RetrySettings;
 import dev.troupe.transactions.saga.SagaSettings;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
-/** Checks that former names keep working, and that the upgrade page lists them. */
+/** Checks that former names keep working. */
 class RenamesTest {
 
   private static final Config REFERENCE = ConfigFactory.defaultReferenceUnresolved();
@@ -38,26 +33,6 @@ class RenamesTest {
   /** Layers the settings as {@code ConfigFactory.load} layers an {@code application.conf}. */
   private static Config application(String settings) {
     return ConfigFactory.parseString(settings).withFallback(REFERENCE).resolve();
-  }
-
-  /** Returns the rows of the table in a section of the upgrade page. */
-  private static List<String> documented(String section) throws IOException {
-    return Files.readAllLines(Path.of("../docs/operate/upgrading.md")).stream()
-        .dropWhile(line -> !line.equals("## " + section))
-        .skip(1)
-        .takeWhile(line -> !line.startsWith("## "))
-        .filter(line -> line.startsWith("| `"))
-        .toList();
-  }
-
-  @Test
-  void upgradePageListsEveryRenamedSetting() throws IOException {
-    assertThat(documented("Settings"))
-        .isEqualTo(
-            RenamedSettings.TABLE.stream()
-                .map(
-                    it -> "| `%s` | `%s` | `%s` |".formatted(it.block(), it.former(), it.current()))
-                .toList());
   }
 
   @Test
@@ -144,34 +119,6 @@ class RenamesTest {
     assertThatThrownBy(() -> keys.integer("troupe.store.replication-factor", 1, 9))
         .hasMessageStartingWith(
             "troupe.store.replication-factor = 0 (String: 1, as troupe.store.copies)");
-  }
-
-  @Test
-  void upgradePageListsEveryRenamedRouteCommandAndScriptKey() throws IOException {
-    assertThat(documented("HTTP requests"))
-        .isEqualTo(
-            RenamedRoutes.TABLE.stream()
-                .map(
-                    it ->
-                        "| `%s` | %s | `%s` | `%s` |"
-                            .formatted(
-                                it.route(),
-                                it.part().name().toLowerCase(Locale.ROOT),
-                                it.former(),
-                                it.current()))
-                .toList());
-    assertThat(documented("Commands and flags"))
-        .isEqualTo(
-            RenamedCommands.TABLE.stream()
-                .map(
-                    it ->
-                        "| `%s` | `%s` | `%s` |".formatted(it.command(), it.former(), it.current()))
-                .toList());
-    assertThat(documented("Scenario scripts"))
-        .isEqualTo(
-            RenamedKeys.TABLE.stream()
-                .map(it -> "| `%s` | `%s` |".formatted(it.former(), it.current()))
-                .toList());
   }
 
   @Test

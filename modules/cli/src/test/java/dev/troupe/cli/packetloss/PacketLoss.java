@@ -15,6 +15,12 @@ import java.util.stream.Stream;
 /**
  * Runs the cases of {@code scripts/packet-loss}, inside the namespaces that the script has created.
  * It uses only the JDK, and its nodes are killed by the kernel when it exits.
+ *
+ * <p><b>Report.</b> The script reports the longest time without a completed order, the time until
+ * nine additional sharded entities have all written again, and until all nodes have answered every
+ * order within 2 s for 10 s. After each case, an audit compares the acknowledged orders with the
+ * stock, the credit limits, the receipts and every node's revenue. A discrepancy, or five minutes
+ * without recovery, gives exit code 1 and keeps the logs.
  */
 public final class PacketLoss {
 

@@ -19,6 +19,11 @@ import java.util.TreeMap;
  * trace, for validation against a TLA+ specification. Lines are ordered by time, which is exact in
  * the simulation and as accurate as the machine's clock on real JVMs.
  *
+ * <p>etcd's {@code validate.sh} cannot read it without a mapping, because of four differences: the
+ * script sorts by a timestamp that these lines lack, a membership change takes effect when its
+ * entry is appended, heartbeats carry a log position, and a snapshot is sent in chunks with one
+ * line per chunk.
+ *
  * @param file the output file, which is replaced
  */
 public record RaftTrace(Path file) {

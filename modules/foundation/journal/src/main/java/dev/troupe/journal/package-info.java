@@ -26,6 +26,48 @@
  * Cluster Singleton restarts on another node starts empty there; the journal warns about the first
  * such actor. Give those actors a shared journal ({@code EventSourcedBehavior.journalPluginId}).
  *
+ * <p><b>How both of Troupe's journals differ from pekko-persistence-jdbc.</b>
+ *
+ * <ul>
+ *   <li>Id or tag with an unpaired surrogate: rejected. JDBC: stored by H2. Reason: UTF-8 would
+ *       turn different names into one.
+ *   <li>Second actor recovers an id: the cluster journal fences the first. JDBC: both run until
+ *       they write the same sequence number. Reason: a replaced actor must not write.
+ *   <li>Order of different ids in a query: write order, but only per group in the cluster journal.
+ *       JDBC: write order. Reason: groups commit independently.
+ *   <li>Id whose events are all deleted: listed by the queries for ids. JDBC: omitted. Reason: it
+ *       still has a sequence number, and often a snapshot.
+ *   <li>Durable state that cannot be serialized: the returned stage fails. JDBC: the call throws.
+ *       Reason: one way to fail.
+ *   <li>Offset of a query by persistence id: the sequence number. JDBC: the global position.
+ *       Reason: it is what such a query resumes from.
+ *   <li>Deleting a durable state: takes the next revision, and queries report it. JDBC: removes the
+ *       row, and revisions restart. Reason: a stale writer is still rejected, and projections see
+ *       the deletion.
+ *   <li>Blank tag of a durable state: a tag, unless it is empty. JDBC: no tag. Reason: Pekko
+ *       defines only the empty tag as none.
+ *   <li>Running a {@code current…} query by tag again: reads to the new end. JDBC: may stop at the
+ *       end it had when it was created. Reason: a {@code Source} is a blueprint.
+ *   <li>{@code current…} query by tag during other writes: returns every acknowledged event. JDBC:
+ *       omitted one in a few of 10,000 programs. Reason: a view must see every event.
+ *   <li>Deletion or snapshot in flight: later writes and recoveries on that node see it; not so in
+ *       the simulated database. JDBC: races with them. Reason: the journals apply requests in
+ *       order.
+ *   <li>Timestamp passed by a migration: kept. JDBC: replaced. Reason: history keeps its times.
+ *   <li>Size of a write: limited by each journal. JDBC: limited by the database. Reason: a write
+ *       must not delay others.
+ * </ul>
+ *
+ * <p><b>Disk space.</b> The cleaner rewrites a segment once at most half of it is live ({@code
+ * cleaner-threshold}), whether or not new events arrive. The log therefore takes at most about
+ * twice its live data, plus three segments. Live data includes one deletion record per persistence
+ * id, which preserves the highest sequence number. Two checkpoints of the index add about 90 bytes
+ * per id. An id whose events are all deleted costs about 200 bytes in total until you erase it.
+ *
+ * <p>With the default sizes, a million actors (ids of 41 characters) that each wrote and deleted
+ * four events of 100 bytes left 60 MiB of live data and 245 MiB on disk, of which 84 MiB were
+ * checkpoints.
+ *
  * <p><b>Sources.</b> Pekko Persistence's journal plugin API and TCK; Rebello et al., "Can
  * Applications Recover from fsync Failures?", USENIX ATC 2020.
  */

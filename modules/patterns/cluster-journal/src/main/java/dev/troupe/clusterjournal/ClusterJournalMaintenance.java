@@ -41,6 +41,12 @@ import org.apache.pekko.stream.javadsl.Source;
  * Erases entities from the cluster journal, compacts its files, and manages its consumers. It works
  * on any node, once all nodes support feature level 2. Its {@link #erase} and {@link #compact} are
  * those of the embedded journal's {@link dev.troupe.journal.tools.JournalMaintenance}. Thread-safe.
+ *
+ * <p><b>Limit of erasure.</b> The id and tags of an event that was <em>deleted</em> before the
+ * erasure can survive in an index entry, but only in a group that was restored, was forced into a
+ * new cluster, or has had more than 130 million writes. The chance per such event and compaction is
+ * about the group's number of events divided by 130 million. To lower it, write to the journal and
+ * compact again.
  */
 public final class ClusterJournalMaintenance {
 

@@ -55,6 +55,27 @@ import org.apache.pekko.stream.javadsl.Source;
  * all events of the journal. They are valid on every node. A query is cheapest if its slices are in
  * one group, which holds for {@code sliceRanges(n)} if n is a multiple of {@code
  * troupe.cluster-journal.groups}.
+ *
+ * <p><b>Live queries.</b> A live query that has caught up is woken by the replicas when an event
+ * for it is committed, and then needs a few round trips. A query that spans groups also makes one
+ * small write in each group that is behind. Writes do nothing for queries that wait for other ids,
+ * tags or entity types. If a wake-up is lost, the query finds the event with its next poll ({@code
+ * poll-interval}, 500 ms).
+ *
+ * <p><b>Foreign offsets.</b> Offsets stay valid across restarts, repairs, splits, upgrades, and a
+ * backup and restore. One of another journal, or one that is newer than the restored backup, fails
+ * the query with an {@code IllegalArgumentException}. The check is probabilistic: a foreign offset
+ * passes with a chance of about the number of writes divided by 5 × 10¹¹. A journal that was
+ * created below feature level 2 starts at offset 0, so it accepts the offsets of other such
+ * journals.
+ *
+ * <p><b>Consumers.</b> A consumer of a tag or of slices misses events that their actor deletes
+ * before it reads them, <b>unless it registers</b>. After {@code seen(name, offset)}, the events
+ * after that offset stay readable by tag and by slice until the consumer reports a higher one. A
+ * consumer by slice calls {@code seen(name, minSlice, maxSlice, offset)}, so that it holds no
+ * events of other slices (feature level 3). Otherwise it holds them until it has reported its next
+ * two events. The outbox registers itself. Registration, and deleted durable states by tag, need
+ * feature level 1.
  */
 public final class ClusterReadJournal extends AbstractReadJournal
     implements Queries, ConsumerOffsets {

@@ -62,6 +62,17 @@
  *       restore
  * </ul>
  *
+ * <p><b>Large values.</b> An event or state that exceeds one Raft command ({@code
+ * troupe.replicated-log.max-command-bytes}, 128 KiB) is replicated in chunks of 100 KB, between
+ * which other writes pass, and becomes visible atomically. The chunks of a failed write stay on
+ * disk until the id's next write. Chunks need feature level 2: until all nodes support it, such
+ * values are rejected.
+ *
+ * <p><b>Example.</b> <a
+ * href="https://github.com/apache/pekko-projection/blob/74fc17aeef821e6a453862f3c0cfe48ff99b2dc4/examples/src/test/java/jdocs/eventsourced/ShoppingCart.java">Pekko's
+ * {@code ShoppingCart} example</a> needs two changes: make its {@code State} class {@code static},
+ * so that snapshots can be deserialized, and remove either its mutable state or its backoff.
+ *
  * <p><b>Sources.</b> Ongaro, "Consensus: Bridging Theory and Practice", 2014, §5.2 (snapshots of a
  * state machine on disk); Joshi, "Patterns of Distributed Systems", Generation Clock and Replicated
  * Log.

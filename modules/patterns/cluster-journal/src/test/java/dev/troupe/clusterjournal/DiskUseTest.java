@@ -31,6 +31,10 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Measures one replica's table files against its live data, with the real state machine and files
  * but without a log. {@code -Dtroupe.actors} sets the number of short-lived actors.
+ *
+ * <p>With 100,000 actors that each write three events of 200 bytes, and of which nine in ten are
+ * erased, 9.9 MB of live data took 12.1 MB on disk, and 27.1 MB at the peak. With 1,000,000, 99 MB
+ * took 130 MB, and 216 MB at the peak.
  */
 class DiskUseTest implements GroupFiles.Helper {
 

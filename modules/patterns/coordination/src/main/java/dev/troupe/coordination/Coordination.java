@@ -25,6 +25,12 @@ import org.slf4j.Logger;
 /**
  * A node's handle on the coordination service. Thread-safe.
  *
+ * <p>{@code Coordination.start(context, node)} starts the service without the extension: as
+ * children of your actor, on the default journal, with the voters in {@code
+ * troupe.replicated-log.voters}. A node runs the service once. The first of the two to be called
+ * starts it and the other shares it, so keep that order fixed if your default journal is not {@code
+ * troupe.journal}.
+ *
  * @param node the node that it runs on
  * @param group the group's client, which accepts {@link StateClient.Asked}
  * @param leases the node's lease holder, which accepts {@link LeaseHolder.Subscribe}

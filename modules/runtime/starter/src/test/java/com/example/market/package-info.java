@@ -10,5 +10,19 @@
  *   <li>{@code v1} is the first release's code; {@code v2} and {@code v3} have the files that
  *       change. {@code Releases} gives them the same class names.
  * </ul>
+ *
+ * <p><b>Flags.</b>
+ *
+ * <ul>
+ *   <li>{@code -Dtroupe.swarm.only=DEPLOYS,FIXED_BUG}: enables exactly these features. {@code
+ *       AGING} and {@code DAY_LONG_OUTAGE} run only by name.
+ *   <li>{@code -Dtest='MarketSwarmTest#*Deploys*'} or {@code '#*WorkFails'}: runs only deploys, or
+ *       only failing work. Nine in ten of these seeds run one area of the market, and take about 3
+ *       s.
+ *   <li>{@code -Dtest='MarketSwarmTest#*Repairs'}: runs entities under random options of Pekko
+ *       through uneven network repairs, and fails if a healthy node exits.
+ *   <li>{@code -Dtest='MarketSwarmTest#*Restore'}: loses all disks, and restores a file or a
+ *       folder.
+ * </ul>
  */
 package com.example.market;

@@ -7,6 +7,13 @@ package dev.troupe.simulation;
  *
  * <p>Each injected fault counts as {@linkplain Simulation#reached reached} under the name of its
  * constant. A fault of application code counts only when a callback or actor is actually affected.
+ *
+ * <p>By default only a minority of the nodes loses data. Raise {@code maxDamagedNodes} to check
+ * that your system then fails loudly instead of returning wrong answers; {@code sim.damagedNodes()}
+ * lists the nodes that were hit. Run the workload on a {@code client(...)} node, which the nemesis
+ * does not crash. A minority of one or two nodes is none, so there you must set {@code maxDown(1)}
+ * and {@code maxDamagedNodes(1)}: otherwise crashes are skipped, and environment faults that need
+ * them are rejected.
  */
 public enum EnvironmentFault {
   /** One bit flips in one file of a node. The node counts as damaged. */

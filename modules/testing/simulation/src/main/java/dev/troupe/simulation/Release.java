@@ -24,6 +24,25 @@ import org.apiguardian.api.API;
  * One version of an application: its guardian or main method, its settings and, optionally, its own
  * classes. It can be used wherever a guardian can, so old and new code can run in one cluster.
  * Immutable; load it once for all seeds.
+ *
+ * <p>These rules apply to a main method that:
+ *
+ * <ul>
+ *   <li>passes its own {@code Config}. It replaces {@code application.conf}, and the test's
+ *       settings override it. If only that {@code Config} selects the cluster provider, add {@code
+ *       config("pekko.actor.provider = cluster")}.
+ *   <li>reads {@code ConfigFactory.load()}. The result lacks the test's settings. {@code
+ *       system.settings().config()} has them.
+ *   <li>binds Pekko HTTP, also in an actor. Binding succeeds, but no port opens. Call the code
+ *       behind the routes with {@code sim.node("n1").call(...)}.
+ *   <li>waits for the system's termination, its own thread, {@code System.in.read()} or {@code
+ *       StdIn.readLine()}. The method ends there, and the node runs on. Its {@code finally} blocks
+ *       run at once, so they must not close anything.
+ *   <li>waits for anything else that takes time. The run fails. Continue in a callback instead.
+ *   <li>adds a shutdown hook. The hook is ignored. {@code stop()} runs Pekko's coordinated
+ *       shutdown.
+ *   <li>throws, exits, or creates no or several systems. The run fails and says so.
+ * </ul>
  */
 @API(status = API.Status.EXPERIMENTAL)
 public final class Release implements Function<NodeContext, Behavior<?>> {

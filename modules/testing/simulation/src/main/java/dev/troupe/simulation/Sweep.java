@@ -20,6 +20,10 @@ import org.apiguardian.api.API;
  * cores, with the same result; the seeds must then share no mutable state.
  *
  * <p>{@link #mustReach} guards against a test that passes because nothing happened.
+ *
+ * <p><b>Summary.</b> The summary counts the seeds by outcome, with one seed per reason of failure,
+ * and by trace event. {@code no-quorum}, {@code no-coordinator}, {@code no-region} and {@code
+ * no-data} count the seeds in which the watchdog stopped a node.
  */
 public final class Sweep {
 

@@ -53,6 +53,47 @@
  * cause and how to replay. A sweep can {@linkplain dev.troupe.simulation.Sweep#explainedIn shrink
  * and explain} it.
  *
+ * <p><b>A simulated cluster.</b>
+ *
+ * <ul>
+ *   <li><b>Seed nodes</b> are the first three nodes, regardless of your configuration, unless it
+ *       names simulated addresses such as {@code pekko://simulation@node-n1:25520}. With {@code
+ *       pekko.cluster.seed-nodes = []}, your application must join by itself.
+ *   <li><b>Pekko Management and Cluster Bootstrap</b> run unmodified (tested with 1.1.1), and their
+ *       HTTP requests cross the simulated network. Whatever Bootstrap's discovery method, it finds
+ *       the nodes whose process runs.
+ *   <li><b>Node names</b> in {@code troupe.voters} and {@code troupe.cluster-journal.nodes} are
+ *       mapped to the simulated nodes in order, so {@code shop-0.shop} becomes {@code n1}, and each
+ *       node gets its own {@code troupe.node-name}. With too few nodes the run does not start.
+ *   <li><b>Persistent actors</b> store events, snapshots and durable state in a simulated database
+ *       that all nodes share and that replaces your configured plugins. {@code sim.database()} can
+ *       make it slow, down or unreachable. Actors then stop as they would in production, so add
+ *       {@code allowFailure(JournalFailureException.class)}. Troupe's own journals use the nodes'
+ *       simulated disks instead, and {@code events} and {@code idsWithTwoWriters} of the unused
+ *       database then throw.
+ *   <li><b>Queries</b> work with the id of your read journal or with {@code
+ *       simulated-database.queries}. Request Pekko's interface rather than your plugin's class:
+ *       {@code getReadJournalFor(EventsByTagQuery.class, id)}.
+ *   <li><b>Messages are lost</b> where Artery loses them: when the outbound queue to a node
+ *       overflows ({@code outbound-message-queue-size}, 3,072 messages), and when the destination
+ *       is quarantined, for example because it did not acknowledge a system message within {@code
+ *       give-up-system-message-after}. A message larger than the frame size fails the run.
+ *   <li><b>Not simulated:</b> remote deployment, which fails the run; the separate queue for {@code
+ *       large-message-destinations}.
+ * </ul>
+ *
+ * <p><b>Silently dropped packets.</b> A healed partition works at once, but a repaired network does
+ * not. {@code sim.network().blackhole(one, other)} drops packets below TCP, which retransmits about
+ * 0.2, 0.4, 0.8, 1.7, 3.4, 7, 13, 27, 54 and 108 s after the first loss, and then every 120 s.
+ * After {@code heal()}, each direction delivers its backlog in order at its next retransmission, so
+ * a fault of 30 s lasts 54 s. In a Pekko Cluster, Artery's queue limits the backlog. A restart at
+ * either end discards backlog and backoff, and the new connection is tried every second. TCP never
+ * gives up here; Linux does after about 15 minutes. {@code troupe.cluster.reconnect} is not
+ * simulated.
+ *
+ * <p><b>Exits.</b> {@code System.exit} ends only the node. After 100 exits of a node in quick
+ * succession, the {@code onExit} listeners are called 1 s late, so that time advances.
+ *
  * <p><b>Sources.</b> Zhou et al., "FoundationDB: A Distributed Unbundled Transactional Key Value
  * Store", SIGMOD 2021, section 4; Scott et al., "Minimizing Faulty Executions of Distributed
  * Systems", NSDI 2016 (DEMi, for Akka); Antithesis, "Sometimes assertions", for {@code reached}.

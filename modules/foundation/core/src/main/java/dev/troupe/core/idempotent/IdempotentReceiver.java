@@ -11,6 +11,10 @@ import org.apiguardian.api.API;
 /**
  * Wraps an actor so that each {@link Keyed} command is executed at most once, and duplicates get
  * the cached reply. Other commands pass through.
+ *
+ * <p>A duplicate that arrives while the first request is in flight waits for its response. A
+ * rejection by the actor is cached like any other response. If a command describes its payload in
+ * {@code content()}, a different command with the same key is rejected.
  */
 public final class IdempotentReceiver {
 

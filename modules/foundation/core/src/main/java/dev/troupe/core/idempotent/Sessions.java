@@ -12,6 +12,10 @@ import java.util.TreeMap;
  * Remembers which requests were executed and caches the first reply to each. It is mutable, not
  * thread-safe, and meant to be part of one actor's or state machine's state.
  *
+ * <p>Call {@code find(key, now)}. If the key is {@code Unseen}, persist the effect, key, response
+ * and time in one event, and apply that with {@code answered}. {@code Answered} has the first
+ * response; after {@code Expired} or {@code Full}, do nothing.
+ *
  * @param <A> the type of the replies
  */
 public final class Sessions<A> {

@@ -32,6 +32,9 @@ import org.apache.pekko.stream.javadsl.Source;
  * <p>Queries by tag and slice use {@link Sequence} offsets, which ascend with gaps and stay valid
  * across restarts and cleaning. An offset that this journal has not issued, such as one issued
  * after the backup that was since restored, fails the query with {@link IllegalArgumentException}.
+ *
+ * <p>That check is probabilistic: a foreign offset passes with a chance of about the number of
+ * bytes logged divided by 3 × 10¹².
  */
 public final class LogReadJournal extends AbstractReadJournal
     implements Queries,

@@ -37,6 +37,8 @@ import scala.jdk.javaapi.CollectionConverters;
  * <p>The lines hold events only. Queries do not report tags, writer ids, or which events were
  * written atomically. To move actors to another journal, use {@link JournalMigration}, which also
  * copies snapshots and verifies the result.
+ *
+ * <p>It refuses to write an id whose first events are deleted.
  */
 public final class EventLines {
 

@@ -23,6 +23,9 @@ import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 /**
  * Erases entities from this node's embedded journals, snapshot stores and durable state stores, and
  * compacts their files. Thread-safe.
+ *
+ * <p>A segment that records an erasure is reclaimed only by a compaction. The journal starts one by
+ * itself when such segments hold more garbage than the log holds live data.
  */
 public final class JournalMaintenance {
 

@@ -26,6 +26,25 @@ import org.apache.pekko.stream.javadsl.Source;
  *
  * <p>The target assigns new query offsets, and orders events of different ids differently. Rebuild
  * views, and let outboxes finish before the migration.
+ *
+ * <p>For a short stop, use {@code syncEvents} and {@code syncStates}. They run while the source is
+ * in use (an embedded source: in the same process), and copy only the events, deletions, snapshots
+ * and states that have changed:
+ *
+ * <ol>
+ *   <li>Note the source's query offset, and sync all ids.
+ *   <li>Note the offset again, and sync the ids that changed after the previous one. Repeat until a
+ *       run is short.
+ *   <li>Stop the actors, sync once more, and start them on the target. A later sync fails rather
+ *       than overwrite their events or states.
+ * </ol>
+ *
+ * <p>Queries by offset omit erasures, deleted events, and JDBC's deleted states. Track those ids
+ * yourself, or pass all ids: an unchanged one costs a few reads. Erase an entity on both sides.
+ *
+ * <p>A migration copies eight ids at a time in pages of 100 events, whatever their size, and holds
+ * each page twice. With events of megabytes, give it heap for 1,600 of them, and raise the target's
+ * {@code circuit-breaker.call-timeout} to fit the write of a page.
  */
 public final class JournalMigration {
 

@@ -17,5 +17,32 @@
  * effects outside the journal with {@link dev.troupe.clusterjournal.FencingToken}.
  *
  * <p><b>Persisted.</b> The uids of the most recently downed members, from feature level 2.
+ *
+ * <p><b>Who is downed.</b> The times are under {@code troupe.cluster-journal.downing}, and start
+ * when the failure detector reports a member (after 1.5 s).
+ *
+ * <ul>
+ *   <li>The leader cannot reach a member. The member is downed after {@code stable-after} (500 ms),
+ *       or after a minute if it still responds to Raft.
+ *   <li>The majority returns after an outage of 2 s or more (slow profile: 3 s). The other members
+ *       have {@code reconnect-timeout} (6 s) to return.
+ *   <li>A downed node restarts while one of its links is broken. It logs the link, and waits up to
+ *       {@code troupe.cluster.max-join-delay} (2 minutes) before it joins. This needs formation
+ *       without {@code seed-nodes}.
+ *   <li>The network is partitioned. The side with the first group's majority survives, even if it
+ *       is the smaller one. The others exit after the partition.
+ *   <li>Two other members cannot reach each other, in one or both directions. One of them is downed
+ *       after {@code cautious-stable-after} (4 s): the one with more broken links, else a
+ *       non-voter, else the younger.
+ *   <li>A member has joined or left in the last 10 s, or the leader itself was paused. Every
+ *       decision waits for {@code cautious-stable-after}, so that the load of a failover causes no
+ *       cascade.
+ *   <li>Downing would take away the first group's majority. Nobody is downed.
+ *   <li>A lost majority returns at new addresses. The nodes join while their old members are
+ *       unreachable, and then down those.
+ *   <li>A lost majority returns at the same addresses, but another member stays unreachable. Pekko
+ *       cannot admit the restarted nodes. The remaining members exit after {@code exit-after} (6
+ *       s), and all form a new cluster.
+ * </ul>
  */
 package dev.troupe.clusterjournal.failover;

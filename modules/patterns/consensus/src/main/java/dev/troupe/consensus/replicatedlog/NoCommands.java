@@ -6,6 +6,10 @@ import org.apiguardian.api.API;
 /**
  * The state machine of a group that only elects a leader: <b>Leader Election</b> (Joshi). Use
  * {@link ReplicatedLog.Subscribe} to learn which member leads.
+ *
+ * <p>To use it, set {@code troupe.replicated-log.voters}, start a member and subscribe to
+ * leadership changes. The leader's subscribers receive a new {@code Leading} each time the lease is
+ * renewed. Watch the member: it stops if its disk fails.
  */
 public final class NoCommands implements StateMachine {
 

@@ -11,7 +11,18 @@ import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apiguardian.api.API;
 
-/** The client protocol of a replicated log. Members exchange {@link Letter}s among themselves. */
+/**
+ * The client protocol of a replicated log. Members exchange {@link Letter}s among themselves.
+ *
+ * <p>Each node starts its member with {@code Replicator.create}, and a {@code Forwarder} that
+ * routes requests to the leader. Watch the member: if its disk fails it stops, and the node must
+ * stop too.
+ *
+ * <p>To write, send {@code Propose} with a session, a request id and the command. With {@code
+ * NO_SESSION}, a retry is applied again. For exactly-once application, send {@code OpenSession}
+ * first, number the session's commands 1, 2, 3 and so on, and reuse the number in each retry. A
+ * write is applied, is not applied, or has an unknown outcome and may still be applied later.
+ */
 public final class ReplicatedLog {
 
   private ReplicatedLog() {}

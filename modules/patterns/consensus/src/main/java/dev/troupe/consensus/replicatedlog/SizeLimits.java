@@ -7,6 +7,10 @@ import java.util.Map;
  * {@link Rules#limits}, so they are the same on all members. A limit that the rules do not name has
  * its default. Change them with {@link ReplicatedLog.ChangeRules}.
  *
+ * <p>If {@code max-command-bytes} is larger than 252 KiB, the default for replies is twice that
+ * setting. Artery's large frame counts only for recipients that match {@code
+ * large-message-destinations}.
+ *
  * @param replyBytes {@value #MAX_REPLY_BYTES}, by default 252 KiB, which fits Artery's default
  *     frame. A {@code ReplicatedState} rejects a change with a larger reply and stays unchanged
  * @param readBytes {@value #MAX_READ_BYTES}, by default 4 MiB. A {@code ReplicatedState} rejects a

@@ -39,6 +39,10 @@ import org.apiguardian.api.API;
  *
  * <p>Every voter must start it, by a call or by listing {@link Id} in {@code
  * pekko.actor.typed.library-extensions}. Coordinated shutdown releases what it holds.
+ *
+ * <p><b>Backpressure.</b> On each node, up to 10,000 changes wait to be sent to the group, and more
+ * are rejected. Renewals, and changes that free something, each have a further capacity of 10,000.
+ * Renewals also overtake the other waiting changes.
  */
 @API(status = API.Status.EXPERIMENTAL)
 public final class CoordinationService implements Extension {

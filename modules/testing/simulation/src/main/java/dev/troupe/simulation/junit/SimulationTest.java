@@ -24,6 +24,18 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * passes between seeds. The class therefore needs a constructor without parameters, and must not
  * have {@code @BeforeEach} or {@code @AfterEach} methods.
  *
+ * <p><b>Explanations.</b> An assertion after the run, or a timeout of {@code eventually}, does not
+ * show which step did the damage. The causal chain then follows the ids that the assertion's
+ * message names, or else the writes that were repeated, lost or never acknowledged. At most 20
+ * actions are printed. Plain method calls and the internal messages of libraries are not shown. In
+ * the replay command, {@code troupe.faults} names the faults of the shrunk run, and {@code
+ * troupe.schedule} its timing.
+ *
+ * <p>Shrinking takes at most 100 runs ({@code -Dtroupe.shrink-runs}), and a long run counts once
+ * per 100,000 steps. A sweep explains only the first failure of each kind, and three kinds at most.
+ * {@code -Dtroupe.explain=off} turns it off. Faults that the test injects by hand, and the
+ * workload, are not shrunk.
+ *
  * @see dev.troupe.simulation.Sweep
  */
 @Target(ElementType.METHOD)

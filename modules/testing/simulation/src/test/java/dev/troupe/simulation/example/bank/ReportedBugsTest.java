@@ -34,6 +34,22 @@ import org.junit.jupiter.api.Test;
 /**
  * Bugs that users reported to Pekko and Akka, each without and with its remedy; the manual lists
  * them.
+ *
+ * <p>For pekko #578, the simulation notifies all peers of the quarantine at once, so all three go
+ * down. Artery notifies only those that send the node a message; with that rule, two of the three
+ * do.
+ *
+ * <p>What the simulation cannot show:
+ *
+ * <ul>
+ *   <li><b>The CPU load in pekko #578.</b> Steps take no time unless a test calls {@code slowCpu},
+ *       so load never starves a heartbeat by itself. A partition stands in for it.
+ *   <li><b>The latencies in akka #30315.</b> Only waiting for timers and messages is simulated, not
+ *       JVM warm-up or slow recoveries under load.
+ *   <li><b>akka-management #570 (https://github.com/akka/akka-management/issues/570)</b>, in which
+ *       Kubernetes replaces pods that still run behind a partition. Simulated discovery lists every
+ *       running node, so the replacements would see the old pods.
+ * </ul>
  */
 @Tag("slow")
 class ReportedBugsTest {
