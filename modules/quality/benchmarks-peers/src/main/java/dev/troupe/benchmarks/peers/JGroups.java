@@ -1,8 +1,8 @@
 package dev.troupe.benchmarks.peers;
 
+import dev.troupe.benchmarks.load.Wait;
 import dev.troupe.benchmarks.log.Contestant;
 import dev.troupe.benchmarks.log.Loopback;
-import dev.troupe.benchmarks.log.Polling;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.net.InetAddress;
@@ -37,20 +37,12 @@ import org.jgroups.raft.StateMachine;
 public final class JGroups implements Contestant {
 
   /** Loaded by {@link java.util.ServiceLoader}. */
-  public static final class Factory implements Contestant.Factory {
-    @Override
-    public String name() {
-      return "jgroups-raft 1.1.4";
-    }
-
-    @Override
-    public String setting() {
-      return "its own stack (`raft.xml`) over TCP instead of UDP; `FileBasedLog`, `log_use_fsync=true`; `RaftHandle.setAsync`";
-    }
-
-    @Override
-    public Contestant start(Path folder) throws Exception {
-      return new JGroups(folder);
+  public static final class Factory extends Contestant.Factory {
+    public Factory() {
+      super(
+          "jgroups-raft 1.1.4",
+          "its own stack (`raft.xml`) over TCP instead of UDP; `FileBasedLog`, `log_use_fsync=true`; `RaftHandle.setAsync`",
+          JGroups::new);
     }
   }
 
@@ -74,7 +66,8 @@ public final class JGroups implements Contestant {
       channel.connect("benchmark");
     }
     leader =
-        Polling.there("leader", () -> handles.stream().filter(RaftHandle::isLeader).findFirst());
+        Wait.forValue(
+            "there is a leader", () -> handles.stream().filter(RaftHandle::isLeader).findFirst());
   }
 
   /** The stack of its raft.xml, with TCP and TCPPING instead of UDP and PING. */

@@ -1,8 +1,8 @@
 package dev.troupe.benchmarks.peers;
 
+import dev.troupe.benchmarks.load.Wait;
 import dev.troupe.benchmarks.log.Contestant;
 import dev.troupe.benchmarks.log.Loopback;
-import dev.troupe.benchmarks.log.Polling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,20 +28,12 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 public final class Ratis implements Contestant {
 
   /** Loaded by {@link java.util.ServiceLoader}. */
-  public static final class Factory implements Contestant.Factory {
-    @Override
-    public String name() {
-      return "Ratis 3.2.2";
-    }
-
-    @Override
-    public String setting() {
-      return "gRPC; its segmented log, neither `unsafe-flush` nor `async-flush`; `RaftServer.submitClientRequestAsync` at the leader";
-    }
-
-    @Override
-    public Contestant start(Path folder) throws Exception {
-      return new Ratis(folder);
+  public static final class Factory extends Contestant.Factory {
+    public Factory() {
+      super(
+          "Ratis 3.2.2",
+          "gRPC; its segmented log, neither `unsafe-flush` nor `async-flush`; `RaftServer.submitClientRequestAsync` at the leader",
+          Ratis::new);
     }
   }
 
@@ -75,7 +67,8 @@ public final class Ratis implements Contestant {
     for (RaftServer server : servers) {
       server.start();
     }
-    leader = Polling.there("leader", () -> servers.stream().filter(this::leads).findFirst());
+    leader =
+        Wait.forValue("there is a leader", () -> servers.stream().filter(this::leads).findFirst());
   }
 
   private static RaftProperties properties(Path data, int port) {

@@ -11,9 +11,9 @@ import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.util.StorageOptionsFactory;
+import dev.troupe.benchmarks.load.Wait;
 import dev.troupe.benchmarks.log.Contestant;
 import dev.troupe.benchmarks.log.Loopback;
-import dev.troupe.benchmarks.log.Polling;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,20 +26,12 @@ import org.rocksdb.TickerType;
 public final class SofaJRaft implements Contestant {
 
   /** Loaded by {@link java.util.ServiceLoader}. */
-  public static final class Factory implements Contestant.Factory {
-    @Override
-    public String name() {
-      return "SOFAJRaft 1.3.15";
-    }
-
-    @Override
-    public String setting() {
-      return "Bolt over TCP; `RocksDBLogStorage`, `sync=true`; `Node.apply`";
-    }
-
-    @Override
-    public Contestant start(Path folder) throws Exception {
-      return new SofaJRaft(folder);
+  public static final class Factory extends Contestant.Factory {
+    public Factory() {
+      super(
+          "SOFAJRaft 1.3.15",
+          "Bolt over TCP; `RocksDBLogStorage`, `sync=true`; `Node.apply`",
+          SofaJRaft::new);
     }
   }
 
@@ -61,8 +53,8 @@ public final class SofaJRaft implements Contestant {
     }
     members.forEach(RaftGroupService::start);
     leader =
-        Polling.there(
-            "leader",
+        Wait.forValue(
+            "there is a leader",
             () ->
                 members.stream()
                     .map(RaftGroupService::getRaftNode)

@@ -69,9 +69,7 @@ public final class BareLogMain {
     var all = new ArrayList<Turn>();
     for (int i = 1; i <= jvms; i++) {
       Path folder = Path.of(arguments[1]).resolve("jvm-" + i);
-      for (String line : Forks.lines(TurnsMain.class, folder, turns)) {
-        all.add(Turn.parse(line));
-      }
+      all.addAll(Forks.results(Turn.class, TurnsMain.class, folder, turns));
     }
     table.rows(all);
     table.loadInTheEnd();

@@ -2,8 +2,8 @@ package dev.troupe.benchmarks.barelog;
 
 import dev.troupe.benchmarks.load.ClosedLoop;
 import dev.troupe.benchmarks.load.ClosedLoop.Client;
+import dev.troupe.benchmarks.load.Forks;
 import dev.troupe.benchmarks.load.Measured;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,7 +39,7 @@ public final class TurnsMain {
         for (var log : logs.entrySet()) {
           Turn result = turn(log.getKey(), log.getValue(), writers);
           if (turn >= 0) {
-            System.out.println(result);
+            Forks.report(result);
           }
         }
       }
@@ -50,25 +50,7 @@ public final class TurnsMain {
   }
 
   /** The result of one contestant in one turn. */
-  record Turn(Contestant contestant, int writers, double perSecond, double cpuMicros) {
-
-    @Override
-    public String toString() {
-      return "%s %d %s %s".formatted(contestant, writers, perSecond, cpuMicros);
-    }
-
-    static Turn parse(String line) throws IOException {
-      String[] words = line.split(" ");
-      if (words.length != 4) {
-        throw new IOException("a turn was expected, not: " + line);
-      }
-      return new Turn(
-          Contestant.valueOf(words[0]),
-          Integer.parseInt(words[1]),
-          Double.parseDouble(words[2]),
-          Double.parseDouble(words[3]));
-    }
-  }
+  record Turn(Contestant contestant, int writers, double perSecond, double cpuMicros) {}
 
   static Turn turn(Contestant contestant, Contestant.Log log, int writers) {
     Client client =

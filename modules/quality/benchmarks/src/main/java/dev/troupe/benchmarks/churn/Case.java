@@ -48,14 +48,8 @@ record Case(Way way, int nodes, int batch, int batches, End end, double loss) {
 
   /** How nodes stop. */
   enum End {
-    LEAVE("leave"),
-    CRASH("crash");
-
-    final String title;
-
-    End(String title) {
-      this.title = title;
-    }
+    LEAVE,
+    CRASH
   }
 
   /** Returns the default settings, with contacts from different batches. */
@@ -101,7 +95,7 @@ record Case(Way way, int nodes, int batch, int batches, End end, double loss) {
         Locale.ROOT,
         "%s, %s, %.0f %%, %d batches of %d of %d",
         way.title,
-        end.title,
+        end.name().toLowerCase(Locale.ROOT),
         100 * loss,
         batches,
         batch,

@@ -2,9 +2,7 @@ package dev.troupe.benchmarks.churn;
 
 import dev.troupe.benchmarks.results.Results;
 import dev.troupe.membership.gossip.Sizes;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
 /** The results in Markdown. */
@@ -72,9 +70,7 @@ final class ChurnTable extends Results {
     if (seeds.stream().anyMatch(churned -> churned.agreed().isEmpty())) {
       return "not in time";
     }
-    Optional<Duration> last =
-        seeds.stream().flatMap(churned -> churned.agreed().stream()).max(Duration::compareTo);
-    return format("%.1f s", ChurnResult.seconds(last.get()));
+    return format("%.1f s", most(seeds, it -> ChurnResult.seconds(it.agreed().orElseThrow())));
   }
 
   private static double most(List<ChurnResult> seeds, ToDoubleFunction<ChurnResult> of) {

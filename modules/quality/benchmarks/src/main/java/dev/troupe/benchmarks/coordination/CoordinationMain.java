@@ -1,10 +1,12 @@
 package dev.troupe.benchmarks.coordination;
 
 import dev.troupe.benchmarks.load.Measured;
+import dev.troupe.benchmarks.results.Samples;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 
 /** Measures coordination. Arguments: the results file, and a data folder. */
 public final class CoordinationMain {
@@ -19,17 +21,9 @@ public final class CoordinationMain {
 
   private CoordinationMain() {}
 
-  private interface Round {
-    Measured of(Duration time) throws Exception;
-  }
-
-  private static List<Measured> rounds(Round round) throws Exception {
-    round.of(ROUND); // warm-up
-    var rounds = new ArrayList<Measured>();
-    for (int i = 0; i < ROUNDS; i++) {
-      rounds.add(round.of(ROUND));
-    }
-    return rounds;
+  private static List<Measured> rounds(Callable<Measured> round) throws Exception {
+    round.call(); // warm-up
+    return Samples.repeat(ROUNDS, round);
   }
 
   public static void main(String[] arguments) throws Exception {
@@ -38,14 +32,11 @@ public final class CoordinationMain {
       run.handOvers(CLIENTS.getLast(), WARM); // JIT warm-up
       var handOvers = new ArrayList<List<Measured>>();
       for (int clients : CLIENTS) {
-        handOvers.add(rounds(time -> run.handOvers(clients, time)));
+        handOvers.add(rounds(() -> run.handOvers(clients, ROUND)));
       }
       table.handOvers(CLIENTS, handOvers);
-      table.renewals(LEASES, rounds(time -> run.renewals(LEASES, time)));
-      var takeOvers = new ArrayList<Double>();
-      for (int i = 0; i < 11; i++) {
-        takeOvers.add(run.takeOver(LEASE).toMillis() / 1e3);
-      }
+      table.renewals(LEASES, rounds(() -> run.renewals(LEASES, ROUND)));
+      var takeOvers = Samples.repeat(11, () -> run.takeOver(LEASE).toMillis() / 1e3);
       table.takeOvers(LEASE.toMillis() / 1e3, takeOvers);
       table.watches(WATCHES, run.bytesOfAWatch(WATCHES));
     }

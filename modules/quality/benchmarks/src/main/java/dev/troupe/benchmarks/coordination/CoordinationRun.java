@@ -1,9 +1,8 @@
 package dev.troupe.benchmarks.coordination;
 
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.benchmarks.load.ClosedLoop;
 import dev.troupe.benchmarks.load.Measured;
-import dev.troupe.benchmarks.log.Loopback;
+import dev.troupe.benchmarks.load.Nodes;
 import dev.troupe.benchmarks.simulation.Heap;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Outcome.Answered;
@@ -13,18 +12,13 @@ import dev.troupe.coordination.lease.Lease;
 import dev.troupe.coordination.lock.Lock;
 import dev.troupe.coordination.lock.Lock.Acquired;
 import dev.troupe.coordination.lock.Lock.Queued;
-import dev.troupe.node.Node;
-import dev.troupe.node.NodeConfig;
 import dev.troupe.node.Roles;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
 /** Three nodes in this JVM, with real sockets and disks, and their clients. */
@@ -32,46 +26,18 @@ final class CoordinationRun implements AutoCloseable {
 
   private static final Duration DAY = Duration.ofDays(1);
 
-  private final List<Node> nodes = new ArrayList<>();
+  private final Nodes nodes;
   private final List<Coordination> coordinations = new ArrayList<>();
 
   CoordinationRun(Path folder) throws Exception {
-    List<Integer> ports = Loopback.freePorts(3);
-    for (int i = 0; i < 3; i++) {
-      var settings =
-          Map.of(
-              "troupe.node.id",
-              "n" + i,
-              "troupe.node.roles",
-              List.of("coordination"),
-              "troupe.node.data",
-              folder.resolve("n" + i).toString(),
-              "troupe.node.http.port",
-              0,
-              "troupe.replicated-log.voters",
-              List.of("n0", "n1", "n2"),
-              "pekko.remote.artery.canonical.port",
-              ports.get(i),
-              "pekko.cluster.seed-nodes",
-              List.of("pekko://troupe@127.0.0.1:" + ports.getFirst()),
-              "pekko.coordinated-shutdown.exit-jvm",
-              "off",
-              "pekko.loglevel",
-              "WARNING");
-      nodes.add(
-          Node.start(
-              NodeConfig.over(ConfigFactory.parseMap(settings)),
-              Roles.standard(),
-              (protocol, cause) -> {}));
-    }
-    for (Node node : nodes) {
-      coordinations.add(
-          Coordination.of(node.system()).toCompletableFuture().get(1, TimeUnit.MINUTES));
+    Map<String, Object> voters = Map.of("troupe.replicated-log.voters", List.of("n0", "n1", "n2"));
+    nodes = new Nodes(folder, 3, "coordination", Roles.standard(), voters);
+    for (var system : nodes.systems()) {
+      coordinations.add(Coordination.of(system).toCompletableFuture().get(1, TimeUnit.MINUTES));
     }
   }
 
-  private static <R> R ask(Coordination coordination, Ask<R> ask)
-      throws InterruptedException, ExecutionException, TimeoutException {
+  private static <R> R ask(Coordination coordination, Ask<R> ask) throws Exception {
     var outcome = coordination.ask(ask, DAY).toCompletableFuture().get(1, TimeUnit.MINUTES);
     if (outcome instanceof Answered<R>(R reply)) {
       return reply;
@@ -142,17 +108,13 @@ final class CoordinationRun implements AutoCloseable {
   }
 
   /** Returns the heap bytes per watch, with each client watching its own key. */
-  double bytesOfAWatch(int watches) {
+  double bytesOfAWatch(int watches) throws InterruptedException {
     long before = Heap.usedBytes();
     var waiting =
         IntStream.range(0, watches)
             .mapToObj(i -> any(i).ask(new Watch("watched/" + i, Long.MAX_VALUE / 2, 10), DAY))
             .toList();
-    try {
-      TimeUnit.SECONDS.sleep(10); // until all watches are registered
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    TimeUnit.SECONDS.sleep(10); // until all watches are registered
     long after = Heap.usedBytes();
     if (waiting.stream().anyMatch(one -> one.toCompletableFuture().isDone())) {
       throw new IllegalStateException("a watch completed before it was measured");
@@ -161,8 +123,7 @@ final class CoordinationRun implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
-    nodes.forEach(node -> node.system().terminate());
-    nodes.forEach(node -> node.system().getWhenTerminated().toCompletableFuture().join());
+  public void close() {
+    nodes.close();
   }
 }

@@ -25,31 +25,18 @@ final class CoordinationTable extends Results {
 
   /** Adds the results for one lock with different numbers of clients. */
   void handOvers(List<Integer> clients, List<List<Measured>> rounds) {
-    line("");
-    line("## Handovers of one lock");
-    line("");
-    line(
+    section(
+        "Handovers of one lock",
         "Each client acquires and releases the lock in a loop. p50 and p99 run from the request to the release.");
-    line("");
     table("| clients | handovers/s | p50 | p99 | failed |");
     for (int i = 0; i < clients.size(); i++) {
       var of = rounds.get(i);
-      line(
-          "| %d | %s | %.1f ms | %.1f ms | %d |",
-          clients.get(i),
-          Measured.rates(of),
-          Measured.median(of, round -> round.millis(0.5)),
-          Measured.median(of, round -> round.millis(0.99)),
-          of.stream().mapToLong(Measured::failed).sum());
+      line("| %d | %s | %d |", clients.get(i), Measured.cells(of), Measured.failures(of));
     }
   }
 
   void renewals(int leases, List<Measured> rounds) {
-    line("");
-    line("## Lease renewals");
-    line("");
-    line("A node renews all its leases with one log entry.");
-    line("");
+    section("Lease renewals", "A node renews all its leases with one log entry.");
     table("| leases | entries/s | leases renewed/s | p99 of an entry |");
     line(
         "| %,d | %s | %s | %.1f ms |",
@@ -60,18 +47,14 @@ final class CoordinationTable extends Results {
   }
 
   void takeOvers(double lease, List<Double> seconds) {
-    line("");
-    line("## Lock failover after the holder crashes");
-    line("");
+    section("Lock failover after the holder crashes");
     line(
         "With a TTL of %.0f s, the next waiter gets the lock %s s after the holder was last active, in %d trials.",
         lease, new Samples(seconds).format("%.2f"), seconds.size());
   }
 
   void watches(int watches, double bytes) {
-    line("");
-    line("## Memory of watches");
-    line("");
+    section("Memory of watches");
     line(
         "%,d clients, each watching its own key, take %.0f bytes each and %.0f MB in total, counting both clients and nodes.",
         watches, bytes, watches * bytes / 1e6);

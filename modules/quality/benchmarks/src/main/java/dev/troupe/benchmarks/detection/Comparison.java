@@ -3,7 +3,6 @@ package dev.troupe.benchmarks.detection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /** Runs all detectors on the same histories of one scenario. */
@@ -27,18 +26,18 @@ final class Comparison {
       Duration length,
       int seeds,
       Runnable done) {
-    List<Counts> sums = contestants.stream().map(each -> new Counts(0)).toList();
-    IntStream.rangeClosed(1, seeds)
-        .parallel()
-        .mapToObj(
-            seed -> {
-              List<Counts> one = replay(scenario, profile, contestants, length, seed);
-              done.run();
-              return one;
-            })
-        .forEachOrdered(one -> forBoth(sums, one, Counts::add));
+    var bySeed =
+        IntStream.rangeClosed(1, seeds)
+            .parallel()
+            .mapToObj(seed -> replay(scenario, profile, contestants, length, seed))
+            .peek(counts -> done.run())
+            .toList();
     var rows = new ArrayList<Row>();
-    forBoth(contestants, sums, (each, sum) -> rows.add(new Row(each, sum.outcome())));
+    for (Contestant contestant : contestants) {
+      var sum = new Counts(0);
+      bySeed.forEach(counts -> sum.add(counts.get(rows.size())));
+      rows.add(new Row(contestant, sum.outcome()));
+    }
     return rows;
   }
 
@@ -47,11 +46,5 @@ final class Comparison {
     FaultSchedule schedule = scenario.schedule(Profile.NODES, length, seed);
     History history = HistoryLoop.play(schedule, profile, seed);
     return contestants.stream().map(each -> each.replay(history, profile)).toList();
-  }
-
-  private static <A, B> void forBoth(List<A> these, List<B> those, BiConsumer<A, B> action) {
-    for (int i = 0; i < these.size(); i++) {
-      action.accept(these.get(i), those.get(i));
-    }
   }
 }

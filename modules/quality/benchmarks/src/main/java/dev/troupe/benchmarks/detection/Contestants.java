@@ -50,28 +50,22 @@ final class Contestants {
   private List<Contestant> all() {
     for (double share : FAIL_AFTERS) {
       Duration failAfter = times(shipped.failAfter(), share);
-      ours(Family.FAIL_AFTER, text(failAfter), phi, failAfter, shipped.ownPause());
+      ours(Family.FAIL_AFTER, text(failAfter), phi, failAfter);
     }
     for (double share : OUR_PAUSES) {
       Duration pause = times(phi.acceptablePause(), share);
-      ours(
-          Family.ACCEPTABLE_PAUSE,
-          text(pause),
-          with(phi.threshold(), pause),
-          shipped.failAfter(),
-          shipped.ownPause());
+      ours(Family.ACCEPTABLE_PAUSE, text(pause), with(phi.threshold(), pause), shipped.failAfter());
     }
     for (double threshold : PHIS) {
       ours(
           Family.SUSPECT_PHI,
           text(threshold),
           with(threshold, phi.acceptablePause()),
-          shipped.failAfter(),
-          shipped.ownPause());
+          shipped.failAfter());
     }
     for (double share : UNGUARDED_FAIL_AFTERS) {
       Duration failAfter = times(shipped.failAfter(), share);
-      ours(Family.UNGUARDED, text(failAfter), phi, failAfter, NEVER);
+      ours(Family.UNGUARDED, text(failAfter), phi, failAfter);
     }
     for (int millis : TIMEOUTS) {
       Duration silence = atThisInterval(millis);
@@ -91,8 +85,7 @@ final class Contestants {
     return all;
   }
 
-  private void ours(
-      Family family, String threshold, PhiSettings phi, Duration failAfter, Duration ownPause) {
+  private void ours(Family family, String threshold, PhiSettings phi, Duration failAfter) {
     var settings =
         new HealthSettings(
             phi,
@@ -101,37 +94,27 @@ final class Contestants {
             failAfter,
             shipped.firstContact(),
             shipped.checkInterval(),
-            ownPause,
+            family == Family.UNGUARDED ? NEVER : shipped.ownPause(),
             shipped.maxPatience(),
             shipped.mostFailures(),
             shipped.failureWindow());
-    all.add(
-        new Contestant(
-            family,
-            threshold,
-            settings.equals(shipped),
-            (incarnation, listener) ->
-                new HealthMonitor(
-                    settings,
-                    profile.ids(),
-                    incarnation.node(),
-                    incarnation.span().from(),
-                    listener)));
+    Contestant.Maker maker =
+        (incarnation, listener) ->
+            new HealthMonitor(
+                settings, profile.ids(), incarnation.node(), incarnation.span().from(), listener);
+    all.add(new Contestant(family, threshold, settings.equals(shipped), maker));
   }
 
   private void plain(Family family, String threshold, Supplier<Detector> detectors) {
-    all.add(
-        new Contestant(
-            family,
-            threshold,
-            false,
-            (incarnation, listener) ->
-                new DetectorMonitor(
-                    detectors,
-                    shipped.checkInterval(),
-                    profile.ids().size(),
-                    incarnation.span().from(),
-                    listener)));
+    Contestant.Maker maker =
+        (incarnation, listener) ->
+            new DetectorMonitor(
+                detectors,
+                shipped.checkInterval(),
+                profile.ids().size(),
+                incarnation.span().from(),
+                listener);
+    all.add(new Contestant(family, threshold, false, maker));
   }
 
   private PhiSettings with(double threshold, Duration pause) {

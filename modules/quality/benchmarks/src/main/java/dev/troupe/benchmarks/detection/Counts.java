@@ -1,6 +1,7 @@
 package dev.troupe.benchmarks.detection;
 
 import dev.troupe.benchmarks.detection.Outcome.Times;
+import dev.troupe.benchmarks.results.Samples;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -60,15 +61,8 @@ final class Counts {
   }
 
   private static Times times(List<Long> nanos) {
-    long[] sorted = nanos.stream().mapToLong(Long::longValue).sorted().toArray();
-    return new Times(quantile(sorted, 0.5), quantile(sorted, 0.99));
-  }
-
-  private static double quantile(long[] sorted, double share) {
-    if (sorted.length == 0) {
-      return Double.POSITIVE_INFINITY;
-    }
-    long value = sorted[Math.min(sorted.length - 1, (int) (share * sorted.length))];
-    return value == MISSED ? Double.POSITIVE_INFINITY : value / 1e9;
+    var all = nanos.isEmpty() ? List.of(MISSED) : nanos;
+    var seconds = Samples.of(all, it -> it == MISSED ? Double.POSITIVE_INFINITY : it / 1e9);
+    return new Times(seconds.quantile(0.5), seconds.quantile(0.99));
   }
 }

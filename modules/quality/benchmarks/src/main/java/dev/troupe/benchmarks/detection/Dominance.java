@@ -1,10 +1,11 @@
 package dev.troupe.benchmarks.detection;
 
+import static dev.troupe.benchmarks.results.Results.format;
+
 import dev.troupe.benchmarks.detection.Comparison.Row;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -134,9 +135,5 @@ final class Dominance {
         "median %s, p99 %s",
         DetectionTable.seconds(outcome.failed().median()),
         DetectionTable.seconds(outcome.failed().p99()));
-  }
-
-  private static String format(String pattern, Object... values) {
-    return String.format(Locale.ROOT, pattern, values);
   }
 }

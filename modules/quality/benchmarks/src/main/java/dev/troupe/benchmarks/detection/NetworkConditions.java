@@ -15,30 +15,18 @@ record NetworkConditions(double loss, List<Ramp> ramps, List<Burst> bursts) {
   static final NetworkConditions CALM = new NetworkConditions(0, List.of(), List.of());
 
   /** The affected links. */
-  sealed interface Reach {
+  interface Reach {
+    Reach ALL = (from, to) -> true;
 
     boolean covers(int from, int to);
 
-    record Link(int from, int to) implements Reach {
-      @Override
-      public boolean covers(int source, int target) {
-        return source == from && target == to;
-      }
+    static Reach link(int source, int target) {
+      return (from, to) -> from == source && to == target;
     }
 
     /** All links to and from one node. */
-    record Node(int node) implements Reach {
-      @Override
-      public boolean covers(int from, int to) {
-        return from == node || to == node;
-      }
-    }
-
-    record All() implements Reach {
-      @Override
-      public boolean covers(int from, int to) {
-        return true;
-      }
+    static Reach node(int node) {
+      return (from, to) -> from == node || to == node;
     }
   }
 

@@ -5,7 +5,8 @@ import dev.troupe.benchmarks.detection.Input.Heard;
 import dev.troupe.benchmarks.detection.Input.Round;
 
 /** Replays a node's events to a watcher, and runs its checks when they are due. */
-final class Replay {
+record Replay(
+    FaultSchedule schedule, Incarnation incarnation, Monitor monitor, Replay.Observer observer) {
 
   /** Observes everything that the watcher does. */
   interface Observer extends Monitor.Listener {
@@ -15,19 +16,6 @@ final class Replay {
 
     /** Called before the watcher receives the heartbeat. */
     void heard(Heard beat);
-  }
-
-  private final FaultSchedule schedule;
-  private final Incarnation incarnation;
-  private final Monitor monitor;
-  private final Observer observer;
-
-  private Replay(
-      FaultSchedule schedule, Incarnation incarnation, Monitor monitor, Observer observer) {
-    this.schedule = schedule;
-    this.incarnation = incarnation;
-    this.monitor = monitor;
-    this.observer = observer;
   }
 
   static void run(

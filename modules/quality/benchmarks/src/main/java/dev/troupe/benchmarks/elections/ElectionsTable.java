@@ -46,9 +46,7 @@ final class ElectionsTable extends Results {
 
   /** Adds the table and plot of one half of the figure. */
   void add(String title, String picture, Plot plot, List<Times> all) {
-    line("");
-    line("## " + title);
-    line("");
+    section(title);
     plot(title, picture, plot);
     line("");
     table("| timeouts | pre-vote | median | p90 | p99 | longest | censored |");

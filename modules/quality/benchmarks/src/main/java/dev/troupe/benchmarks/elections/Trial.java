@@ -1,6 +1,7 @@
 package dev.troupe.benchmarks.elections;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.benchmarks.load.CountingMachine;
 import dev.troupe.consensus.replicatedlog.Entry;
 import dev.troupe.consensus.replicatedlog.Letter;
 import dev.troupe.consensus.replicatedlog.Members;
@@ -9,7 +10,6 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings.Timing;
 import dev.troupe.consensus.replicatedlog.Replicator;
-import dev.troupe.consensus.replicatedlog.StateMachine;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.simulation.Simulation;
@@ -56,7 +56,8 @@ final class Trial {
     var settings = settings(range, preVote);
     this.simulation =
         Simulation.seeded(seed)
-            .nodes(SURVIVORS, node -> Replicator.create(node, GROUP, NoMachine::new, settings))
+            .nodes(
+                SURVIVORS, node -> Replicator.create(node, GROUP, CountingMachine::new, settings))
             .node(LEADER.name(), this::listener)
             .links(LinkSettings.LOCAL_NETWORK.withLatency(Broadcast.LATENCY))
             .disks(DiskSettings.INSTANT)
@@ -161,28 +162,5 @@ final class Trial {
     var members =
         new Members(all, List.of(), List.of(), journals, Optional.empty(), Optional.empty());
     return new Entry(index, 1, index == 1 ? new Entry.NewMembers(members) : new Entry.Blank());
-  }
-
-  /** Nothing is ever committed. */
-  private static final class NoMachine implements StateMachine {
-    @Override
-    public byte[] apply(long index, byte[] command) {
-      return new byte[0];
-    }
-
-    @Override
-    public byte[] query(byte[] query) {
-      return new byte[0];
-    }
-
-    @Override
-    public byte[] snapshot() {
-      return new byte[0];
-    }
-
-    @Override
-    public void restore(byte[] snapshot) {
-      // Nothing to restore.
-    }
   }
 }

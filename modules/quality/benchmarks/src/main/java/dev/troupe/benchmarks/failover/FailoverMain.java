@@ -1,9 +1,8 @@
 package dev.troupe.benchmarks.failover;
 
 import dev.troupe.benchmarks.load.ChildJvm;
+import dev.troupe.benchmarks.log.Loopback;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,10 +43,7 @@ public final class FailoverMain implements AutoCloseable {
   private final List<ChildJvm> nodes = new ArrayList<>();
 
   private FailoverMain(Path folder, String profile) throws IOException {
-    int port;
-    try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    int port = Loopback.freePorts(1).getFirst();
     for (int i = 0; i < NODES; i++) {
       Path own = Files.createDirectories(folder.resolve("node-" + (i + 1))).toAbsolutePath();
       String text = SETTINGS.formatted(profile, i + 1, port, own);

@@ -2,6 +2,7 @@ package dev.troupe.benchmarks.failover;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.benchmarks.load.ChildJvm;
+import dev.troupe.benchmarks.load.CountingEntity;
 import dev.troupe.core.Wire;
 import dev.troupe.core.ask.Asks;
 import java.nio.file.Path;
@@ -24,8 +25,7 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 
 /** A JVM with sharded counters. Its argument is a configuration file. */
@@ -38,26 +38,16 @@ public final class FailoverNode {
   private static final Duration LATE_REPLIES = Duration.ofMinutes(2);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  record Increment(ActorRef<Long> replyTo) implements Wire {}
+  record Increment(ActorRef<Integer> replyTo) implements Wire {}
 
-  private static final class Counter extends EventSourcedBehavior<Increment, Long, Long> {
+  private static final class Counter extends CountingEntity<Increment, Long> {
     Counter(String id) {
       super(PersistenceId.of("counter", id));
     }
 
     @Override
-    public Long emptyState() {
-      return 0L;
-    }
-
-    @Override
-    public CommandHandler<Increment, Long, Long> commandHandler() {
+    public CommandHandler<Increment, Long, Integer> commandHandler() {
       return (count, it) -> Effect().persist(1L).thenReply(it.replyTo(), after -> after);
-    }
-
-    @Override
-    public EventHandler<Long, Long> eventHandler() {
-      return Long::sum;
     }
 
     @Override
@@ -93,7 +83,7 @@ public final class FailoverNode {
     return Cluster.get(system).state().members().count(it -> it.status() == MemberStatus.up());
   }
 
-  private CompletionStage<Long> increment(int id, Duration timeout) {
+  private CompletionStage<Integer> increment(int id, Duration timeout) {
     return Asks.get(system)
         .ask(counters, to -> new ShardingEnvelope<>("c" + id, new Increment(to)), timeout);
   }

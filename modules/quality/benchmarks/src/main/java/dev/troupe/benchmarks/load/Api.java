@@ -11,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.concurrent.Callable;
 
 /**
  * A client for a node's HTTP API, with persistent connections.
@@ -60,5 +61,14 @@ public record Api(URI node, HttpClient client) {
         .filter(text -> text.startsWith(line))
         .mapToDouble(text -> Double.parseDouble(text.substring(text.lastIndexOf(' ') + 1)))
         .sum();
+  }
+
+  /** Returns the result of a request that the benchmark cannot do without. */
+  public static <T> T require(Callable<T> request) {
+    try {
+      return request.call();
+    } catch (Exception e) {
+      throw new IllegalStateException("a request to a node failed", e);
+    }
   }
 }

@@ -15,8 +15,6 @@ public final class ChildJvm implements AutoCloseable {
     double run(String[] words) throws Exception;
   }
 
-  private static final String ANSWER = "figure ";
-
   private final Process process;
   private final PrintWriter commands;
 
@@ -29,7 +27,7 @@ public final class ChildJvm implements AutoCloseable {
   public static void serve(Commands commands) {
     try (var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
       for (String line; (line = in.readLine()) != null; ) {
-        System.out.println(ANSWER + commands.run(line.split(" ")));
+        Forks.report(commands.run(line.split(" ")));
       }
     } catch (Exception e) {
       e.printStackTrace();
@@ -42,13 +40,8 @@ public final class ChildJvm implements AutoCloseable {
   }
 
   public double answer() throws IOException {
-    for (String line; (line = process.inputReader(StandardCharsets.UTF_8).readLine()) != null; ) {
-      if (line.startsWith(ANSWER)) {
-        return Double.parseDouble(line.substring(ANSWER.length()));
-      }
-      System.err.println(line);
-    }
-    throw new IOException("JVM %d has ended: see above".formatted(process.pid()));
+    return Forks.next(process.inputReader(StandardCharsets.UTF_8), Double.class)
+        .orElseThrow(() -> new IOException("JVM %d has ended: see above".formatted(process.pid())));
   }
 
   public double ask(String command) throws IOException {

@@ -1,13 +1,11 @@
 package dev.troupe.benchmarks.load;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.stream.LongStream;
 
 /**
  * A closed-loop load generator: each client sends a request, waits for the response, and sends the
@@ -35,38 +33,26 @@ public final class ClosedLoop {
     long begin = System.nanoTime();
     long end = begin + time.toNanos();
     try (ExecutorService threads = Executors.newFixedThreadPool(clients.size())) {
-      List<Future<Measured>> loops = new ArrayList<>();
-      clients.forEach(client -> loops.add(threads.submit(() -> loop(client, end))));
-      List<Measured> all = new ArrayList<>();
-      for (Future<Measured> loop : loops) {
-        all.add(loop.get());
-      }
+      var loops =
+          clients.stream().map(it -> CompletableFuture.supplyAsync(() -> loop(it, end), threads));
+      var all = loops.toList().stream().map(CompletableFuture::join).toList();
       return Measured.of(all, Duration.ofNanos(System.nanoTime() - begin));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while the clients were running", e);
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("a client failed", e.getCause());
     }
   }
 
   private static Measured loop(Client client, long end) {
     long begin = System.nanoTime();
-    long[] nanos = new long[1024];
-    int count = 0;
+    var nanos = LongStream.builder();
     long failed = 0;
     for (long now = begin; now < end; now = System.nanoTime()) {
-      if (!isAnswered(client)) {
+      if (isAnswered(client)) {
+        nanos.add(System.nanoTime() - now);
+      } else {
         failed++;
-        continue;
       }
-      if (count == nanos.length) {
-        nanos = Arrays.copyOf(nanos, 2 * count);
-      }
-      nanos[count++] = System.nanoTime() - now;
     }
     return new Measured(
-        Arrays.copyOf(nanos, count), failed, Duration.ofNanos(System.nanoTime() - begin));
+        nanos.build().toArray(), failed, Duration.ofNanos(System.nanoTime() - begin));
   }
 
   static boolean isAnswered(Client client) {

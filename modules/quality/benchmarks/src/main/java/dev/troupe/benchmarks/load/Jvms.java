@@ -107,21 +107,16 @@ public final class Jvms implements AutoCloseable {
    * Runs the work on another thread while the world's loop keeps running, and returns its result.
    */
   public <T> T during(Supplier<T> work) {
-    var done = new CompletableFuture<T>();
-    Thread.ofPlatform()
-        .daemon()
-        .name("benchmark")
-        .start(
-            () -> {
-              try {
-                done.complete(work.get());
-              } catch (Throwable e) {
-                done.completeExceptionally(e);
-              }
-              world.post(() -> {});
-            });
+    var done = CompletableFuture.supplyAsync(work, Thread.ofPlatform().daemon()::start);
+    done.whenComplete((result, failure) -> world.post(() -> {}));
     world.runUntil(done::isDone, VERY_LONG);
     return done.join();
+  }
+
+  /** Measures rounds of these clients while the world's loop keeps running. */
+  public List<Measured> rounds(
+      List<? extends ClosedLoop.Client> clients, int count, Duration each) {
+    return Stream.generate(() -> during(() -> ClosedLoop.run(clients, each))).limit(count).toList();
   }
 
   /** Runs the world's loop for this long. */

@@ -1,5 +1,6 @@
 package dev.troupe.benchmarks.load;
 
+import dev.troupe.benchmarks.results.Results;
 import dev.troupe.benchmarks.results.Samples;
 import java.time.Duration;
 import java.util.Arrays;
@@ -51,10 +52,20 @@ public record Measured(long[] nanos, long failed, Duration took) {
     return Samples.of(rounds, Measured::perSecond).format("%,.0f");
   }
 
+  /** Formats three cells of a table: the rates, and the medians of p50 and p99. */
+  public static String cells(List<Measured> rounds) {
+    double p50 = median(rounds, round -> round.millis(0.5));
+    double p99 = median(rounds, round -> round.millis(0.99));
+    return Results.format("%s | %.1f ms | %.1f ms", rates(rounds), p50, p99);
+  }
+
+  /** Returns the failed requests of all rounds. */
+  public static long failures(List<Measured> rounds) {
+    return rounds.stream().mapToLong(Measured::failed).sum();
+  }
+
   static Measured of(List<Measured> clients, Duration took) {
-    return new Measured(
-        clients.stream().flatMapToLong(client -> Arrays.stream(client.nanos)).toArray(),
-        clients.stream().mapToLong(Measured::failed).sum(),
-        took);
+    long[] nanos = clients.stream().flatMapToLong(client -> Arrays.stream(client.nanos)).toArray();
+    return new Measured(nanos, failures(clients), took);
   }
 }

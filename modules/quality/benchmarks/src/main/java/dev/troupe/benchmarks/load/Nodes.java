@@ -22,38 +22,40 @@ import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
  * The nodes {@code n0}, {@code n1} and so on of one cluster in this JVM, with real sockets and
- * disks. Every node is a replica of the store.
+ * disks.
  */
 public final class Nodes implements AutoCloseable {
 
   private final List<Node> nodes = new ArrayList<>();
 
-  /**
-   * @param settings the settings of all nodes
-   */
+  /** Starts nodes that are all replicas of the store. */
   public Nodes(Path folder, int count, Map<String, Object> settings) throws IOException {
+    this(folder, count, "store", Roles.standard(), settings);
+  }
+
+  /** Starts nodes that have this role and these settings. */
+  public Nodes(Path folder, int count, String role, Roles roles, Map<String, Object> settings)
+      throws IOException {
     List<Integer> ports = Loopback.freePorts(count);
     var names = IntStream.range(0, count).mapToObj(i -> "n" + i).toList();
     for (int i = 0; i < count; i++) {
+      Path data = folder.resolve(names.get(i));
       var all = new TreeMap<>(settings);
       all.put("troupe.node.id", names.get(i));
-      all.put("troupe.node.roles", List.of("store"));
-      all.put("troupe.node.data", folder.resolve(names.get(i)).toString());
+      all.put("troupe.node.roles", List.of(role));
+      all.put("troupe.node.data", data.toString());
       all.put("troupe.node.http.port", 0);
-      all.put("troupe.store.nodes", names);
-      all.put("troupe.store.replication-factor", count);
+      if (role.equals("store")) {
+        all.put("troupe.store.nodes", names);
+        all.put("troupe.store.replication-factor", count);
+      }
       all.put("pekko.remote.artery.canonical.port", ports.get(i));
       all.put("pekko.cluster.seed-nodes", List.of("pekko://troupe@127.0.0.1:" + ports.getFirst()));
       all.put("pekko.coordinated-shutdown.exit-jvm", "off");
       all.put("pekko.loglevel", "WARNING");
-      all.put(
-          "pekko.cluster.distributed-data.durable.lmdb.dir",
-          folder.resolve(names.get(i)).resolve("lmdb").toString());
-      nodes.add(
-          Node.start(
-              NodeConfig.over(ConfigFactory.parseMap(all)),
-              Roles.standard(),
-              (protocol, cause) -> {}));
+      all.put("pekko.cluster.distributed-data.durable.lmdb.dir", data.resolve("lmdb").toString());
+      var config = NodeConfig.over(ConfigFactory.parseMap(all));
+      nodes.add(Node.start(config, roles, (protocol, cause) -> {}));
     }
   }
 

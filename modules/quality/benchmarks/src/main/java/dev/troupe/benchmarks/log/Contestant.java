@@ -2,6 +2,9 @@ package dev.troupe.benchmarks.log;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.ServiceLoader;
 
 /** A running three-member replicated log with a leader, in this JVM or in child JVMs. */
 public interface Contestant extends AutoCloseable {
@@ -9,17 +12,36 @@ public interface Contestant extends AutoCloseable {
   Duration WARM_UP = Duration.ofSeconds(20);
 
   /** Creates a contestant. Loaded by {@link java.util.ServiceLoader}. */
-  interface Factory {
-
-    /** Returns the name and version. */
-    String name();
-
-    /** Describes the transport and storage configuration for the results page. */
-    String setting();
+  abstract class Factory {
+    public final String name;
+    final String setting;
+    private final Starter starter;
 
     /**
-     * Starts three members with their data under the folder, and returns when one is the leader.
+     * @param name the name and version
+     * @param setting the transport and storage configuration, for the results page
      */
+    protected Factory(String name, String setting, Starter starter) {
+      this.name = name;
+      this.setting = setting;
+      this.starter = starter;
+    }
+
+    public final Contestant start(Path folder) throws Exception {
+      return starter.start(folder);
+    }
+
+    /** Returns all factories, Troupe's first. */
+    static List<Factory> all() {
+      return ServiceLoader.load(Factory.class).stream()
+          .map(ServiceLoader.Provider::get)
+          .sorted(Comparator.comparing(factory -> !factory.name.equals(Troupe.NAME)))
+          .toList();
+    }
+  }
+
+  /** Starts three members with their data under the folder, and returns when one is the leader. */
+  interface Starter {
     Contestant start(Path folder) throws Exception;
   }
 

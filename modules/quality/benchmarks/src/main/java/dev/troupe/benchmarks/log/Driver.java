@@ -2,11 +2,11 @@ package dev.troupe.benchmarks.log;
 
 import dev.troupe.benchmarks.load.Measured;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Keeps a fixed number of commands in flight: each completed command is followed by another. */
@@ -41,7 +41,7 @@ final class Driver {
       throw new IllegalStateException(
           "%d commands were not answered within %s".formatted(ended.getCount(), TIMEOUT));
     }
-    long[] nanos = chains.stream().flatMapToLong(chain -> Arrays.stream(chain.nanos())).toArray();
+    long[] nanos = chains.stream().flatMapToLong(chain -> chain.nanos.build()).toArray();
     return new Measured(nanos, failed.get(), Duration.ofNanos(took));
   }
 
@@ -49,8 +49,7 @@ final class Driver {
   private final class Chain implements Contestant.Answer {
     private final CountDownLatch ended;
     private final byte[] command = new byte[COMMAND_BYTES];
-    private long[] nanos = new long[1 << 10];
-    private int count;
+    private final LongStream.Builder nanos = LongStream.builder();
     private long askedAt;
 
     Chain(CountDownLatch ended) {
@@ -70,22 +69,11 @@ final class Driver {
         return;
       }
       if (success) {
-        note(System.nanoTime() - askedAt);
+        nanos.add(System.nanoTime() - askedAt);
       } else {
         failed.incrementAndGet();
       }
       next();
-    }
-
-    private void note(long time) {
-      if (count == nanos.length) {
-        nanos = Arrays.copyOf(nanos, 2 * count);
-      }
-      nanos[count++] = time;
-    }
-
-    long[] nanos() {
-      return Arrays.copyOf(nanos, count);
     }
   }
 }

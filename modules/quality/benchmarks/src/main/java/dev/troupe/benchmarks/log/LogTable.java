@@ -50,10 +50,10 @@ final class LogTable extends Results {
   }
 
   void add(Contestant.Factory contestant, List<Round> measured) {
-    settings.put(contestant.name(), contestant.setting());
-    rounds.computeIfAbsent(contestant.name(), name -> new ArrayList<>()).addAll(measured);
+    settings.put(contestant.name, contestant.setting);
+    rounds.computeIfAbsent(contestant.name, name -> new ArrayList<>()).addAll(measured);
     measured.forEach(
-        round -> System.err.println("  " + row(contestant.name(), List.of(round), List.of(round))));
+        round -> System.err.println("  " + row(contestant.name, List.of(round), List.of(round))));
   }
 
   /** Writes the tables. Call it after the last round, when the ratios can be computed. */

@@ -1,9 +1,9 @@
 package dev.troupe.benchmarks.log;
 
+import dev.troupe.benchmarks.load.Forks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.ServiceLoader;
 
 /** Runs one contestant in this JVM: warms up, and prints one round per concurrency level. */
 final class OneMain {
@@ -33,7 +33,7 @@ final class OneMain {
         round(contestant, outstanding, contestant.warmUp());
       }
       for (int outstanding : DEPTHS) {
-        System.out.println(round(contestant, outstanding, time).told());
+        Forks.report(round(contestant, outstanding, time));
       }
     }
   }
@@ -51,9 +51,8 @@ final class OneMain {
   }
 
   static Contestant.Factory named(String name) {
-    return ServiceLoader.load(Contestant.Factory.class).stream()
-        .map(ServiceLoader.Provider::get)
-        .filter(factory -> factory.name().equals(name))
+    return Contestant.Factory.all().stream()
+        .filter(factory -> factory.name.equals(name))
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException("no contestant is called " + name));
   }

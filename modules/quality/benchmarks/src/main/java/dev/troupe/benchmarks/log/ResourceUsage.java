@@ -37,9 +37,6 @@ record ResourceUsage(long cpuNanos, long switches) {
 
   private static long voluntary(ProcessHandle process) {
     Path threads = Path.of("/proc", Long.toString(process.pid()), "task");
-    if (!Files.isDirectory(threads)) {
-      return 0;
-    }
     try (Stream<Path> all = Files.list(threads)) {
       return all.mapToLong(ResourceUsage::voluntary).sum();
     } catch (IOException ended) {

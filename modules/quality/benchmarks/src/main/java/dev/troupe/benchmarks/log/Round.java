@@ -1,8 +1,6 @@
 package dev.troupe.benchmarks.log;
 
 import dev.troupe.benchmarks.load.Measured;
-import java.util.Locale;
-import java.util.Optional;
 
 /**
  * One round of one contestant at one concurrency level.
@@ -26,8 +24,6 @@ record Round(
     double switches,
     long failed) {
 
-  private static final String MARK = "ROUND ";
-
   static Round of(int outstanding, Measured measured, long forces, ResourceUsage usage) {
     return new Round(
         outstanding,
@@ -38,39 +34,5 @@ record Round(
         usage.cpuNanos() / 1e3 / measured.count(),
         (double) usage.switches() / measured.count(),
         measured.failed());
-  }
-
-  /** Encodes this round as a line for the parent JVM. */
-  String told() {
-    return String.format(
-        Locale.ROOT,
-        "%s%d %s %s %s %s %s %s %d",
-        MARK,
-        outstanding,
-        perSecond,
-        p50,
-        p99,
-        forces,
-        cpuMicros,
-        switches,
-        failed);
-  }
-
-  /** Parses a line; empty if it is not a round. */
-  static Optional<Round> parse(String line) {
-    if (!line.startsWith(MARK)) {
-      return Optional.empty();
-    }
-    String[] words = line.substring(MARK.length()).split(" ");
-    return Optional.of(
-        new Round(
-            Integer.parseInt(words[0]),
-            Double.parseDouble(words[1]),
-            Double.parseDouble(words[2]),
-            Double.parseDouble(words[3]),
-            Double.parseDouble(words[4]),
-            Double.parseDouble(words[5]),
-            Double.parseDouble(words[6]),
-            Long.parseLong(words[7])));
   }
 }

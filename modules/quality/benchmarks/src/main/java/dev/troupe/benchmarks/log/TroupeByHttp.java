@@ -3,6 +3,7 @@ package dev.troupe.benchmarks.log;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.troupe.benchmarks.load.Api;
 import dev.troupe.benchmarks.load.Jvms;
+import dev.troupe.benchmarks.load.Wait;
 import dev.troupe.harness.cluster.NodeSpec;
 import dev.troupe.harness.support.Tooling;
 import dev.troupe.node.NodeMain;
@@ -23,21 +24,13 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class TroupeByHttp implements Contestant {
 
   /** Loaded by {@link java.util.ServiceLoader}. */
-  public static final class Factory implements Contestant.Factory {
-    @Override
-    public String name() {
-      return "Troupe, three JVMs by HTTP";
-    }
-
-    @Override
-    public String setting() {
-      return "`PUT /registers/KEY` on the leader's node, values of 256 characters; default settings; between the nodes the"
-          + " launcher's proxy, as in `troupe up`";
-    }
-
-    @Override
-    public Contestant start(Path folder) throws Exception {
-      return new TroupeByHttp(folder);
+  public static final class Factory extends Contestant.Factory {
+    public Factory() {
+      super(
+          "Troupe, three JVMs by HTTP",
+          "`PUT /registers/KEY` on the leader's node, values of 256 characters; default settings; between the nodes the"
+              + " launcher's proxy, as in `troupe up`",
+          TroupeByHttp::new);
     }
   }
 
@@ -62,18 +55,16 @@ public final class TroupeByHttp implements Contestant {
             nodes,
             Map.of("troupe.replicated-log.groups.registers.voters", voters),
             Jvms.FLAGS);
-    leader = jvms.world().http(Polling.there("leader", () -> leader(voters.getFirst())));
+    leader = jvms.world().http(Wait.forValue("there is a leader", () -> leader(voters.getFirst())));
   }
 
-  private Optional<String> leader(String node) {
+  private Optional<String> leader(String node) throws InterruptedException {
     try {
       var status = jvms.api(node).get("/groups/registers").body();
       String name = status.path("leader").asText();
       return Optional.of(name).filter(known -> !known.isEmpty() && !known.equals("null"));
     } catch (IOException notYet) {
       return Optional.empty();
-    } catch (InterruptedException e) {
-      throw new IllegalStateException("interrupted", e);
     }
   }
 
@@ -100,11 +91,7 @@ public final class TroupeByHttp implements Contestant {
   }
 
   private static long forces(Api node) {
-    try {
-      return (long) node.figure("troupe_disk_forces_total");
-    } catch (IOException | InterruptedException e) {
-      throw new IllegalStateException("cannot read a node's metrics", e);
-    }
+    return Api.require(() -> node.figure("troupe_disk_forces_total")).longValue();
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.troupe.benchmarks.month;
 
+import dev.troupe.benchmarks.load.Wait;
 import dev.troupe.harness.support.Tooling;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -47,7 +47,7 @@ final class Clients implements AutoCloseable {
    * @return the number of events in the journal
    * @throws IllegalStateException if the audit fails
    */
-  int audit() throws IOException, InterruptedException {
+  int audit() throws Exception {
     Instant start = Instant.now();
     int events = 0;
     for (Writer writer : writers) {
@@ -103,7 +103,7 @@ final class Clients implements AutoCloseable {
       acknowledgedAt = now;
     }
 
-    int check() throws IOException, InterruptedException {
+    int check() throws Exception {
       Instant start = Instant.now();
       String text = Wait.forValue(ledger + " can be read", () -> request("GET", "/" + ledger));
       List<Long> numbers = Tooling.JSON.readerForListOf(Long.class).readValue(text);

@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.benchmarks.load.Wait;
 import dev.troupe.cli.Troupe;
 import dev.troupe.harness.support.Tooling;
 import java.io.IOException;
@@ -44,7 +45,7 @@ final class JournalCli {
   }
 
   /** Runs a command against a node, and repeats it only if it says that a retry may succeed. */
-  void run(String node, String... words) throws IOException, InterruptedException {
+  void run(String node, String... words) throws Exception {
     String command = "'journal %s'".formatted(String.join(" ", words));
     Wait.until(
         command + " succeeds",
@@ -58,8 +59,7 @@ final class JournalCli {
   }
 
   /** Polls a node's status until it passes the test. */
-  Status await(String node, String what, Predicate<Status> test)
-      throws IOException, InterruptedException {
+  Status await(String node, String what, Predicate<Status> test) throws Exception {
     return Wait.forValue(
         "the status on %s shows %s".formatted(node, what), () -> status(node).filter(test));
   }

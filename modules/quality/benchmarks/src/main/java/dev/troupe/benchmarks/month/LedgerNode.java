@@ -1,5 +1,6 @@
 package dev.troupe.benchmarks.month;
 
+import dev.troupe.benchmarks.load.CountingEntity;
 import dev.troupe.clusterjournal.ClusterReadJournal;
 import dev.troupe.core.Wire;
 import dev.troupe.core.ask.Asks;
@@ -22,8 +23,7 @@ import org.apache.pekko.management.javadsl.PekkoManagement;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.stream.javadsl.Sink;
 
@@ -38,27 +38,17 @@ public final class LedgerNode {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final EntityTypeKey<Append> KEY = EntityTypeKey.create(Append.class, "ledger");
 
-  record Append(long number, ActorRef<Long> replyTo) implements Wire {}
+  record Append(long number, ActorRef<Integer> replyTo) implements Wire {}
 
   /** The events are the numbers, and the state is their count. */
-  private static final class Ledger extends EventSourcedBehavior<Append, Long, Long> {
+  private static final class Ledger extends CountingEntity<Append, Long> {
     Ledger(String id) {
       super(PersistenceId.ofUniqueId(id));
     }
 
     @Override
-    public Long emptyState() {
-      return 0L;
-    }
-
-    @Override
-    public CommandHandler<Append, Long, Long> commandHandler() {
+    public CommandHandler<Append, Long, Integer> commandHandler() {
       return (size, it) -> Effect().persist(it.number()).thenReply(it.replyTo(), after -> after);
-    }
-
-    @Override
-    public EventHandler<Long, Long> eventHandler() {
-      return (size, number) -> size + 1;
     }
 
     @Override
@@ -96,7 +86,7 @@ public final class LedgerNode {
         .exceptionally(e -> HttpResponse.create().withStatus(503).withEntity(e.toString()));
   }
 
-  private CompletionStage<Long> append(String id, long number) {
+  private CompletionStage<Integer> append(String id, long number) {
     return Asks.get(system)
         .ask(ledgers, to -> new ShardingEnvelope<>(id, new Append(number, to)), TIMEOUT);
   }

@@ -1,7 +1,6 @@
 package dev.troupe.benchmarks.month;
 
 import dev.troupe.harness.support.Tooling;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +20,7 @@ public final class MonthMain {
 
   private MonthMain() {}
 
-  public static void main(String[] arguments) throws IOException, InterruptedException {
+  public static void main(String[] arguments) throws Exception {
     Path folder = Path.of(arguments[0]).toAbsolutePath();
     long seed = Long.parseLong(arguments[1]);
     int days = Integer.parseInt(arguments[2]);
@@ -45,7 +44,7 @@ public final class MonthMain {
    * @throws IllegalStateException if it cannot
    */
   static void run(Path folder, String profile, List<Operation> days, RandomGenerator random)
-      throws IOException, InterruptedException {
+      throws Exception {
     long start = System.nanoTime();
     try (var pods = new Pods(Files.createDirectories(folder));
         var clients = new Clients(pods)) {

@@ -1,6 +1,7 @@
 package dev.troupe.benchmarks.month;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.benchmarks.load.Wait;
 import dev.troupe.benchmarks.month.JournalCli.Status;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,12 +50,12 @@ final class Operator {
     this.settings = new Settings(profile, Files.createDirectories(folder.resolve("backups")));
   }
 
-  void install() throws IOException, InterruptedException {
+  void install() throws Exception {
     startJournal(newNames(3));
   }
 
   /** Returns a summary of what was done. */
-  String perform(Operation operation) throws IOException, InterruptedException {
+  String perform(Operation operation) throws Exception {
     String node = some(1).getFirst();
     return switch (operation) {
       case RESTART -> {
@@ -104,7 +105,7 @@ final class Operator {
   /**
    * Waits until all nodes are ready, and each reports a healthy journal that matches the settings.
    */
-  void awaitFullRedundancy() throws IOException, InterruptedException {
+  void awaitFullRedundancy() throws Exception {
     for (String node : pods.names()) {
       awaitReady(node);
       cli.await(node, "full redundancy", this::hasFullRedundancy);
@@ -127,12 +128,12 @@ final class Operator {
                 it -> voters.equals(new TreeSet<>(it.path("voters").findValuesAsText("node"))));
   }
 
-  private void awaitReady(String node) throws IOException, InterruptedException {
+  private void awaitReady(String node) throws Exception {
     Wait.until(node + " is ready", pods.get(node)::isReady);
   }
 
   /** Starts three nodes with empty folders, and pins the identity of their journal. */
-  private void startJournal(List<String> nodes) throws IOException, InterruptedException {
+  private void startJournal(List<String> nodes) throws Exception {
 
     settings.nodes = nodes;
     settings.replicationFactor = nodes.size();
@@ -145,7 +146,7 @@ final class Operator {
     pods.configure(settings.text());
   }
 
-  private String resize(String caller) throws IOException, InterruptedException {
+  private String resize(String caller) throws Exception {
     List<String> nodes = settings.nodes.size() == 3 ? union(settings.nodes, newNames(2)) : some(3);
     startNewNodes(nodes, caller);
     resizeTo(nodes, caller);
@@ -153,13 +154,12 @@ final class Operator {
     return "resized to " + nodes;
   }
 
-  private void resizeTo(List<String> nodes, String caller)
-      throws IOException, InterruptedException {
+  private void resizeTo(List<String> nodes, String caller) throws Exception {
     String factor = Integer.toString(nodes.size());
     cli.run(caller, "resize", String.join(",", nodes), "--replication-factor", factor);
   }
 
-  private String replace() throws IOException, InterruptedException {
+  private String replace() throws Exception {
     String old = some(1).getFirst();
     String by = newNames(1).getFirst();
     List<String> others = without(settings.nodes, List.of(old));
@@ -172,8 +172,7 @@ final class Operator {
   }
 
   /** Adds the new names to the settings of all nodes, and only then starts those nodes. */
-  private void startNewNodes(List<String> nodes, String caller)
-      throws IOException, InterruptedException {
+  private void startNewNodes(List<String> nodes, String caller) throws Exception {
     List<String> added = without(nodes, settings.nodes);
     settings.nodes = union(settings.nodes, added);
     pods.configure(settings.text());
@@ -182,7 +181,7 @@ final class Operator {
   }
 
   /** Removes the nodes that were left out, and restarts the others with the final settings. */
-  private void finishResizing(List<String> nodes) throws IOException, InterruptedException {
+  private void finishResizing(List<String> nodes) throws Exception {
     for (String node : without(settings.nodes, nodes)) {
       if (pods.names().contains(node)) {
         pods.stop(node);
@@ -194,13 +193,13 @@ final class Operator {
     restartAll();
   }
 
-  private String moreGroups() throws IOException, InterruptedException {
+  private String moreGroups() throws Exception {
     settings.groups = Math.min(MAX_GROUPS, 2 * settings.groups);
     restartAll();
     return "restarted the nodes one at a time with %d groups".formatted(settings.groups);
   }
 
-  private void restartAll() throws IOException, InterruptedException {
+  private void restartAll() throws Exception {
     pods.configure(settings.text());
     for (String node : pods.names()) {
       pods.stop(node);
@@ -212,7 +211,7 @@ final class Operator {
   }
 
   /** The audit accepts the loss of only those writes that the survivors were not known to have. */
-  private String loseQuorum() throws IOException, InterruptedException {
+  private String loseQuorum() throws Exception {
     List<String> lost = some(settings.replicationFactor / 2 + 1);
     List<String> survivors = without(settings.nodes, lost);
     String caller = survivors.getFirst();
@@ -239,7 +238,7 @@ final class Operator {
   }
 
   /** Returns a time such that all voters have what was acknowledged before it. */
-  private Instant awaitReplication(String node) throws IOException, InterruptedException {
+  private Instant awaitReplication(String node) throws Exception {
     Instant start = Instant.now();
     JsonNode before = cli.await(node, "a healthy journal", Status::isHealthy).json().path("groups");
     for (int i = 0; i < before.size(); i++) {
@@ -258,7 +257,7 @@ final class Operator {
     return group.path("commit").asLong() - lag;
   }
 
-  private Backup backUp(String node) throws IOException, InterruptedException {
+  private Backup backUp(String node) throws Exception {
     String file = settings.backups.resolve("manual-%d.gz".formatted(++backups)).toString();
     manualBackup = Optional.of(new Backup(file, Instant.now()));
     cli.run(node, "backup", file);
@@ -267,7 +266,7 @@ final class Operator {
   }
 
   /** Loses all volumes, and restores the newest manual or scheduled backup to three nodes. */
-  private String restore(String node) throws IOException, InterruptedException {
+  private String restore(String node) throws Exception {
     Backup backup =
         random.nextBoolean() && manualBackup.isPresent()
             ? manualBackup.get()
@@ -285,7 +284,7 @@ final class Operator {
     return "lost all volumes, and restored " + Path.of(backup.file()).getFileName();
   }
 
-  private Backup scheduledBackup(String node) throws IOException, InterruptedException {
+  private Backup scheduledBackup(String node) throws Exception {
     JsonNode last =
         cli.await(node, "a backup", it -> it.json().has("last_backup")).json().path("last_backup");
     return new Backup(last.path("file").asText(), Instant.parse(last.path("started_at").asText()));
@@ -304,8 +303,7 @@ final class Operator {
     }
   }
 
-  private void awaitRunning(List<String> nodes, String caller)
-      throws IOException, InterruptedException {
+  private void awaitRunning(List<String> nodes, String caller) throws Exception {
     for (String node : nodes) {
       awaitReady(node);
     }

@@ -1,5 +1,6 @@
 package dev.troupe.benchmarks.month;
 
+import dev.troupe.benchmarks.load.Wait;
 import dev.troupe.harness.support.Tooling;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,7 +3,6 @@ package dev.troupe.benchmarks.outbox;
 import dev.troupe.benchmarks.load.Api;
 import dev.troupe.benchmarks.load.Jvms;
 import dev.troupe.harness.cluster.NodeSpec;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,11 +45,8 @@ final class OutboxRun implements AutoCloseable {
   private long sent() {
     long sent = 0;
     for (Api node : nodes) {
-      try {
-        sent += node.get("/outboxes/" + PublishingNode.OUTBOX).body().get("sent").longValue();
-      } catch (IOException | InterruptedException e) {
-        throw new IllegalStateException(node.node() + " did not report its outbox status", e);
-      }
+      var status = Api.require(() -> node.get("/outboxes/" + PublishingNode.OUTBOX));
+      sent += status.body().get("sent").longValue();
     }
     return sent;
   }

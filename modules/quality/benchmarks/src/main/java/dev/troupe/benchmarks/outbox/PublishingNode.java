@@ -1,5 +1,6 @@
 package dev.troupe.benchmarks.outbox;
 
+import dev.troupe.benchmarks.load.CountingEntity;
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
@@ -23,8 +24,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
 
 /**
  * A standard node with the additional role {@code teller}: a topic, and actors whose events its
@@ -49,25 +49,15 @@ public final class PublishingNode {
 
   record Noted(String text) implements Wire {}
 
-  private static final class Noting extends EventSourcedBehavior<More, Noted, Integer> {
+  private static final class Noting extends CountingEntity<More, Noted> {
     Noting(String name) {
       super(PersistenceId.of("notes", name));
-    }
-
-    @Override
-    public Integer emptyState() {
-      return 0;
     }
 
     @Override
     public CommandHandler<More, Noted, Integer> commandHandler() {
       return (count, more) ->
           Effect().persist(Collections.nCopies(EVENTS, new Noted("x".repeat(100))));
-    }
-
-    @Override
-    public EventHandler<Integer, Noted> eventHandler() {
-      return (before, event) -> before + 1;
     }
 
     @Override

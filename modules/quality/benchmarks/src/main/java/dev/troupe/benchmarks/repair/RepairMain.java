@@ -1,6 +1,7 @@
 package dev.troupe.benchmarks.repair;
 
 import dev.troupe.benchmarks.repair.RepairRun.Repaired;
+import dev.troupe.benchmarks.results.Samples;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,10 +19,7 @@ public final class RepairMain {
     try (var run = new RepairRun(Path.of(arguments[1]))) {
       System.err.println("Filling two replicas; this takes a few minutes");
       run.fill(KEYS);
-      var full = new ArrayList<Repaired>();
-      for (int round = 0; round < ROUNDS; round++) {
-        full.add(run.compareInFull());
-      }
+      var full = Samples.repeat(ROUNDS, run::compareInFull);
       var table = new RepairTable(KEYS, (int) (full.getFirst().bytes() / KEYS), ROUNDS);
       int times = 2;
       run.repair(0, times); // the first run computes all tree hashes

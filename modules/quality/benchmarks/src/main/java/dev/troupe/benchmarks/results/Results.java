@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The results of a benchmark: printed in Markdown as they are added, and saved as a data file. */
-public abstract class Results {
+public class Results {
 
   private final StringBuilder text = new StringBuilder();
   private final Map<String, Plot> plots = new LinkedHashMap<>();
@@ -22,7 +22,7 @@ public abstract class Results {
    * @param head a format string that describes the measurement
    * @param values its arguments after the first two, which are the date and the machine
    */
-  protected Results(String head, Object... values) {
+  public Results(String head, Object... values) {
     var all =
         Stream.concat(Stream.of(LocalDate.now(ZoneOffset.UTC), Machine.here()), Stream.of(values));
     text.append(format(head, all.toArray()));
@@ -36,9 +36,15 @@ public abstract class Results {
   }
 
   /** Adds a table header. Add the rows with {@link #line}. */
-  protected final void table(String columns) {
+  public final void table(String columns) {
     line(columns);
     line(columns.replaceAll("[^|]+", "---"));
+  }
+
+  /** Starts a section, with these paragraphs. */
+  public final void section(String title, String... paragraphs) {
+    line("\n## " + title + "\n");
+    Stream.of(paragraphs).forEach(paragraph -> line(paragraph + "\n"));
   }
 
   /** Adds a plot, which is written to its own file in the same folder. */

@@ -1,7 +1,9 @@
 package dev.troupe.benchmarks.results;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -22,6 +24,24 @@ public record Samples(List<Double> values) {
   /** Takes one figure from each round. */
   public static <R> Samples of(List<R> rounds, ToDoubleFunction<R> figure) {
     return new Samples(rounds.stream().map(figure::applyAsDouble).toList());
+  }
+
+  /** Runs a measurement several times, and returns the results in order. */
+  public static <R> List<R> repeat(int rounds, Callable<R> round) throws Exception {
+    var results = new ArrayList<R>();
+    while (results.size() < rounds) {
+      results.add(round.call());
+    }
+    return results;
+  }
+
+  /**
+   * Returns the lowest value that more than this share of all values does not exceed, or the
+   * maximum for 1.
+   */
+  public double quantile(double share) {
+    int rank = Math.min(values.size() - 1, (int) (share * values.size()));
+    return values.stream().sorted().toList().get(rank);
   }
 
   /** Returns the ratio in each round, which cancels changes of the machine between rounds. */

@@ -3,6 +3,7 @@ package dev.troupe.benchmarks.rumour;
 import dev.troupe.membership.gossip.Entry;
 import java.util.BitSet;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /** A Bloom filter of entry versions, with ten bits per entry and 1 % false positives. */
 final class Bloom {
@@ -17,27 +18,17 @@ final class Bloom {
   Bloom(Iterable<Entry> entries, int size, long salt) {
     this.bits = Math.max(64, size * BITS_EACH);
     this.salt = salt;
-    for (Entry entry : entries) {
-      var places = places(entry);
-      for (int i = 0; i < HASHES; i++) {
-        set.set(places.nextInt(bits));
-      }
-    }
+    entries.forEach(entry -> positions(entry).forEach(set::set));
   }
 
   boolean contains(Entry entry) {
-    var places = places(entry);
-    for (int i = 0; i < HASHES; i++) {
-      if (!set.get(places.nextInt(bits))) {
-        return false;
-      }
-    }
-    return true;
+    return positions(entry).allMatch(set::get);
   }
 
-  private SplittableRandom places(Entry entry) {
+  private IntStream positions(Entry entry) {
     long key = entry.origin().hashCode() * 1_000_003L + entry.incarnation() * 31 + entry.version();
-    return new SplittableRandom(key * 0x9e3779b97f4a7c15L ^ salt);
+    var hashes = new SplittableRandom(key * 0x9e3779b97f4a7c15L ^ salt);
+    return IntStream.range(0, HASHES).map(i -> hashes.nextInt(bits));
   }
 
   int bytes() {

@@ -31,9 +31,8 @@ public final class RumourMain {
   }
 
   private static void spreads(RumourTable table) {
-    table.section(
-        "Rounds until all members have the change: protocol state only, without Pekko",
-        "",
+    table.section("Rounds until all members have the change: protocol state only, without Pekko");
+    table.table(
         "| nodes | fan-out | loss | rounds, median | p99 | theory | claim | messages per node | bytes per node | seeds |");
     for (int nodes : SIZES) {
       for (int fanOut = 1; fanOut <= 5; fanOut++) {
@@ -54,9 +53,8 @@ public final class RumourMain {
 
   private static void worlds(RumourTable table) {
     long before = Heap.usedBytes();
-    table.section(
-        "The same with the real actors, in the simulation",
-        "",
+    table.section("The same with the real actors, in the simulation");
+    table.table(
         "| run | seeds | rounds, real actors | rounds, protocol state only | final KiB per node |");
     for (double loss : LOSSES) {
       compare(table, new Case(1_000, 3, loss), 11, before);
@@ -104,7 +102,8 @@ public final class RumourMain {
   private static void digests(RumourTable table) {
     table.section(
         "Digests: traffic in both directions, including entries, until two members agree",
-        "Medians of 20 seeds: messages, bytes, and the number of exchanges if it is more than one. Bloom filters use ten bits per entry.",
+        "Medians of 20 seeds: messages, bytes, and the number of exchanges if it is more than one. Bloom filters use ten bits per entry.");
+    table.table(
         "| members | entries that differ | all versions | ranges by fingerprint | Bloom, new salt each time | Bloom, fixed salt: never converged |");
     for (int size : List.of(100, 1_000, 10_000)) {
       for (int differing : List.of(0, 1, 10, 90)) {

@@ -1,7 +1,7 @@
 package dev.troupe.benchmarks.rumour;
 
 import dev.troupe.benchmarks.results.Results;
-import java.util.ArrayList;
+import dev.troupe.benchmarks.results.Samples;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
@@ -30,18 +30,6 @@ final class RumourTable extends Results {
     super(HEAD);
   }
 
-  /** Starts a section and its table. */
-  void section(String title, String text, String columns) {
-    line("");
-    line("## " + title);
-    line("");
-    if (!text.isEmpty()) {
-      line(text);
-      line("");
-    }
-    table(columns);
-  }
-
   void spread(Case run, List<Spread> spreads) {
     line(
         "| %,d | %d | %.0f %% | %.0f | %.0f | %d | %d | %.1f | %,.0f | %d |",
@@ -58,8 +46,6 @@ final class RumourTable extends Results {
   }
 
   static <T> double quantile(List<T> values, ToDoubleFunction<T> of, double share) {
-    List<Double> sorted = new ArrayList<>(values.stream().map(of::applyAsDouble).toList());
-    sorted.sort(null);
-    return sorted.get(Math.min(sorted.size() - 1, (int) (share * sorted.size())));
+    return Samples.of(values, of).quantile(share);
   }
 }

@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Named results, each with one or more samples, encoded as lines of text. */
-final class Measured {
+/** Named results, each with one or more samples. */
+record Measured(Map<String, List<Double>> figures) {
 
   static final String MESSAGES = "messages";
   static final String CROSSING = "crossing";
@@ -15,9 +15,9 @@ final class Measured {
   static final String START = "start";
   static final String MEMORY = "memory";
 
-  private static final String MARK = "measured ";
-
-  private final Map<String, List<Double>> figures = new LinkedHashMap<>();
+  Measured() {
+    this(new LinkedHashMap<>());
+  }
 
   void add(String name, double value) {
     figures.computeIfAbsent(name, key -> new ArrayList<>()).add(value);
@@ -28,29 +28,6 @@ final class Measured {
   }
 
   Samples samples(String name) {
-    List<Double> values = figures.get(name);
-    if (values == null) {
-      throw new IllegalArgumentException(
-          name + " was not measured; the measurements are " + figures.keySet());
-    }
-    return new Samples(values);
-  }
-
-  List<String> lines() {
-    List<String> lines = new ArrayList<>();
-    figures.forEach(
-        (name, values) -> values.forEach(value -> lines.add(MARK + name + " " + value)));
-    return lines;
-  }
-
-  static Measured parse(List<String> lines) {
-    Measured measured = new Measured();
-    for (String line : lines) {
-      if (line.startsWith(MARK)) {
-        String[] words = line.split(" ");
-        measured.add(words[1], Double.parseDouble(words[2]));
-      }
-    }
-    return measured;
+    return new Samples(figures.getOrDefault(name, List.of()));
   }
 }

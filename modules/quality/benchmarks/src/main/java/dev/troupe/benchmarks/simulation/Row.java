@@ -30,25 +30,4 @@ record Row(Kind kind, int nodes, Messages messages, Duration slice, int warmUp, 
   static Row cluster(int nodes, Duration slice) {
     return new Row(Kind.CLUSTER, nodes, Messages.SERIALIZED, slice, 10, 5);
   }
-
-  String[] arguments() {
-    return new String[] {
-      kind.name(),
-      String.valueOf(nodes),
-      messages.name(),
-      slice.toString(),
-      String.valueOf(warmUp),
-      String.valueOf(rounds)
-    };
-  }
-
-  static Row of(String[] arguments) {
-    return new Row(
-        Kind.valueOf(arguments[0]),
-        Integer.parseInt(arguments[1]),
-        Messages.valueOf(arguments[2]),
-        Duration.parse(arguments[3]),
-        Integer.parseInt(arguments[4]),
-        Integer.parseInt(arguments[5]));
-  }
 }

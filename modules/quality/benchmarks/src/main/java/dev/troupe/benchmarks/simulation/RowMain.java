@@ -1,6 +1,9 @@
 package dev.troupe.benchmarks.simulation;
 
+import dev.troupe.benchmarks.load.Forks;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.stream.LongStream;
 
 /** Measures one row, in a JVM of its own. */
 final class RowMain {
@@ -12,8 +15,8 @@ final class RowMain {
 
   private RowMain() {}
 
-  public static void main(String[] arguments) {
-    measure(Row.of(arguments)).lines().forEach(System.out::println);
+  public static void main(String[] arguments) throws IOException {
+    Forks.report(measure(Forks.decode(arguments[0], Row.class)));
   }
 
   static Measured measure(Row row) {
@@ -78,17 +81,9 @@ final class RowMain {
 
   private static Measured chaos(Row row) {
     Measured measured = new Measured();
-    long seed = 0;
     for (int round = 0; round < row.warmUp() + row.rounds(); round++) {
-      long from = seed;
-      double seconds =
-          Cpu.seconds(
-              () -> {
-                for (int run = 0; run < CHAOS_RUNS_A_ROUND; run++) {
-                  ChaosRun.run(from + run);
-                }
-              });
-      seed += CHAOS_RUNS_A_ROUND;
+      var seeds = LongStream.range(round * CHAOS_RUNS_A_ROUND, (round + 1) * CHAOS_RUNS_A_ROUND);
+      double seconds = Cpu.seconds(() -> seeds.forEach(ChaosRun::run));
       if (round >= row.warmUp()) {
         double virtual = CHAOS_RUNS_A_ROUND * ChaosRun.LENGTH.toNanos() / 1e9;
         measured.add(Measured.VIRTUAL, virtual / seconds);

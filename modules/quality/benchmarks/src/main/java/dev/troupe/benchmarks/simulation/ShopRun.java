@@ -26,11 +26,6 @@ record ShopRun(Shop shop, Simulation simulation) implements AutoCloseable {
     simulation.runFor(time);
   }
 
-  /** Returns the number of carts that are known to be non-empty. */
-  int carts() {
-    return shop.carts();
-  }
-
   @Override
   public void close() {
     simulation.close();

@@ -35,7 +35,7 @@ public final class SuiteMain {
     Table table = new Table(flags, ROWS.getFirst().rounds());
     for (Row row : ROWS) {
       System.out.println("Measuring " + row);
-      table.add(row, Measured.parse(Forks.lines(RowMain.class, (Object[]) row.arguments())));
+      table.add(row, Forks.results(Measured.class, RowMain.class, Forks.encode(row)).getFirst());
     }
     table.write(file);
   }

@@ -2,7 +2,6 @@ package dev.troupe.benchmarks.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.benchmarks.load.Api;
-import java.io.IOException;
 
 /**
  * A node's hint counters, summed over all targets.
@@ -14,15 +13,11 @@ record HintCounters(long waiting, long bytes, long stored, long replayed, long e
   static final HintCounters NONE = new HintCounters(0, 0, 0, 0, 0);
 
   static HintCounters at(Api api) {
-    try {
-      HintCounters all = NONE;
-      for (JsonNode target : api.get("/hints").body().path("targets")) {
-        all = all.and(target);
-      }
-      return all;
-    } catch (IOException | InterruptedException e) {
-      throw new IllegalStateException("cannot read a node's hints", e);
+    HintCounters all = NONE;
+    for (JsonNode target : Api.require(() -> api.get("/hints")).body().path("targets")) {
+      all = all.and(target);
     }
+    return all;
   }
 
   private HintCounters and(JsonNode target) {

@@ -5,7 +5,6 @@ import dev.troupe.benchmarks.load.Jvms;
 import dev.troupe.benchmarks.results.Samples;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.cluster.NodeSpec;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -148,13 +147,6 @@ final class HintsRun {
   }
 
   private double figure(String line) {
-    return jvms.during(
-        () -> {
-          try {
-            return api.figure(line);
-          } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException("cannot read the node's metrics", e);
-          }
-        });
+    return jvms.during(() -> Api.require(() -> api.figure(line)));
   }
 }

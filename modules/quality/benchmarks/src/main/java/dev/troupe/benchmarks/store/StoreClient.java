@@ -3,11 +3,11 @@ package dev.troupe.benchmarks.store;
 import static dev.troupe.harness.support.Tooling.JSON;
 
 import dev.troupe.benchmarks.load.Api;
-import dev.troupe.benchmarks.load.ClosedLoop;
 import dev.troupe.management.endpoints.StoreContext;
 import dev.troupe.time.version.VersionVector;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * A client with its own keys. It remembers the context of its writes, so it can overwrite a value
@@ -36,15 +36,7 @@ final class StoreClient {
     return this;
   }
 
-  ClosedLoop.Client writing() {
-    return this::write;
-  }
-
-  ClosedLoop.Client reading() {
-    return this::read;
-  }
-
-  private boolean write() throws IOException, InterruptedException {
+  boolean write() throws IOException, InterruptedException {
     return write(turn());
   }
 
@@ -62,7 +54,7 @@ final class StoreClient {
     return true;
   }
 
-  private boolean read() throws IOException, InterruptedException {
+  boolean read() throws IOException, InterruptedException {
     int key = turn();
     var said = api.get(path(key));
     return said.status() == 200 && said.body().path("values").size() == 1;
@@ -91,18 +83,13 @@ final class StoreClient {
 
   /** Writes each of its keys, with retries because the nodes are still cold. */
   void fill() {
-    try {
-      for (int key = 0; key < seen.length; key++) {
-        int tries = 0;
-        while (!write(key)) {
-          if (++tries == MOST_TRIES) {
-            throw new IllegalStateException(
-                "%s could not be written in %d attempts".formatted(path(key), tries));
-          }
-        }
-      }
-    } catch (IOException | InterruptedException e) {
-      throw new IllegalStateException("a request to a node failed", e);
+    IntStream.range(0, seen.length).forEach(this::fill);
+  }
+
+  private void fill(int key) {
+    if (IntStream.range(0, MOST_TRIES).noneMatch(attempt -> Api.require(() -> write(key)))) {
+      throw new IllegalStateException(
+          "%s could not be written in %d attempts".formatted(path(key), MOST_TRIES));
     }
   }
 }

@@ -9,11 +9,11 @@ import dev.troupe.node.NodeMain;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** A store on three JVMs with a replication factor of 3. One node is paused, and later killed. */
 final class StoreRun implements AutoCloseable {
@@ -51,14 +51,10 @@ final class StoreRun implements AutoCloseable {
   static StoreRun start(
       Path folder, int clients, int keys, int valueBytes, Duration timeout, List<String> jvmFlags) {
     var nodes = NODES.stream().map(id -> new NodeSpec(id, List.of("store"))).toList();
-    Map<String, Object> settings =
-        Map.of(
-            "troupe.store.nodes",
-            NODES,
-            "troupe.store.timeout",
-            timeout,
-            "troupe.heartbeat.nodes",
-            NODES);
+    var settings = new TreeMap<String, Object>();
+    settings.put("troupe.store.nodes", NODES);
+    settings.put("troupe.store.timeout", timeout);
+    settings.put("troupe.heartbeat.nodes", NODES);
     var jvms = Jvms.start(folder, NodeMain.class, nodes, settings, jvmFlags);
     var storeClients =
         IntStream.range(0, clients)
@@ -75,25 +71,22 @@ final class StoreRun implements AutoCloseable {
   }
 
   Row writes(int clients, Duration warm, int rounds, Duration round) {
-    return rounds(storeClients(clients).map(StoreClient::writing).toList(), warm, rounds, round);
+    return rounds(clients(clients, it -> it::write), warm, rounds, round);
   }
 
   Row reads(int clients, Duration warm, int rounds, Duration round) {
-    return rounds(storeClients(clients).map(StoreClient::reading).toList(), warm, rounds, round);
+    return rounds(clients(clients, it -> it::read), warm, rounds, round);
   }
 
-  private Stream<StoreClient> storeClients(int clients) {
-    return storeClients.stream().limit(clients);
+  private List<ClosedLoop.Client> clients(
+      int count, Function<StoreClient, ClosedLoop.Client> work) {
+    return storeClients.stream().limit(count).map(work).toList();
   }
 
   private Row rounds(List<ClosedLoop.Client> clients, Duration warm, int rounds, Duration round) {
     jvms.during(() -> ClosedLoop.run(clients, warm));
     Duration before = jvms.cpu();
-    List<Measured> measured = new ArrayList<>();
-    for (int i = 0; i < rounds; i++) {
-      measured.add(jvms.during(() -> ClosedLoop.run(clients, round)));
-    }
-    return new Row(measured, jvms.cpu().minus(before));
+    return new Row(jvms.rounds(clients, rounds, round), jvms.cpu().minus(before));
   }
 
   /** Pauses one replica, and directs the clients to the other two. */
@@ -123,7 +116,7 @@ final class StoreRun implements AutoCloseable {
   private void comeBack() {
     jvms.pass(NOTICED);
     jvms.until(VICTIM + " answers", RETURN, () -> answers(jvms.api(VICTIM)));
-    jvms.until("hints are replayed", REPLAYED, () -> waiting() == 0);
+    jvms.until("hints are replayed", REPLAYED, () -> hints(HintCounters::waiting) == 0);
     asked = NODES;
     settle();
   }
@@ -136,12 +129,6 @@ final class StoreRun implements AutoCloseable {
     }
   }
 
-  private long waiting() {
-    return NODES.subList(0, 2).stream()
-        .mapToLong(node -> HintCounters.at(jvms.api(node)).waiting())
-        .sum();
-  }
-
   /** Assigns the clients to the available nodes round-robin. */
   private void settle() {
     for (int i = 0; i < storeClients.size(); i++) {
@@ -149,13 +136,9 @@ final class StoreRun implements AutoCloseable {
     }
   }
 
-  /** Returns the total number of hints that the other two nodes have stored. */
-  long hinted() {
-    return jvms.during(
-        () ->
-            NODES.subList(0, 2).stream()
-                .mapToLong(node -> HintCounters.at(jvms.api(node)).stored())
-                .sum());
+  /** Sums a hint counter of the other two nodes. */
+  long hints(ToLongFunction<HintCounters> counter) {
+    return NODES.stream().limit(2).map(jvms::api).map(HintCounters::at).mapToLong(counter).sum();
   }
 
   @Override

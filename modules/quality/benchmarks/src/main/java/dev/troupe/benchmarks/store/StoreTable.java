@@ -53,15 +53,13 @@ final class StoreTable extends Results {
   void row(String homes, String what, int clients, StoreRun.Row row) {
     List<Measured> rounds = row.rounds();
     line(
-        "| %s | %s | %d | %s | %.1f ms | %.1f ms | %.0f ms | %.2f ms | %d |",
+        "| %s | %s | %d | %s | %.0f ms | %.2f ms | %d |",
         homes,
         what,
         clients,
-        Measured.rates(rounds),
-        Measured.median(rounds, round -> round.millis(0.5)),
-        Measured.median(rounds, round -> round.millis(0.99)),
+        Measured.cells(rounds),
         rounds.stream().mapToDouble(round -> round.millis(1)).max().orElse(0),
         row.cpu().toNanos() / 1e6 / rounds.stream().mapToLong(Measured::count).sum(),
-        rounds.stream().mapToLong(Measured::failed).sum());
+        Measured.failures(rounds));
   }
 }

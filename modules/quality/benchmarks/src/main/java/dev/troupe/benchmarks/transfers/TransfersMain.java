@@ -11,10 +11,10 @@ import dev.troupe.node.NodeMain;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /** Measures transfers. Arguments: the results file, and a data folder. */
@@ -44,46 +44,6 @@ public final class TransfersMain {
   private static final List<Integer> CLIENTS = List.of(1, 16, 64);
   private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
 
-  private static final class Table extends Results {
-    Table() {
-      super(HEAD, ROUNDS, ROUND.toSeconds());
-    }
-
-    void row(int clients, List<Measured> rounds) {
-      line(
-          "| %d | %s | %.1f ms | %.1f ms | %d |",
-          clients,
-          Measured.rates(rounds),
-          Measured.median(rounds, round -> round.millis(0.5)),
-          Measured.median(rounds, round -> round.millis(0.99)),
-          rounds.stream().mapToLong(Measured::failed).sum());
-    }
-  }
-
-  /** A client that moves cents between its own two accounts. */
-  private static final class Payer implements ClosedLoop.Client {
-    private final Api api;
-    private final int number;
-    private long transfers;
-
-    Payer(Api api, int number) {
-      this.api = api;
-      this.number = number;
-    }
-
-    @Override
-    public boolean ask() throws IOException, InterruptedException {
-      var transfer =
-          Tooling.JSON
-              .createObjectNode()
-              .put("id", "payer-%d/%d".formatted(number, ++transfers))
-              .put("from", account(number, transfers % 2 == 0))
-              .put("to", account(number, transfers % 2 != 0))
-              .put("cents", 1);
-      return api.post("/transfers", transfer).status() == 200;
-    }
-  }
-
   private TransfersMain() {}
 
   private static String account(int client, boolean first) {
@@ -99,23 +59,36 @@ public final class TransfersMain {
     }
     settings.put("troupe.replicated-log.groups.transactions.voters", NODES);
     var nodes = NODES.stream().map(id -> new NodeSpec(id, List.of("accounts"))).toList();
-    var table = new Table();
+    var table = new Results(HEAD, ROUNDS, ROUND.toSeconds());
     try (var jvms =
         Jvms.start(Path.of(arguments[1]), NodeMain.class, nodes, settings, Jvms.FLAGS)) {
       var payers =
-          IntStream.range(0, most).mapToObj(i -> new Payer(jvms.api(NODES.get(i % 3)), i)).toList();
+          IntStream.range(0, most).mapToObj(i -> payer(jvms.api(NODES.get(i % 3)), i)).toList();
       jvms.during(() -> ClosedLoop.run(payers, COLD)); // JIT warm-up
       for (int clients : CLIENTS) {
         var some = payers.subList(0, clients);
         jvms.during(() -> ClosedLoop.run(some, WARM));
-        List<Measured> rounds = new ArrayList<>();
-        for (int i = 0; i < ROUNDS; i++) {
-          rounds.add(jvms.during(() -> ClosedLoop.run(some, ROUND)));
-        }
-        table.row(clients, rounds);
+        var rounds = jvms.rounds(some, ROUNDS, ROUND);
+        table.line("| %d | %s | %d |", clients, Measured.cells(rounds), Measured.failures(rounds));
       }
     }
     table.loadInTheEnd();
     table.write(Path.of(arguments[0]));
+  }
+
+  /** Returns a client that moves cents between its own two accounts. */
+  private static ClosedLoop.Client payer(Api api, int number) {
+    var transfers = new AtomicLong();
+    return () -> {
+      long sequence = transfers.incrementAndGet();
+      var transfer =
+          Tooling.JSON
+              .createObjectNode()
+              .put("id", "payer-%d/%d".formatted(number, sequence))
+              .put("from", account(number, sequence % 2 == 0))
+              .put("to", account(number, sequence % 2 != 0))
+              .put("cents", 1);
+      return api.post("/transfers", transfer).status() == 200;
+    };
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.benchmarks.views;
 
+import dev.troupe.benchmarks.load.CountingEntity;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.node.orders.service.Service.Entry;
@@ -12,11 +13,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
 
 /** Persists payments like the shop's payment service, but in large batches. */
-final class PaymentWriter extends EventSourcedBehavior<PaymentWriter.Pay, Event, Integer> {
+final class PaymentWriter extends CountingEntity<PaymentWriter.Pay, Event> {
 
   static final int CUSTOMERS = 10_000;
   static final int AT_ONCE = 1_000;
@@ -26,11 +26,6 @@ final class PaymentWriter extends EventSourcedBehavior<PaymentWriter.Pay, Event,
 
   PaymentWriter(NodeId home) {
     super(PersistenceId.of("payments", home.name()));
-  }
-
-  @Override
-  public Integer emptyState() {
-    return 0;
   }
 
   @Override
@@ -50,10 +45,5 @@ final class PaymentWriter extends EventSourcedBehavior<PaymentWriter.Pay, Event,
     return new Performed(
         new RequestKey("shard", number + 1),
         new Entry(number, "charged", false, step, Facts.of("cents", 100L), at));
-  }
-
-  @Override
-  public EventHandler<Integer, Event> eventHandler() {
-    return (paid, event) -> paid + 1;
   }
 }

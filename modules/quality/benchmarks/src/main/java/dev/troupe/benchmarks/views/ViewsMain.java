@@ -12,10 +12,10 @@ import dev.troupe.node.orders.report.PaymentsReport.Read;
 import dev.troupe.transactions.cqrs.ReadModel;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.LongStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -43,17 +43,9 @@ public final class ViewsMain {
       cold, and then rebuilds it %d times. Results are medians, with the minimum and maximum in parentheses.
       """;
 
-  private static final class Table extends Results {
-    Table() {
-      super(HEAD, EVENTS, PaymentWriter.CUSTOMERS, REBUILDS);
-      line("");
-      table("| the view is | events/s | queries/s | p50 of a query, ms | slowest query, ms |");
-    }
-  }
-
-  private final SynchronousQueue<Long> built = new SynchronousQueue<>();
+  private final BlockingQueue<Long> built = new LinkedBlockingQueue<>();
   private final CompletableFuture<ReadModel> view = new CompletableFuture<>();
-  private final Table table = new Table();
+  private final Results table = new Results(HEAD + "\n", EVENTS, PaymentWriter.CUSTOMERS, REBUILDS);
 
   private ViewsMain() {}
 
@@ -63,6 +55,7 @@ public final class ViewsMain {
   }
 
   private void measure(Path results, Path folder) throws Exception {
+    table.table("| the view is | events/s | queries/s | p50 of a query, ms | slowest query, ms |");
     var config =
         ConfigFactory.parseString(
                 """
@@ -84,15 +77,9 @@ public final class ViewsMain {
     system.tell(new Pay(-1, null));
     table.line(
         "| built from the first event | %,.0f | | | |", EVENTS * 1e9 / (built.take() - begin));
-    var rebuilds = new ArrayList<Measured>();
-    for (int i = 0; i < REBUILDS; i++) {
-      rebuilds.add(rebuild());
-    }
-    row(rebuilds);
-    var clusters = new ArrayList<Double>();
-    for (int i = 0; i < CLUSTERS; i++) {
-      clusters.add(ViewingNode.perSecond(folder.resolve("nodes"), ON_EACH));
-    }
+    row(Samples.repeat(REBUILDS, this::rebuild));
+    var clusters =
+        Samples.repeat(CLUSTERS, () -> ViewingNode.perSecond(folder.resolve("nodes"), ON_EACH));
     table.line(
         """
 
@@ -151,11 +138,7 @@ public final class ViewsMain {
 
   private void happened(String what, Object... details) {
     if (what.equals("view-built")) {
-      try {
-        built.put(System.nanoTime());
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
+      built.add(System.nanoTime());
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.troupe.benchmarks.barelog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.benchmarks.barelog.TurnsMain.Turn;
+import dev.troupe.benchmarks.load.Forks;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -44,7 +45,7 @@ class BareLogSmokeTest {
         for (int writers : TurnsMain.WRITERS) {
           Turn turn = TurnsMain.turn(contestant, log, writers);
           assertThat(turn.perSecond()).isPositive();
-          assertThat(Turn.parse(turn.toString())).isEqualTo(turn);
+          assertThat(Forks.decode(Forks.encode(turn), Turn.class)).isEqualTo(turn);
           all.add(turn);
         }
       }

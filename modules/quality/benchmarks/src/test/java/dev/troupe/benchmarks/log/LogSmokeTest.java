@@ -2,6 +2,7 @@ package dev.troupe.benchmarks.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.benchmarks.load.Forks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -30,8 +31,7 @@ class LogSmokeTest {
       assertThat(one.perSecond()).isPositive();
       assertThat(one.forces()).as("a majority's, at least").isGreaterThanOrEqualTo(1.5);
       assertThat(many.forces()).as("one covers several").isLessThan(one.forces());
-      assertThat(Round.parse(many.told())).contains(many);
-      assertThat(Round.parse("ROUND")).isEmpty();
+      assertThat(Forks.decode(Forks.encode(many), Round.class)).isEqualTo(many);
 
       var table = new LogTable(100, 1, 1);
       table.add(OneMain.named("Troupe"), List.of(one, many)); // the baseline for the other rows

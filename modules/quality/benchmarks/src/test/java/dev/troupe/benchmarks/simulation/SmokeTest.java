@@ -2,6 +2,7 @@ package dev.troupe.benchmarks.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.benchmarks.load.Forks;
 import dev.troupe.simulation.network.Messages;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -10,10 +11,10 @@ import org.junit.jupiter.api.Test;
 class SmokeTest {
 
   @Test
-  void aRowOfGossipIsMeasuredAndShown() {
+  void aRowOfGossipIsMeasuredAndShown() throws Exception {
     Row row = new Row(Row.Kind.GOSSIP, 20, Messages.COPIED, Duration.ofMillis(500), 1, 3);
-    assertThat(Row.of(row.arguments())).isEqualTo(row);
-    Measured measured = Measured.parse(RowMain.measure(row).lines());
+    assertThat(Forks.decode(Forks.encode(row), Row.class)).isEqualTo(row);
+    Measured measured = Forks.results(Measured.class, RowMain.class, Forks.encode(row)).getFirst();
     double messages = measured.samples(Measured.MESSAGES).median();
     assertThat(messages).isPositive();
     assertThat(measured.samples(Measured.CROSSING).median())
@@ -28,7 +29,7 @@ class SmokeTest {
     try (ShopRun run = ShopRun.of(3)) {
       run.join();
       run.serve(Duration.ofSeconds(10));
-      assertThat(run.carts()).isEqualTo(10);
+      assertThat(run.shop().carts()).isEqualTo(10);
     }
   }
 

@@ -32,7 +32,7 @@ class StoreSmokeTest {
       store.kill();
       store.writes(4, Duration.ZERO, 1, SHORT); // some are in flight to the dead node
       answered(store.writes(4, Duration.ZERO, 1, SHORT));
-      assertThat(store.hinted()).isPositive();
+      assertThat(store.hints(HintCounters::stored)).isPositive();
       var table = new StoreTable(1024, 5, 1, SHORT);
       table.row("one dead", "read", 4, store.reads(4, Duration.ZERO, 1, SHORT));
       assertThat(table.toString()).contains("| one dead | read | 4 | ");

@@ -26,26 +26,19 @@ public final class BreakerMain {
       another, so the ratio is that of the medians. The last column is for a breaker that two threads share.
       """;
 
-  private static final class Table extends Results {
-    Table() {
-      super(HEAD);
-    }
-
-    void rows(Map<String, Figures> one, Map<String, Figures> two) {
-      line("");
-      table(
-          "| breaker | ns per call | this ÷ Troupe | bytes per call | ns per call, two threads |");
-      Samples ours = one.get("troupe").nanos();
-      one.forEach(
-          (name, figures) ->
-              line(
-                  "| %s | %s | %.1f | %.0f | %s |",
-                  name,
-                  figures.nanos().format("%.0f"),
-                  figures.nanos().median() / ours.median(),
-                  figures.bytes(),
-                  two.get(name).nanos().format("%.0f")));
-    }
+  private static void rows(Results table, Map<String, Figures> one, Map<String, Figures> two) {
+    table.table(
+        "| breaker | ns per call | this ÷ Troupe | bytes per call | ns per call, two threads |");
+    Samples ours = one.get("troupe").nanos();
+    one.forEach(
+        (name, figures) ->
+            table.line(
+                "| %s | %s | %.1f | %.0f | %s |",
+                name,
+                figures.nanos().format("%.0f"),
+                figures.nanos().median() / ours.median(),
+                figures.bytes(),
+                two.get(name).nanos().format("%.0f")));
   }
 
   private record Figures(Samples nanos, double bytes) {
@@ -79,8 +72,8 @@ public final class BreakerMain {
   }
 
   public static void main(String[] arguments) throws Exception {
-    var table = new Table();
-    table.rows(run(1), run(2));
+    var table = new Results(HEAD + "\n");
+    rows(table, run(1), run(2));
     table.loadInTheEnd();
     table.write(Path.of(arguments[0]));
   }

@@ -72,9 +72,7 @@ public final class ClusterJournalMain {
      */
     void section(String title, List<Journal> journals) {
       var ours = journals.getFirst().figures();
-      line("");
-      line("## " + title);
-      line("");
+      section(title);
       table(
           "| journal | events/s, 1 at a time | 16 | 256 | new | recoveries/s, moved |"
               + (ours.containsKey(RECOVER) ? " restarted |" : ""));

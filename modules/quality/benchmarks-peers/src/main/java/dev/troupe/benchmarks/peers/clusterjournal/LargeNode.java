@@ -2,8 +2,8 @@ package dev.troupe.benchmarks.peers.clusterjournal;
 
 import dev.troupe.benchmarks.load.ChildJvm;
 import dev.troupe.benchmarks.peers.journal.Load;
+import dev.troupe.benchmarks.simulation.Heap;
 import dev.troupe.clusterjournal.JournalNodes;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -40,10 +40,7 @@ public final class LargeNode {
                   JournalNodes.replace(system, words[1], words[2], Duration.ofMinutes(30))
                       .toCompletableFuture()
                       .get());
-      case "memory" -> {
-        System.gc();
-        yield ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20;
-      }
+      case "memory" -> Heap.usedBytes() >> 20;
       default -> throw new IllegalArgumentException(words[0]);
     };
   }

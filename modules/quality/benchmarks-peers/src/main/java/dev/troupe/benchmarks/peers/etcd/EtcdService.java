@@ -4,8 +4,8 @@ import static dev.troupe.benchmarks.log.Loopback.HOST;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.benchmarks.load.ClosedLoop;
+import dev.troupe.benchmarks.load.Wait;
 import dev.troupe.benchmarks.log.Loopback;
-import dev.troupe.benchmarks.log.Polling;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.options.CompactOption;
@@ -21,14 +21,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Three etcd processes, and jetcd with one connection to each. */
-final class EtcdService implements Service.WithKeys {
+final class EtcdService extends Service implements Service.WithKeys {
 
   private static final ByteSequence LOCK = bytes("lock");
 
   /** Troupe's default. Without compaction, etcd's memory would grow with every write. */
   private static final int RETAINED_REVISIONS = 10_000;
 
-  private final Servers servers;
   private final Map<String, Client> clients = new LinkedHashMap<>();
   private Client leader;
   private String version;
@@ -36,7 +35,7 @@ final class EtcdService implements Service.WithKeys {
   private long compacted;
 
   EtcdService(Path program, Path folder) throws IOException {
-    servers = new Servers(folder);
+    super("etcd", folder);
     var urls =
         Loopback.freePorts(2 * Servers.COUNT).stream()
             .map(port -> "http://%s:%d".formatted(HOST, port))
@@ -65,23 +64,13 @@ final class EtcdService implements Service.WithKeys {
     }
   }
 
-  @Override
-  public String name() {
-    return "etcd";
-  }
-
   String version() {
     return version;
   }
 
   @Override
-  public Servers servers() {
-    return servers;
-  }
-
-  @Override
   public void findLeader() throws Exception {
-    leader = Polling.there("leader of etcd", this::leader);
+    leader = Wait.forValue("there is a leader of etcd", this::leader);
   }
 
   private Optional<Client> leader() throws Exception {

@@ -65,7 +65,7 @@ final class EtcdTable extends Results {
     line(
         "| %s | %s | %s | %s |",
         title,
-        theirs.service.name(),
+        theirs.service.name,
         rounds.format("%.2f"),
         rounds.values().stream().map(it -> format("%.2f", it)).collect(Collectors.joining(" ")));
   }
@@ -80,7 +80,7 @@ final class EtcdTable extends Results {
       line(
           "| %s | %s | %,.0f | %.2f | %.1f | %,.0f | %,.0f | %,.0f | %d |",
           series.work.title,
-          series.service.name(),
+          series.service.name,
           Measured.median(turns, Turn::perSecond),
           Measured.median(turns, Turn::p50),
           Measured.median(turns, Turn::p99),

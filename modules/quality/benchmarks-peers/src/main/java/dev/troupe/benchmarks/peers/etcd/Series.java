@@ -38,26 +38,26 @@ final class Series {
   /** Runs the clients for this long, without recording the result. */
   Turn run(Duration length) throws Exception {
     service.findLeader();
-    Duration servers = service.servers().cpu();
+    Duration servers = service.servers.cpu();
     Duration client = Servers.cpu(ProcessHandle.current());
     Measured measured = ClosedLoop.run(clients, length);
     if (measured.count() == 0) {
       throw new IllegalStateException(
-          "%s: every request of \"%s\" failed".formatted(service.name(), work.title));
+          "%s: every request of \"%s\" failed".formatted(service.name, work.title));
     }
     var turn =
         new Turn(
             measured.perSecond(),
             measured.millis(0.5),
             measured.millis(0.99),
-            microsEach(service.servers().cpu().minus(servers), measured),
+            microsEach(service.servers.cpu().minus(servers), measured),
             microsEach(Servers.cpu(ProcessHandle.current()).minus(client), measured),
             measured.failed(),
-            service.servers().residentMebibytes());
+            service.servers.residentMebibytes());
     System.err.printf(
         "  %s, %s: %.0f/s, %.0f + %.0f us of CPU, %.0f MiB, %d failed%n",
         work.title,
-        service.name(),
+        service.name,
         turn.perSecond(),
         turn.serverCpu(),
         turn.clientCpu(),

@@ -1,18 +1,20 @@
 package dev.troupe.benchmarks.peers.etcd;
 
 import dev.troupe.benchmarks.load.ClosedLoop.Client;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 
 /** A running coordination service, with a client library that is connected to its leader. */
-interface Service extends AutoCloseable {
+abstract class Service implements AutoCloseable {
 
-  Duration TIMEOUT = Duration.ofSeconds(20);
+  static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   /** The TTL of a lock client's lease. It outlasts the benchmark, so nothing is renewed. */
-  Duration LEASE_TTL = Duration.ofHours(12);
+  static final Duration LEASE_TTL = Duration.ofHours(12);
 
   /** A service whose keys are measured too. */
-  interface WithKeys extends Service {
+  interface WithKeys {
 
     void put(String key, String value) throws Exception;
 
@@ -20,16 +22,20 @@ interface Service extends AutoCloseable {
     String get(String key) throws Exception;
   }
 
-  String name();
+  final String name;
+  final Servers servers;
 
-  Servers servers();
+  Service(String name, Path folder) throws IOException {
+    this.name = name;
+    this.servers = new Servers(folder);
+  }
 
   /** Waits for a leader, and directs all further requests to it. */
-  void findLeader() throws Exception;
+  abstract void findLeader() throws Exception;
 
   /** Returns a client with its own lease or session, which acquires one lock and releases it. */
-  Client contender() throws Exception;
+  abstract Client contender() throws Exception;
 
   @Override
-  void close();
+  public abstract void close();
 }

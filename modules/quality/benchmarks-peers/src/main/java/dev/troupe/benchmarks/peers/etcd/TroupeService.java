@@ -5,8 +5,8 @@ import static dev.troupe.harness.support.Tooling.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.benchmarks.load.ClosedLoop.Client;
+import dev.troupe.benchmarks.load.Wait;
 import dev.troupe.benchmarks.log.Loopback;
-import dev.troupe.benchmarks.log.Polling;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Three {@code troupe node} processes. The client is that of Vert.x, on which jetcd runs too. */
-final class TroupeService implements Service.WithKeys {
+final class TroupeService extends Service implements Service.WithKeys {
 
   private static final String SETTINGS =
       """
@@ -36,7 +36,6 @@ final class TroupeService implements Service.WithKeys {
       pekko.cluster.seed-nodes = [%s]
       """;
 
-  private final Servers servers;
   private final List<Integer> httpPorts;
   private final Vertx vertx = Vertx.vertx();
 
@@ -51,7 +50,7 @@ final class TroupeService implements Service.WithKeys {
    * @param launcher the {@code troupe} script, which chooses the JVM's flags
    */
   TroupeService(Path launcher, Path folder) throws IOException {
-    servers = new Servers(folder);
+    super("Troupe", folder);
     var ports = Loopback.freePorts(2 * Servers.COUNT);
     httpPorts = ports.subList(0, Servers.COUNT);
     var peerPorts = ports.subList(Servers.COUNT, ports.size());
@@ -70,18 +69,8 @@ final class TroupeService implements Service.WithKeys {
   }
 
   @Override
-  public String name() {
-    return "Troupe";
-  }
-
-  @Override
-  public Servers servers() {
-    return servers;
-  }
-
-  @Override
   public void findLeader() throws Exception {
-    leaderPort = Polling.there("leader of Troupe", this::leader);
+    leaderPort = Wait.forValue("there is a leader of Troupe", this::leader);
   }
 
   private Optional<Integer> leader() throws Exception {

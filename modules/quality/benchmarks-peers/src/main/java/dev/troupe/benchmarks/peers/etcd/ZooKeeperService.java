@@ -4,8 +4,8 @@ import static dev.troupe.benchmarks.log.Loopback.HOST;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.benchmarks.load.ClosedLoop.Client;
+import dev.troupe.benchmarks.load.Wait;
 import dev.troupe.benchmarks.log.Loopback;
-import dev.troupe.benchmarks.log.Polling;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -23,7 +23,7 @@ import org.apache.curator.retry.RetryOneTime;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
 /** Three ZooKeeper processes, and Curator's mutex with one session per contender. */
-final class ZooKeeperService implements Service {
+final class ZooKeeperService extends Service {
 
   /** The timing of ZooKeeper's sample configuration. It fsyncs by default. */
   private static final String SETTINGS =
@@ -38,13 +38,12 @@ final class ZooKeeperService implements Service {
       %s
       """;
 
-  private final Servers servers;
   private final List<Integer> clientPorts;
   private final List<CuratorFramework> sessions = new ArrayList<>();
   private int leaderPort;
 
   ZooKeeperService(Path folder) throws IOException {
-    servers = new Servers(folder);
+    super("ZooKeeper", folder);
     var ports = Loopback.freePorts(3 * Servers.COUNT);
     clientPorts = ports.subList(2 * Servers.COUNT, ports.size());
     String members =
@@ -72,20 +71,10 @@ final class ZooKeeperService implements Service {
     }
   }
 
-  @Override
-  public String name() {
-    return "ZooKeeper";
-  }
-
-  @Override
-  public Servers servers() {
-    return servers;
-  }
-
   /** Sessions that are open stay with their server. */
   @Override
   public void findLeader() throws Exception {
-    leaderPort = Polling.there("leader of ZooKeeper", this::leader);
+    leaderPort = Wait.forValue("there is a leader of ZooKeeper", this::leader);
   }
 
   private Optional<Integer> leader() {

@@ -1,13 +1,13 @@
 package dev.troupe.benchmarks.peers.journal;
 
+import dev.troupe.benchmarks.load.CountingEntity;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
 
 /** An entity that counts its events, which are strings. */
-final class Entity extends EventSourcedBehavior<Entity.Command, String, Integer> {
+final class Entity extends CountingEntity<Entity.Command, String> {
 
   /**
    * @param text the event to persist; empty to only query the count
@@ -19,24 +19,9 @@ final class Entity extends EventSourcedBehavior<Entity.Command, String, Integer>
   }
 
   @Override
-  public Integer emptyState() {
-    return 0;
-  }
-
-  @Override
   public CommandHandler<Command, String, Integer> commandHandler() {
-    return newCommandHandlerBuilder()
-        .forAnyState()
-        .onCommand(
-            Command.class,
-            (count, command) ->
-                (command.text().isEmpty() ? Effect().none() : Effect().persist(command.text()))
-                    .thenReply(command.replyTo(), now -> now))
-        .build();
-  }
-
-  @Override
-  public EventHandler<Integer, String> eventHandler() {
-    return newEventHandlerBuilder().forAnyState().onAnyEvent((count, event) -> count + 1);
+    return (count, command) ->
+        (command.text().isEmpty() ? Effect().none() : Effect().persist(command.text()))
+            .thenReply(command.replyTo(), now -> now);
   }
 }

@@ -3,13 +3,10 @@ package dev.troupe.benchmarks.peers.journal;
 import dev.troupe.benchmarks.load.Forks;
 import dev.troupe.benchmarks.results.Results;
 import dev.troupe.benchmarks.results.Samples;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
@@ -42,10 +39,10 @@ public final class JournalMain {
           "| journal | fsync before acknowledgement | 1 actor | 16 | 256 | write all | recover all |");
     }
 
-    void ratios(List<Map<String, Double>> ours, List<Map<String, Double>> theirs) {
+    void ratios(List<List<Double>> ours, List<List<Double>> theirs) {
       var cells = new ArrayList<String>();
       for (int count : Load.ACTORS) {
-        ToDoubleFunction<Map<String, Double>> rate = jvm -> jvm.get("" + count);
+        ToDoubleFunction<List<Double>> rate = jvm -> jvm.get(Load.ACTORS.indexOf(count));
         cells.add(Samples.of(ours, rate).dividedBy(Samples.of(theirs, rate)).format("%.2f"));
       }
       line("| Troupe ÷ LevelDB | | %s | | |", joined(cells));
@@ -71,23 +68,15 @@ public final class JournalMain {
 
   private JournalMain() {}
 
-  /** Runs a JVM, and returns the results that it printed, in order. */
-  private static Map<String, Double> fork(Class<?> main, Object... arguments)
-      throws IOException, InterruptedException {
-    var figures = new LinkedHashMap<String, Double>();
-    for (String line : Forks.lines(main, arguments)) {
-      String[] words = line.split(" ");
-      if (words.length == 2 && words[1].matches("[0-9.E]+")) {
-        figures.put(words[0], Double.valueOf(words[1]));
-      }
-    }
-    return figures;
+  /** Runs a JVM, and returns the results that it reported, in order. */
+  private static List<Double> fork(Class<?> main, Object... arguments) throws Exception {
+    return Forks.results(Double.class, main, arguments);
   }
 
   public static void main(String[] arguments) throws Exception {
     var table = new Table();
     var runs = Path.of(arguments[1]);
-    var few = new TreeMap<Plugin, List<Map<String, Double>>>();
+    var few = new TreeMap<Plugin, List<List<Double>>>();
     for (int i = 0; i < FORKS; i++) {
       for (Plugin plugin : Plugin.values()) {
         Path folder = runs.resolve("%s-%d".formatted(plugin, i));
@@ -99,21 +88,20 @@ public final class JournalMain {
       var many = fork(OneJournalMain.class, plugin, runs.resolve(plugin + "-many"), "many");
       var row = new StringBuilder("| %s | %s |".formatted(plugin.title, plugin.durability));
       for (int count : Load.ACTORS) {
-        var rates = Samples.of(few.get(plugin), jvm -> jvm.get("" + count));
+        var rates = Samples.of(few.get(plugin), jvm -> jvm.get(Load.ACTORS.indexOf(count)));
         row.append(" %s |".formatted(rates.format("%,.0f")));
       }
-      row.append(Results.format(" %.0f s |", many.get("write")));
-      row.append(
-          many.containsKey("recover") ? Results.format(" %.0f s |", many.get("recover")) : " |");
+      row.append(Results.format(" %.0f s |", many.getFirst()));
+      row.append(many.size() > 1 ? Results.format(" %.0f s |", many.getLast()) : " |");
       table.line(row.toString());
     }
     table.ratios(few.get(Plugin.TROUPE), few.get(Plugin.LEVELDB));
     table.memory();
-    table.memory("all are kept", fork(Memory.class, runs.resolve("kept"), false).values());
+    table.memory("all are kept", fork(Memory.class, runs.resolve("kept"), false));
     table.memory(
         "each id deletes events after a snapshot, keeping its last %d to %d"
             .formatted(Memory.KEPT, 2 * Memory.KEPT - 1),
-        fork(Memory.class, runs.resolve("deleted"), true).values());
+        fork(Memory.class, runs.resolve("deleted"), true));
     table.loadInTheEnd();
     table.write(Path.of(arguments[0]));
   }

@@ -2,10 +2,14 @@ package dev.troupe.benchmarks.peers.journal;
 
 import dev.troupe.benchmarks.load.ClosedLoop;
 import dev.troupe.benchmarks.load.ClosedLoop.Client;
+import dev.troupe.benchmarks.load.Forks;
 import dev.troupe.benchmarks.load.Measured;
 import dev.troupe.core.ask.Asks;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -16,7 +20,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 
-/** The workloads for each journal. Each prints one named result per line. */
+/** The workloads for each journal. */
 public final class Load {
 
   public static final List<Integer> ACTORS = List.of(1, 16, 256);
@@ -63,11 +67,11 @@ public final class Load {
    *
    * @param systems the entities are spread over them round-robin
    */
-  public static void few(List<? extends ActorSystem<?>> systems) {
+  public static void few(List<? extends ActorSystem<?>> systems) throws IOException {
     var clients = clients(systems);
     ClosedLoop.run(clients, WARM);
     for (int count : ACTORS) {
-      System.out.println(count + " " + perSecond(clients.subList(0, count), ROUND));
+      Forks.report(perSecond(clients.subList(0, count), ROUND));
     }
   }
 
@@ -93,11 +97,10 @@ public final class Load {
   }
 
   /** Starts entities that each write their events in sequence and keep running. */
-  public static void all(
-      List<? extends ActorSystem<?>> systems, String what, int entities, int events)
+  public static void all(List<? extends ActorSystem<?>> systems, int entities, int events)
       throws Exception {
     double seconds = each(entities, i -> use(systems.get(i % systems.size()), "many-" + i, events));
-    System.out.println(what + " " + seconds);
+    Forks.report(seconds);
   }
 
   /** One of many numbered tasks. */
@@ -110,19 +113,17 @@ public final class Load {
     long begin = System.nanoTime();
     int threads = 64;
     try (ExecutorService workers = Executors.newFixedThreadPool(threads)) {
-      var loops =
-          IntStream.range(0, threads)
-              .mapToObj(
-                  thread ->
-                      workers.submit(
-                          () -> {
-                            for (int i = thread; i < count; i += threads) {
-                              task.run(i);
-                            }
-                            return null;
-                          }))
-              .toList();
-      for (var loop : loops) {
+      var loops = new ArrayList<Callable<Void>>();
+      for (int first : IntStream.range(0, threads).toArray()) {
+        loops.add(
+            () -> {
+              for (int i = first; i < count; i += threads) {
+                task.run(i);
+              }
+              return null;
+            });
+      }
+      for (var loop : workers.invokeAll(loops)) {
         loop.get();
       }
     }

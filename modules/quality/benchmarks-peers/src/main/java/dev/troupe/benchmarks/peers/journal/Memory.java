@@ -1,5 +1,7 @@
 package dev.troupe.benchmarks.peers.journal;
 
+import dev.troupe.benchmarks.load.Forks;
+import dev.troupe.benchmarks.simulation.Heap;
 import dev.troupe.journal.store.JournalRecord;
 import dev.troupe.journal.store.JournalStore;
 import dev.troupe.journal.store.StoreSettings;
@@ -8,14 +10,13 @@ import dev.troupe.journal.tools.StoredEvent.Content;
 import dev.troupe.log.segment.LogSettings;
 import dev.troupe.log.storage.FileStorage;
 import dev.troupe.log.wal.FsyncPolicy;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Measures the journal's memory use while many ids write events in turn. Prints one line per event
- * count.
+ * Measures the journal's memory use while many ids write events in turn. Reports the megabytes per
+ * event count.
  */
 public final class Memory {
 
@@ -50,7 +51,7 @@ public final class Memory {
           write(store, written, deletes);
         }
         store.commit();
-        System.out.printf("%d %d%n", millions, usedMegabytes());
+        Forks.report(Heap.usedBytes() >> 20);
       }
     }
   }
@@ -77,9 +78,4 @@ public final class Memory {
               Optional.empty(),
               List.of("tag"))
           .encode();
-
-  private static long usedMegabytes() {
-    System.gc();
-    return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20;
-  }
 }

@@ -21,9 +21,9 @@ public final class OneJournalMain {
     if (arguments[2].equals("few")) {
       inSystem(plugin, folder, Load::few);
     } else {
-      inSystem(plugin, folder, systems -> Load.all(systems, "write", ENTITIES, Load.EVENTS));
+      inSystem(plugin, folder, systems -> Load.all(systems, ENTITIES, Load.EVENTS));
       if (plugin != Plugin.MEMORY) {
-        inSystem(plugin, folder, systems -> Load.all(systems, "recover", ENTITIES, 0));
+        inSystem(plugin, folder, systems -> Load.all(systems, ENTITIES, 0));
       }
     }
     System.exit(0); // LevelDB's threads would keep the JVM alive

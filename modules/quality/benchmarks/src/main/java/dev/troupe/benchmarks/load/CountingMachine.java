@@ -1,10 +1,10 @@
-package dev.troupe.benchmarks.log;
+package dev.troupe.benchmarks.load;
 
 import dev.troupe.consensus.replicatedlog.StateMachine;
 import java.nio.ByteBuffer;
 
 /** A minimal state machine. */
-final class Counter implements StateMachine {
+public final class CountingMachine implements StateMachine {
 
   private static final byte[] NOTHING = new byte[0];
 
