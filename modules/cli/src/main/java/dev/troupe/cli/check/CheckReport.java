@@ -9,7 +9,7 @@ import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.Counterexample;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.HistoryFile;
-import dev.troupe.reports.html.Outcome;
+import dev.troupe.reports.outcome.Outcome;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;

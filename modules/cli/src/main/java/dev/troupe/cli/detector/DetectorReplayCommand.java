@@ -7,7 +7,7 @@ import dev.troupe.cli.support.OutputPaths;
 import dev.troupe.cli.support.TextFormat;
 import dev.troupe.membership.phi.PhiSettings;
 import dev.troupe.membership.quality.Arrivals;
-import dev.troupe.reports.html.PlotPage;
+import dev.troupe.reports.plot.PlotPage;
 import dev.troupe.text.NotUtf8Exception;
 import dev.troupe.text.Utf8;
 import java.io.BufferedReader;

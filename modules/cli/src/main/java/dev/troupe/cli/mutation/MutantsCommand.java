@@ -8,7 +8,7 @@ import dev.troupe.mutants.MutantCatalog;
 import dev.troupe.mutants.MutantRunner;
 import dev.troupe.mutants.MutantRunner.Result;
 import dev.troupe.mutants.Table;
-import dev.troupe.reports.html.Outcome;
+import dev.troupe.reports.outcome.Outcome;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.troupe.cli.run;
 
 import dev.troupe.cli.support.Installation;
 import dev.troupe.harness.script.Script;
-import dev.troupe.reports.html.Outcome;
+import dev.troupe.reports.outcome.Outcome;
 import dev.troupe.scenarios.JobRegistry;
 import dev.troupe.scenarios.sweep.KeptSeeds;
 import dev.troupe.scenarios.sweep.SeedSweep;

@@ -7,7 +7,7 @@ import dev.troupe.checkers.Verdict;
 import dev.troupe.checkers.history.HistoryRecorder;
 import dev.troupe.harness.run.Run;
 import dev.troupe.harness.script.Script;
-import dev.troupe.reports.html.RunResult;
+import dev.troupe.reports.outcome.RunResult;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.ClusterStage;
 import dev.troupe.scenarios.stage.Job;

@@ -8,7 +8,7 @@ import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.ScriptException;
 import dev.troupe.harness.world.WorldException;
-import dev.troupe.reports.html.RunVerdict;
+import dev.troupe.reports.outcome.RunVerdict;
 import dev.troupe.scenarios.ScenarioRunner.CompletedRun;
 import dev.troupe.scenarios.stage.ClusterStage;
 import dev.troupe.scenarios.stage.SimulatedStage;

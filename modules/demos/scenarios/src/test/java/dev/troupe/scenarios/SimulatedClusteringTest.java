@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.Target;
-import dev.troupe.reports.html.RunVerdict;
+import dev.troupe.reports.outcome.RunVerdict;
 import dev.troupe.scenarios.stage.NodeProgram;
 import dev.troupe.scenarios.stage.SimulatedStage;
 import dev.troupe.scenarios.stage.Stage;

@@ -2,7 +2,7 @@ package dev.troupe.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.reports.html.RunVerdict;
+import dev.troupe.reports.outcome.RunVerdict;
 import dev.troupe.scenarios.stage.SimulatedStage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -9,8 +9,12 @@ import static j2html.TagCreator.span;
 import static j2html.TagCreator.ul;
 
 import dev.troupe.checkers.history.Operation.Type;
-import dev.troupe.reports.html.Timeline.Fate;
-import dev.troupe.reports.html.Timeline.Tenure;
+import dev.troupe.reports.lanes.LatencyChart;
+import dev.troupe.reports.lanes.Side;
+import dev.troupe.reports.lanes.Timeline.Fate;
+import dev.troupe.reports.lanes.Timeline.Tenure;
+import dev.troupe.reports.outcome.Headline;
+import dev.troupe.reports.outcome.RunVerdict;
 import dev.troupe.simulation.chart.Texts;
 import j2html.tags.DomContent;
 import java.util.ArrayList;
@@ -24,7 +28,7 @@ final class Cards {
     RunVerdict verdict = side.judged().verdict();
     return article(
             div(
-                    span(Signs.of(verdict)).withClass("seal"),
+                    span(verdict.symbol()).withClass("seal"),
                     div(
                         p(side.role()).withClass("eyebrow"),
                         p(verdict.label()).withClass("verdict")))

@@ -8,7 +8,6 @@ import static j2html.TagCreator.iff;
 import static j2html.TagCreator.main;
 import static j2html.TagCreator.p;
 import static j2html.TagCreator.section;
-import static j2html.TagCreator.span;
 
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.Counterexample;
@@ -43,10 +42,7 @@ public final class CounterexamplePage {
                 header(
                     p("Troupe · " + Texts.clean(result.name())).withClass("eyebrow"),
                     h1(Texts.clean(title)),
-                    p(
-                        span(Signs.of(result.verdict()) + " " + result.verdict().label())
-                            .withClass("badge v-" + result.verdict().label()),
-                        span(Texts.clean(result.detail())))),
+                    Tables.verdict(result)),
                 iff(result.counterexample().map(CounterexamplePage::shown), content -> content),
                 iff(!result.evidence().isEmpty(), section(Tables.evidence(result.evidence()))))));
   }

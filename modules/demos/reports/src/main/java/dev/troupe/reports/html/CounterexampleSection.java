@@ -15,6 +15,9 @@ import static j2html.TagCreator.ul;
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.checkers.Counterexample;
 import dev.troupe.checkers.Counterexample.Arrow;
+import dev.troupe.reports.calls.CallAxis;
+import dev.troupe.reports.calls.CounterexampleChart;
+import dev.troupe.reports.lanes.Side;
 import dev.troupe.simulation.chart.Texts;
 import j2html.tags.DomContent;
 import java.util.List;
@@ -27,16 +30,16 @@ final class CounterexampleSection {
 
   /** Returns empty content if no check has a counterexample. */
   static DomContent of(List<Side> sides) {
-    boolean any = sides.stream().anyMatch(side -> !told(side).isEmpty());
+    boolean any = sides.stream().anyMatch(side -> !withCounterexample(side).isEmpty());
     return any
         ? section(
             h2("Counterexample"),
             Legend.calls(),
-            each(sides, side -> each(told(side), check -> one(side, check))))
+            each(sides, side -> each(withCounterexample(side), check -> one(side, check))))
         : text("");
   }
 
-  private static List<CheckResult> told(Side side) {
+  private static List<CheckResult> withCounterexample(Side side) {
     return side.judged().checks().stream()
         .filter(check -> check.counterexample().isPresent())
         .toList();
@@ -63,7 +66,7 @@ final class CounterexampleSection {
         p("Time runs to the right. The chart shows the order of events, not their duration."
                 + (more > 0 ? " And %d more calls.".formatted(more) : ""))
             .withClass("note"),
-        ul(each(example.arrows(), arrow -> li(Texts.clean(said(example, arrow)))))
+        ul(each(example.arrows(), arrow -> li(Texts.clean(describe(example, arrow)))))
             .withClass("evidence"));
   }
 
@@ -78,13 +81,13 @@ final class CounterexampleSection {
             .toList());
   }
 
-  private static String said(Counterexample example, Arrow arrow) {
-    return "“%s” of process %d before “%s” of process %d: %s"
-        .formatted(
-            CallAxis.text(example.steps().get(arrow.from())),
-            example.steps().get(arrow.from()).call().invocation().process(),
-            CallAxis.text(example.steps().get(arrow.to())),
-            example.steps().get(arrow.to()).call().invocation().process(),
-            arrow.why());
+  private static String describe(Counterexample example, Arrow arrow) {
+    return "%s before %s: %s"
+        .formatted(describe(example, arrow.from()), describe(example, arrow.to()), arrow.why());
+  }
+
+  private static String describe(Counterexample example, int index) {
+    var step = example.steps().get(index);
+    return "“%s” of process %d".formatted(CallAxis.text(step), step.call().invocation().process());
   }
 }

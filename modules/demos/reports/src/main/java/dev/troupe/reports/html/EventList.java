@@ -10,12 +10,12 @@ import static j2html.TagCreator.tbody;
 import static j2html.TagCreator.td;
 import static j2html.TagCreator.tr;
 
-import dev.troupe.reports.html.Timeline.Mark;
+import dev.troupe.reports.lanes.Side;
+import dev.troupe.reports.lanes.Timeline.Mark;
 import dev.troupe.simulation.chart.Texts;
 import j2html.tags.DomContent;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** A collapsible list of a run's notable events. */
 final class EventList {
@@ -41,19 +41,6 @@ final class EventList {
             p("and " + (marks.size() - MOST) + " more in the trace").withClass("note"));
   }
 
-  /**
-   * Formats an event: {@code 8.08 s node-1 stepped-down (generation 1, reason newer generation)}.
-   */
-  static String text(Mark mark) {
-    String said = said(mark);
-    return "%s s: %s %s%s"
-        .formatted(
-            Texts.number(mark.at()),
-            mark.event().node(),
-            mark.event().what(),
-            said.isEmpty() ? "" : " (" + said + ")");
-  }
-
   private static DomContent row(Side side, Mark mark) {
     String at = String.format(Locale.ROOT, "%.3f", mark.at());
     String moment = "replay.html#side=%s&t=%s".formatted(side.role().toLowerCase(Locale.ROOT), at);
@@ -61,12 +48,6 @@ final class EventList {
         td(a(at + " s").withHref(moment)).withClass("number"),
         td(Texts.clean(mark.event().node())),
         td(Texts.clean(mark.event().what())).withClass("what"),
-        td(Texts.clean(said(mark))));
-  }
-
-  private static String said(Mark mark) {
-    return mark.event().details().entrySet().stream()
-        .map(entry -> entry.getKey() + " " + entry.getValue())
-        .collect(Collectors.joining(", "));
+        td(Texts.clean(mark.details())));
   }
 }

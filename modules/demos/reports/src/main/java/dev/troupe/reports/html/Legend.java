@@ -4,6 +4,8 @@ import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.recording.AppliedFault.Kind;
 import dev.troupe.harness.recording.Marks;
 import dev.troupe.harness.recording.Recording;
+import dev.troupe.reports.messages.Kinds;
+import dev.troupe.reports.shapes.Signs;
 import dev.troupe.simulation.chart.LegendEntry;
 import dev.troupe.simulation.chart.Svg;
 import dev.troupe.simulation.chart.Texts;
@@ -13,11 +15,11 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** The legends of the charts. */
-final class Legend {
+public final class Legend {
   private Legend() {}
 
   /** Explains only the symbols that occur in these recordings. */
-  static DomContent of(List<Recording> recordings) {
+  public static DomContent of(List<Recording> recordings) {
     var shown = new Shown(recordings);
     var entries = new ArrayList<>(faults(shown));
     for (Marks.Sign sign : recordings.getFirst().marks().signs()) {
@@ -108,7 +110,7 @@ final class Legend {
   }
 
   /** Explains the colours and shapes of arrows. */
-  static DomContent messages(Kinds kinds, double late) {
+  public static DomContent messages(Kinds kinds, double late) {
     List<LegendEntry> entries = new ArrayList<>();
     kinds
         .legend()

@@ -8,6 +8,12 @@ import static j2html.TagCreator.p;
 import static j2html.TagCreator.summary;
 
 import dev.troupe.harness.recording.Recording;
+import dev.troupe.reports.lanes.Side;
+import dev.troupe.reports.messages.CausalOrder;
+import dev.troupe.reports.messages.Flights;
+import dev.troupe.reports.messages.Kinds;
+import dev.troupe.reports.messages.LamportChart;
+import dev.troupe.reports.messages.Scene;
 import dev.troupe.simulation.chart.Axis;
 import dev.troupe.simulation.chart.Texts;
 import j2html.tags.DomContent;

@@ -19,6 +19,11 @@ import static j2html.TagCreator.span;
 import static j2html.TagCreator.text;
 import static j2html.TagCreator.ul;
 
+import dev.troupe.reports.lanes.LatencyChart;
+import dev.troupe.reports.lanes.RunChart;
+import dev.troupe.reports.lanes.Side;
+import dev.troupe.reports.lanes.WritesLane;
+import dev.troupe.reports.outcome.Outcome;
 import dev.troupe.simulation.chart.Axis;
 import dev.troupe.simulation.chart.Html;
 import dev.troupe.simulation.chart.LaneChart;
@@ -29,10 +34,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Assembles the sections of the report. */
-final class Page {
+public final class Page {
   private Page() {}
 
-  static HtmlTag of(ReportInput input) {
+  public static HtmlTag of(ReportInput input) {
     List<Side> sides = sides(input);
     return Html.page(input.outcome().scenario(), bodyOf(input, sides));
   }

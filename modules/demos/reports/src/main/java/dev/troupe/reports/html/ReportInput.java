@@ -1,6 +1,7 @@
 package dev.troupe.reports.html;
 
 import dev.troupe.harness.recording.Recording;
+import dev.troupe.reports.outcome.Outcome;
 import java.util.List;
 import java.util.Optional;
 

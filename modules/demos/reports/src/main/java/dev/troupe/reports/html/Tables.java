@@ -17,6 +17,9 @@ import static j2html.TagCreator.tr;
 import static j2html.TagCreator.ul;
 
 import dev.troupe.checkers.CheckResult;
+import dev.troupe.reports.lanes.Side;
+import dev.troupe.reports.outcome.RunResult;
+import dev.troupe.reports.outcome.RunVerdict;
 import dev.troupe.simulation.chart.Texts;
 import j2html.tags.DomContent;
 import java.util.LinkedHashSet;
@@ -56,12 +59,14 @@ final class Tables {
   }
 
   private static DomContent check(CheckResult check) {
-    return div(
-        p(
-            span(Signs.of(check.verdict()) + " " + check.verdict().label())
-                .withClass("badge v-" + check.verdict().label()),
-            span(Texts.clean(check.detail()))),
-        evidence(check.evidence()));
+    return div(verdict(check), evidence(check.evidence()));
+  }
+
+  /** Renders a check's verdict and its detail. */
+  static DomContent verdict(CheckResult check) {
+    String label = check.verdict().label();
+    var badge = span(RunVerdict.of(check.verdict()).symbol() + " " + label);
+    return p(badge.withClass("badge v-" + label), span(Texts.clean(check.detail())));
   }
 
   static DomContent evidence(List<String> evidence) {

@@ -1,7 +1,6 @@
 /**
- * The results of a run: as JSON ({@link dev.troupe.reports.html.Outcome}), as terminal output
- * ({@link dev.troupe.reports.html.Summary}) and as an HTML page ({@link
- * dev.troupe.reports.html.Report}).
+ * Assembles the HTML pages: a scenario's {@link dev.troupe.reports.html.Report}, from the charts of
+ * the sibling packages.
  *
  * <p>The report is one self-contained file without scripts or network access, with a light and a
  * dark theme. The same input gives the same bytes, and the size is bounded however long the run

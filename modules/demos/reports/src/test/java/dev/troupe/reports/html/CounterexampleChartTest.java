@@ -10,6 +10,7 @@ import dev.troupe.checkers.Counterexample.Role;
 import dev.troupe.checkers.Counterexample.Step;
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.Operation.Type;
+import dev.troupe.reports.calls.CounterexampleChart;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

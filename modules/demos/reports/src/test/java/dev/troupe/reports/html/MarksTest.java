@@ -7,6 +7,8 @@ import dev.troupe.harness.recording.Marks;
 import dev.troupe.harness.recording.Marks.Colour;
 import dev.troupe.harness.recording.Marks.Symbol;
 import dev.troupe.harness.recording.Recording;
+import dev.troupe.reports.lanes.RunChart;
+import dev.troupe.reports.lanes.Timeline;
 import dev.troupe.simulation.chart.LaneChart;
 import java.time.Duration;
 import java.util.List;

@@ -13,17 +13,17 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 
 /** Pages read back, strictly. */
-final class Pages {
+public final class Pages {
   private Pages() {}
 
-  static String html(ReportInput input) {
+  public static String html(ReportInput input) {
     return Html.text(Page.of(input));
   }
 
   /**
    * @throws org.xml.sax.SAXException when it is not well-formed
    */
-  static Document parsed(String html) throws Exception {
+  public static Document parsed(String html) throws Exception {
     DocumentBuilderFactory factory = DocumentBuilderFactory.newInstance();
     factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", false);
     factory.setFeature("http://xml.org/sax/features/external-general-entities", false);
@@ -36,12 +36,12 @@ final class Pages {
     return builder.parse(new InputSource(new StringReader(html)));
   }
 
-  static Element parsed(Svg chart) throws Exception {
+  public static Element parsed(Svg chart) throws Exception {
     return parsed(chart.render()).getDocumentElement();
   }
 
   /** The elements whose class attribute has all these words. */
-  static List<Element> styled(Element root, String... words) {
+  public static List<Element> styled(Element root, String... words) {
     List<Element> found = new ArrayList<>();
     NodeList all = root.getElementsByTagName("*");
     for (int i = 0; i < all.getLength(); i++) {
@@ -53,7 +53,7 @@ final class Pages {
     return found;
   }
 
-  static double number(Element element, String attribute) {
+  public static double number(Element element, String attribute) {
     return Double.parseDouble(element.getAttribute(attribute));
   }
 }

@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Creates recordings for tests. */
-final class Recordings {
+public final class Recordings {
 
   private Recordings() {}
 
   /** Creates a recording without messages. */
-  static Recording withoutMessages(
+  public static Recording withoutMessages(
       String title,
       List<String> nodes,
       Duration duration,

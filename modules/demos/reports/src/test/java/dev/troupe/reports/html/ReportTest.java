@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.troupe.checkers.CheckResult;
 import dev.troupe.harness.recording.Recording;
 import dev.troupe.harness.world.Traffic;
+import dev.troupe.reports.outcome.Outcome;
+import dev.troupe.reports.outcome.RunResult;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.troupe.reports.html;
 
+import dev.troupe.reports.outcome.Summary;
 import java.nio.file.Path;
 
 /** Writes the sample report and two counterexamples to the files named, to be looked at. */

@@ -12,6 +12,9 @@ import dev.troupe.harness.recording.AppliedFault;
 import dev.troupe.harness.recording.AppliedFault.Kind;
 import dev.troupe.harness.recording.Marks;
 import dev.troupe.harness.recording.Recording;
+import dev.troupe.reports.lanes.Timeline;
+import dev.troupe.reports.outcome.Outcome;
+import dev.troupe.reports.outcome.RunResult;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,7 +34,8 @@ import java.util.Set;
  */
 public final class SampleRun {
 
-  static final Marks MARKS = Marks.GENERAL.line("batch begun", "batch-started").written("invoice");
+  public static final Marks MARKS =
+      Marks.GENERAL.line("batch begun", "batch-started").written("invoice");
 
   static final long ZERO_MICROS = 1_760_000_000_000_000L;
   static final long ZERO_NANOS = 5_000_000_000L;

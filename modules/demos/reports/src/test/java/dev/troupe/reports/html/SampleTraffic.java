@@ -9,7 +9,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 
 /** What nodes say to each other in a run with an old leader, made up. */
-final class SampleTraffic {
+public final class SampleTraffic {
 
   private final List<Message> messages = new ArrayList<>();
   private final Recording run;
@@ -20,7 +20,7 @@ final class SampleTraffic {
   }
 
   /** The same recording with heartbeats from each to all, and requests and answers at 40/s. */
-  static Recording with(Recording run) {
+  public static Recording with(Recording run) {
     var sample = new SampleTraffic(run);
     sample.heartbeats();
     sample.requests();
@@ -28,7 +28,7 @@ final class SampleTraffic {
     return with(run, sample.messages);
   }
 
-  static Recording with(Recording run, List<Message> messages) {
+  public static Recording with(Recording run, List<Message> messages) {
     return new Recording(
         run.title(),
         run.nodes(),

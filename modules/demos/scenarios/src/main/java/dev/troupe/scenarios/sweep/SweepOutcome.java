@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.harness.script.Script;
-import dev.troupe.reports.html.Outcome;
+import dev.troupe.reports.outcome.Outcome;
 import dev.troupe.scenarios.RunChecker;
 import java.nio.file.Path;
 import java.time.Duration;

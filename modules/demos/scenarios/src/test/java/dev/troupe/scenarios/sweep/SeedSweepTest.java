@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.world.WorldException;
-import dev.troupe.reports.html.Outcome;
+import dev.troupe.reports.outcome.Outcome;
 import dev.troupe.scenarios.JobRegistry;
 import dev.troupe.scenarios.ScenarioRunner;
 import dev.troupe.scenarios.Scripts;

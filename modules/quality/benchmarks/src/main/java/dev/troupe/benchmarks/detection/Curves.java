@@ -1,10 +1,10 @@
 package dev.troupe.benchmarks.detection;
 
 import dev.troupe.benchmarks.detection.Comparison.Row;
-import dev.troupe.reports.html.Plot;
-import dev.troupe.reports.html.Plot.Curve;
-import dev.troupe.reports.html.Plot.Point;
-import dev.troupe.reports.html.Plot.Scale;
+import dev.troupe.reports.plot.Plot;
+import dev.troupe.reports.plot.Plot.Curve;
+import dev.troupe.reports.plot.Plot.Point;
+import dev.troupe.reports.plot.Plot.Scale;
 import java.util.List;
 import java.util.stream.Stream;
 

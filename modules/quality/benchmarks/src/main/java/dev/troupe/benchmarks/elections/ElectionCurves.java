@@ -1,9 +1,9 @@
 package dev.troupe.benchmarks.elections;
 
-import dev.troupe.reports.html.Plot;
-import dev.troupe.reports.html.Plot.Curve;
-import dev.troupe.reports.html.Plot.Point;
-import dev.troupe.reports.html.Plot.Scale;
+import dev.troupe.reports.plot.Plot;
+import dev.troupe.reports.plot.Plot.Curve;
+import dev.troupe.reports.plot.Plot.Point;
+import dev.troupe.reports.plot.Plot.Scale;
 import java.util.List;
 import java.util.Locale;
 

@@ -1,7 +1,7 @@
 package dev.troupe.benchmarks.elections;
 
 import dev.troupe.benchmarks.results.Results;
-import dev.troupe.reports.html.Plot;
+import dev.troupe.reports.plot.Plot;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalDouble;

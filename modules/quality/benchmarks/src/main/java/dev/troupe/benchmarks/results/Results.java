@@ -1,7 +1,7 @@
 package dev.troupe.benchmarks.results;
 
-import dev.troupe.reports.html.Plot;
-import dev.troupe.reports.html.PlotImage;
+import dev.troupe.reports.plot.Plot;
+import dev.troupe.reports.plot.PlotImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,0 +1,2 @@
+/** Draws the calls of a counterexample, with one lane per process. */
+package dev.troupe.reports.calls;

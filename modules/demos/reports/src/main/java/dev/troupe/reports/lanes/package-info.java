@@ -1,0 +1,2 @@
+/** Draws a whole run over time: leaders, faults, writes and latencies. */
+package dev.troupe.reports.lanes;

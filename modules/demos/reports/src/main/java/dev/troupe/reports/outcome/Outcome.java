@@ -1,0 +1,111 @@
+package dev.troupe.reports.outcome;
+
+import static dev.troupe.harness.support.Tooling.JSON;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.checkers.CheckResult;
+import java.util.Optional;
+
+/**
+ * The result of a scenario.
+ *
+ * @param scenario the script's name
+ * @param world {@code cluster} or {@code sim}
+ * @param seed seeds the clients, and in the simulation everything else
+ * @param pattern the pattern's result
+ * @param twin the naive twin's result, if the script has a twin
+ * @param report the path of the HTML report; {@code ""} if none was written
+ */
+public record Outcome(
+    String scenario,
+    String world,
+    long seed,
+    RunResult pattern,
+    Optional<RunResult> twin,
+    String report) {
+
+  /** The pattern holds, all conditions were reached, and the twin, if there is one, broke. */
+  public static final int HOLDS = 0;
+
+  /** The pattern is broken. */
+  public static final int BROKEN = 1;
+
+  /** A condition was not reached, a check saw too little, or the twin did not break. */
+  public static final int INCONCLUSIVE = 3;
+
+  /** Returns the exit code of the process. */
+  public int exitCode() {
+    return switch (pattern.verdict()) {
+      case BROKEN -> BROKEN;
+      case INCONCLUSIVE -> INCONCLUSIVE;
+      case HOLDS ->
+          twin.isEmpty() || twin.get().verdict() == RunVerdict.BROKEN ? HOLDS : INCONCLUSIVE;
+    };
+  }
+
+  /** Returns the conclusion in one sentence. */
+  public String conclusion() {
+    return switch (exitCode()) {
+      case HOLDS ->
+          twin.isPresent()
+              ? "The pattern holds where the naive twin breaks."
+              : "The pattern holds.";
+      case BROKEN -> "The pattern is broken.";
+      default ->
+          pattern.verdict() == RunVerdict.HOLDS
+              ? "Inconclusive: the twin did not break, so this run shows nothing."
+              : "Inconclusive: this run does not show whether the pattern holds.";
+    };
+  }
+
+  /**
+   * Returns indented JSON that ends in a line feed: {@code {"scenario", "world", "seed", "pattern":
+   * {"verdict": "holds|broken|inconclusive", "checks": [{"name", "verdict", "detail"}], "reached":
+   * {name: count}, "figures": {...}}, "twin": {same}, "report": path}}. A check's verdict is {@code
+   * holds}, {@code broken} or {@code unknown}. The field {@code twin} is absent if there is no
+   * twin. In the simulation, each side has the hash of its {@code trace}, and the top level repeats
+   * the pattern's.
+   */
+  public String toJson() {
+    return json(JSON.writerWithDefaultPrettyPrinter());
+  }
+
+  /** Returns the same JSON on one line. */
+  public String toJsonLine() {
+    return json(JSON.writer());
+  }
+
+  private String json(ObjectWriter writer) {
+    ObjectNode node = JSON.createObjectNode();
+    node.put("scenario", scenario).put("world", world).put("seed", seed);
+    node.set("pattern", judged(pattern));
+    twin.ifPresent(side -> node.set("twin", judged(side)));
+    node.put("report", report);
+    pattern.trace().ifPresent(hash -> node.put("trace", hash));
+    try {
+      return writer.writeValueAsString(node) + "\n";
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("a tree of plain values is always JSON", e);
+    }
+  }
+
+  private static ObjectNode judged(RunResult side) {
+    ObjectNode node = JSON.createObjectNode();
+    node.put("verdict", side.verdict().label());
+    ArrayNode checks = node.putArray("checks");
+    for (CheckResult check : side.checks()) {
+      checks
+          .addObject()
+          .put("name", check.name())
+          .put("verdict", check.verdict().label())
+          .put("detail", check.detail());
+    }
+    node.set("reached", JSON.valueToTree(side.reached()));
+    node.set("figures", JSON.valueToTree(side.figures()));
+    side.trace().ifPresent(hash -> node.put("trace", hash));
+    return node;
+  }
+}

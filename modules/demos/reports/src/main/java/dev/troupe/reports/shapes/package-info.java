@@ -1,0 +1,2 @@
+/** The symbols and the placement of labels that all charts share. */
+package dev.troupe.reports.shapes;
