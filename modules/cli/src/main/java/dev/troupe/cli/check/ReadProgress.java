@@ -69,10 +69,10 @@ final class ReadProgress extends FilterInputStream {
    *
    * @throws Memory.TooLittleException with the remedy
    */
-  void look(long held, long most) {
-    if (size.isPresent() && held > ENOUGH_TO_TELL * most) {
+  void look(long held, long max) {
+    if (size.isPresent() && held > ENOUGH_TO_TELL * max) {
       double needed = CHECKING_OVERHEAD * held * size.getAsLong() / taken;
-      if (needed > most) {
+      if (needed > max) {
         throw new Memory.TooLittleException(
             "%s needs some %d MB of memory. %s"
                 .formatted(name, (long) needed >> 20, Memory.remedy((long) needed)));

@@ -207,10 +207,10 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private void checkNodes() {
-    int most = world == World.sim ? MAX_SIMULATED : MAX_PROCESSES;
-    if (nodes != null && (nodes < 1 || nodes > most)) {
+    int max = world == World.sim ? MAX_SIMULATED : MAX_PROCESSES;
+    if (nodes != null && (nodes < 1 || nodes > max)) {
       throw new ParameterException(
-          spec.commandLine(), "--nodes: 1 to %d in this world, not %d".formatted(most, nodes));
+          spec.commandLine(), "--nodes: 1 to %d in this world, not %d".formatted(max, nodes));
     }
   }
 

@@ -12,7 +12,7 @@ import picocli.CommandLine.TypeConversionException;
 /** Seeds from {@code first} to {@code last}, both included; {@code 1..1000} on the command line. */
 record SeedRange(long first, long last) {
 
-  private static final int MOST = 10_000_000;
+  private static final int MAX_SEEDS = 10_000_000;
 
   /**
    * Returns the kept seeds and then the other seeds of this range, each once. The kept seeds and
@@ -47,14 +47,15 @@ record SeedRange(long first, long last) {
       try {
         long first = Long.parseLong(parts[0]);
         long last = parts.length == 1 ? first : Long.parseLong(parts[1]);
-        if (parts.length <= 2 && first >= 0 && last >= first && last - first < MOST) {
+        if (parts.length <= 2 && first >= 0 && last >= first && last - first < MAX_SEEDS) {
           return new SeedRange(first, last);
         }
       } catch (NumberFormatException e) {
         // answered below
       }
       throw new TypeConversionException(
-          "give the first and the last, as 1..1000, not '%s'; at most %d".formatted(text, MOST));
+          "give the first and the last, as 1..1000, not '%s'; at most %d"
+              .formatted(text, MAX_SEEDS));
     }
   }
 }

@@ -29,7 +29,7 @@ final class RandomCommands {
     DOWN
   }
 
-  private static final int MOST = 8;
+  private static final int MAX = 8;
 
   /** Longer than it takes to down a silent node and for the remaining minority to exit. */
   private static final int LONGEST_MILLIS = 15_000;
@@ -49,7 +49,7 @@ final class RandomCommands {
 
   List<Typed> next() {
     var sequence = new ArrayList<Typed>();
-    for (int left = 1 + random.nextInt(MOST); left > 0; left--) {
+    for (int left = 1 + random.nextInt(MAX); left > 0; left--) {
       sequence.add(any(one(List.copyOf(nodes.keySet()))));
     }
     while (2 * running().size() <= nodes.size()) {
@@ -81,8 +81,8 @@ final class RandomCommands {
   private Typed typed(String command, String node, Condition after) {
     nodes.put(node, after);
     // Short and long pauses are equally likely, because bugs hide at both time scales.
-    int most = random.nextBoolean() ? 1_000 : LONGEST_MILLIS;
-    return new Typed(Duration.ofMillis(random.nextInt(most)), command, node);
+    int max = random.nextBoolean() ? 1_000 : LONGEST_MILLIS;
+    return new Typed(Duration.ofMillis(random.nextInt(max)), command, node);
   }
 
   private String one(List<String> of) {

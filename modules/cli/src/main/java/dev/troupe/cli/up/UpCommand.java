@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
             + " did not, 2 bad input, 70 an internal error.")
 public final class UpCommand implements Callable<Integer> {
 
-  private static final int MOST_NODES = 50;
+  private static final int MAX_NODES = 50;
   private static final Duration WITHIN = Duration.ofSeconds(60);
 
   @Spec CommandSpec spec;
@@ -113,9 +113,9 @@ public final class UpCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (nodes < 1 || nodes > MOST_NODES) {
+    if (nodes < 1 || nodes > MAX_NODES) {
       throw new ParameterException(
-          spec.commandLine(), "--nodes: 1 to %d, not %d".formatted(MOST_NODES, nodes));
+          spec.commandLine(), "--nodes: 1 to %d, not %d".formatted(MAX_NODES, nodes));
     }
     if (atRandom == null && (seed != null || within != null)) {
       throw new ParameterException(

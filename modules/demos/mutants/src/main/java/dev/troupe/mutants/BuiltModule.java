@@ -18,15 +18,15 @@ import java.util.stream.Stream;
  * A module that Maven has built. Maven writes how to run its tests into {@code
  * target/tests.properties}; see {@code conf/build}.
  *
- * @param home the project's root directory, as an absolute path
+ * @param root the project's root directory, as an absolute path
  */
-record BuiltModule(Path home, String name) {
+record BuiltModule(Path root, String name) {
 
   /** Matches Troupe's own jars, which can be older than the compiled classes. */
   private static final Pattern OURS = Pattern.compile("troupe-([a-z-]+)-\\d[^/]*?(-tests)?\\.jar");
 
   Path folder() {
-    return Modules.of(home).getOrDefault(name, home.resolve("modules").resolve(name));
+    return Modules.of(root).getOrDefault(name, root.resolve("modules").resolve(name));
   }
 
   Path sources() {
@@ -93,7 +93,7 @@ record BuiltModule(Path home, String name) {
   private Path newest(Path entry) {
     Matcher ours = OURS.matcher(entry.getFileName().toString());
     return ours.matches()
-        ? new BuiltModule(home, ours.group(1))
+        ? new BuiltModule(root, ours.group(1))
             .folder()
             .resolve(ours.group(2) == null ? "target/classes" : "target/test-classes")
         : entry;

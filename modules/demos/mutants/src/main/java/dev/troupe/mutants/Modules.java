@@ -17,11 +17,11 @@ public final class Modules {
   /**
    * Returns the directory of each module that has sources, by name.
    *
-   * @param home the project's root directory
+   * @param root the project's root directory
    */
-  public static SortedMap<String, Path> of(Path home) {
+  public static SortedMap<String, Path> of(Path root) {
     var modules = new TreeMap<String, Path>();
-    for (Path entry : list(home.resolve("modules"))) {
+    for (Path entry : list(root.resolve("modules"))) {
       if (Files.isDirectory(entry)) {
         (isModule(entry) ? List.of(entry) : list(entry))
             .stream()

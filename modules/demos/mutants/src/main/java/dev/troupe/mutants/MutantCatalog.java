@@ -25,17 +25,17 @@ public final class MutantCatalog {
   /**
    * Reads {@code src/test/mutants/PATTERN/NAME.patch} of all modules.
    *
-   * @param home the project's root directory
+   * @param root the project's root directory
    * @throws MutantException for the first patch that cannot be read
    */
-  public static MutantCatalog of(Path home) {
+  public static MutantCatalog of(Path root) {
     var found = new ArrayList<Mutant>();
-    for (Path module : Modules.of(home).values()) {
+    for (Path module : Modules.of(root).values()) {
       Path folder = module.resolve("src/test/mutants");
       if (Files.isDirectory(folder)) {
         for (Path pattern : Modules.list(folder)) {
           for (Path file : Modules.list(pattern)) {
-            found.add(MutantFile.read(file, home.relativize(module)));
+            found.add(MutantFile.read(file, root.relativize(module)));
           }
         }
       }
@@ -43,7 +43,7 @@ public final class MutantCatalog {
     if (found.isEmpty()) {
       throw new MutantException(
           "there are no patches in src/test/mutants of any module in %s: mutants need the project's sources"
-              .formatted(home.resolve("modules")));
+              .formatted(root.resolve("modules")));
     }
     return new MutantCatalog(found);
   }

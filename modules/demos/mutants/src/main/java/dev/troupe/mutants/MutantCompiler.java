@@ -49,10 +49,10 @@ public final class MutantCompiler {
   private MutantCompiler() {}
 
   /** Returns why the patch no longer applies, or an empty string if it does. */
-  public static String misfit(Path home, Mutant mutant) {
+  public static String misfit(Path root, Mutant mutant) {
     try {
       for (Mutant.Change change : mutant.changes()) {
-        patched(home, change);
+        patched(root, change);
       }
       return "";
     } catch (Misfit misfit) {
@@ -64,19 +64,19 @@ public final class MutantCompiler {
    * @param scratch an empty directory for the patched sources and the module's classes
    * @return the directory of the classes
    */
-  static Path mutate(Path home, Mutant mutant, Path scratch) throws Misfit, Uncompilable {
-    var module = new BuiltModule(home, mutant.module());
+  static Path mutate(Path root, Mutant mutant, Path scratch) throws Misfit, Uncompilable {
+    var module = new BuiltModule(root, mutant.module());
     try {
       var sources = new ArrayList<Path>();
       try (Stream<Path> files = Files.walk(module.sources())) {
         files.filter(file -> file.toString().endsWith(".java")).sorted().forEach(sources::add);
       }
       for (Mutant.Change change : mutant.changes()) {
-        JavaText mutated = patched(home, change);
-        Path copy = scratch.resolve("src").resolve(module.sources().relativize(in(home, change)));
+        JavaText mutated = patched(root, change);
+        Path copy = scratch.resolve("src").resolve(module.sources().relativize(in(root, change)));
         Files.createDirectories(copy.getParent());
         Files.writeString(copy, mutated.toString());
-        sources.set(sources.indexOf(in(home, change)), copy);
+        sources.set(sources.indexOf(in(root, change)), copy);
       }
       return compile(module, sources, Files.createDirectories(scratch.resolve("classes")));
     } catch (IOException e) {
@@ -85,15 +85,15 @@ public final class MutantCompiler {
     }
   }
 
-  private static Path in(Path home, Mutant.Change change) {
-    return home.resolve(change.source());
+  private static Path in(Path root, Mutant.Change change) {
+    return root.resolve(change.source());
   }
 
   /** Each hunk must match exactly once: line numbers shift, and a wrong match is another bug. */
-  private static JavaText patched(Path home, Mutant.Change change) throws Misfit {
+  private static JavaText patched(Path root, Mutant.Change change) throws Misfit {
     JavaText source;
     try {
-      source = new JavaText(Files.readString(in(home, change)));
+      source = new JavaText(Files.readString(in(root, change)));
     } catch (IOException e) {
       throw new Misfit("%s cannot be read: %s".formatted(change.source(), e));
     }

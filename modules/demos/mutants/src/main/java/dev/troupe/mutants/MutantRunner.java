@@ -29,21 +29,21 @@ public final class MutantRunner {
    */
   public record Result(Mutant mutant, Verdict verdict, Duration took, Path folder) {}
 
-  private final Path home;
+  private final Path root;
   private final Path output;
   private final Duration limit;
   private final Map<Killer, KillerRun> unmutated = new ConcurrentHashMap<>();
 
   /**
-   * @param home the project's root directory, built with its tests
+   * @param root the project's root directory, built with its tests
    * @param output an empty directory for logs and mutated classes
    */
-  public MutantRunner(Path home, Path output) {
-    this(home, output, LIMIT);
+  public MutantRunner(Path root, Path output) {
+    this(root, output, LIMIT);
   }
 
-  MutantRunner(Path home, Path output, Duration limit) {
-    this.home = home.toAbsolutePath().normalize();
+  MutantRunner(Path root, Path output, Duration limit) {
+    this.root = root.toAbsolutePath().normalize();
     this.output = output.toAbsolutePath().normalize();
     this.limit = limit;
   }
@@ -57,7 +57,7 @@ public final class MutantRunner {
     long begin = System.nanoTime();
     Path folder = folder(mutant.name());
     try {
-      Path classes = MutantCompiler.mutate(home, mutant, folder);
+      Path classes = MutantCompiler.mutate(root, mutant, folder);
       KillerRun run = run(mutant.killer(), List.of(classes), mutant.hangs().orElse(limit), folder);
       Duration took = since(begin);
       return new Result(mutant, verdictOf(mutant, run), took, folder);
@@ -142,8 +142,8 @@ public final class MutantRunner {
   private KillerRun run(Killer killer, List<Path> mutated, Duration timeout, Path folder) {
     try {
       return switch (killer) {
-        case Killer.OfTests tests -> TestKiller.run(home, tests, mutated, timeout, folder);
-        case Killer.OfSweep sweep -> SweepKiller.run(home, sweep, mutated, timeout, folder);
+        case Killer.OfTests tests -> TestKiller.run(root, tests, mutated, timeout, folder);
+        case Killer.OfSweep sweep -> SweepKiller.run(root, sweep, mutated, timeout, folder);
       };
     } catch (IOException e) {
       throw new UncheckedIOException(killer + " cannot be run: " + e, e);

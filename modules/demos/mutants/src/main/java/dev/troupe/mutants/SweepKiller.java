@@ -22,11 +22,11 @@ final class SweepKiller {
    * @param folder the directory for the log
    */
   static KillerRun run(
-      Path home, Killer.OfSweep killer, List<Path> mutated, Duration limit, Path folder)
+      Path root, Killer.OfSweep killer, List<Path> mutated, Duration limit, Path folder)
       throws IOException {
-    Path script = home.resolve("conf/scenarios").resolve(killer.script() + ".conf");
+    Path script = root.resolve("conf/scenarios").resolve(killer.script() + ".conf");
     var main = List.of(SweepWorker.class.getName(), script.toString(), "true", "1");
-    var scenarios = new BuiltModule(home, "scenarios");
+    var scenarios = new BuiltModule(root, "scenarios");
     var java = ChildJvm.java(scenarios, mutated, main, folder.resolve("log"));
     try (var child = ChildJvm.start(java, limit)) {
       var seeds = child.process().outputWriter();

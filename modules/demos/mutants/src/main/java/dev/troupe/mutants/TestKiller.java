@@ -25,9 +25,9 @@ final class TestKiller {
    * @param folder the directory for the log and the result
    */
   static KillerRun run(
-      Path home, Killer.OfTests killer, List<Path> mutated, Duration limit, Path folder)
+      Path root, Killer.OfTests killer, List<Path> mutated, Duration limit, Path folder)
       throws IOException {
-    var module = new BuiltModule(home, killer.module());
+    var module = new BuiltModule(root, killer.module());
     Path result = folder.resolve("result.properties");
     var main = new ArrayList<String>();
     main.add(KillerMain.class.getName());
@@ -35,7 +35,7 @@ final class TestKiller {
     main.add(module.testClass(killer.testClass()));
     killer.method().ifPresent(main::add);
     var first = new ArrayList<>(mutated);
-    first.addAll(launcher(home));
+    first.addAll(launcher(root));
     Path log = folder.resolve("log");
     var java =
         ChildJvm.java(module, first, main, log)
@@ -52,8 +52,8 @@ final class TestKiller {
    * Returns the locations of {@link KillerMain} and of JUnit's launcher, which a module's test
    * class path lacks.
    */
-  private static List<Path> launcher(Path home) {
-    var own = new BuiltModule(home, "mutants");
+  private static List<Path> launcher(Path root) {
+    var own = new BuiltModule(root, "mutants");
     var path = new ArrayList<Path>();
     path.add(own.classes());
     own.classPath().stream()

@@ -37,17 +37,17 @@ public final class RunChecker {
   }
 
   static RunResult pattern(Script script, Run.Result result) {
-    var judgement = new RunChecker(script, result);
-    return RunResult.pattern(judgement.checks(), judgement.reached(), judgement.figures());
+    var checker = new RunChecker(script, result);
+    return RunResult.pattern(checker.checks(), checker.reached(), checker.figures());
   }
 
   /**
    * @param mustBreak the one check that decides the twin's verdict
    */
   static RunResult twin(Script script, Run.Result result, String mustBreak) {
-    var judgement = new RunChecker(script, result);
+    var checker = new RunChecker(script, result);
     RunResult twin =
-        RunResult.twin(judgement.checks(), judgement.reached(), judgement.figures(), mustBreak);
+        RunResult.twin(checker.checks(), checker.reached(), checker.figures(), mustBreak);
     // Only one check decides a twin's verdict, so missed faults need separate handling.
     boolean spared = twin.verdict() == RunVerdict.HOLDS && !result.notInjected().isEmpty();
     return spared ? twin.as(RunVerdict.INCONCLUSIVE) : twin;

@@ -180,7 +180,7 @@ public final class ScenarioRunner {
       NodeProgram cast,
       Optional<RaftTrace> raft,
       String title,
-      Function<Run.Result, RunResult> judgement) {
+      Function<Run.Result, RunResult> checker) {
     Optional<Path> own = folder.map(all -> makeFolder(all.resolve(name)));
     Consumer<String> told = line -> progress.accept(name + ": " + line);
     SortedMap<String, Object> more =
@@ -202,7 +202,7 @@ public final class ScenarioRunner {
               files(own),
               line -> told.accept(stage.stamped(scene.world().now(), line)));
       raft.ifPresent(trace -> trace.write(result.recording(), job.group().orElseThrow()));
-      return new CompletedRun(result, judgement.apply(result).traced(scene.trace().get()));
+      return new CompletedRun(result, checker.apply(result).traced(scene.trace().get()));
     }
   }
 

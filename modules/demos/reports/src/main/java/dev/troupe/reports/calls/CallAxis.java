@@ -21,7 +21,7 @@ public final class CallAxis {
   private static final double PADDING = 18;
   private static final double GAP = 14;
 
-  private record Moment(long index, int step, boolean ends) {}
+  private record Boundary(long index, int step, boolean ends) {}
 
   private final double[] left;
   private final double[] right;
@@ -31,13 +31,13 @@ public final class CallAxis {
     left = new double[steps.size()];
     right = new double[steps.size()];
     double x = LaneChart.LEFT;
-    for (Moment moment : moments(steps)) {
+    for (Boundary boundary : boundaries(steps)) {
       x += GAP;
-      if (moment.ends()) {
-        x = Math.max(x, left[moment.step()] + least(steps.get(moment.step())));
-        right[moment.step()] = x;
+      if (boundary.ends()) {
+        x = Math.max(x, left[boundary.step()] + least(steps.get(boundary.step())));
+        right[boundary.step()] = x;
       } else {
-        left[moment.step()] = x;
+        left[boundary.step()] = x;
       }
     }
     double last = x + GAP;
@@ -55,17 +55,17 @@ public final class CallAxis {
     }
   }
 
-  private static List<Moment> moments(List<Step> steps) {
-    List<Moment> moments = new ArrayList<>();
+  private static List<Boundary> boundaries(List<Step> steps) {
+    List<Boundary> boundaries = new ArrayList<>();
     for (int i = 0; i < steps.size(); i++) {
-      moments.add(new Moment(steps.get(i).call().invocation().index(), i, false));
+      boundaries.add(new Boundary(steps.get(i).call().invocation().index(), i, false));
       long ended = steps.get(i).call().endIndex();
       if (ended != Long.MAX_VALUE) {
-        moments.add(new Moment(ended, i, true));
+        boundaries.add(new Boundary(ended, i, true));
       }
     }
-    moments.sort(Comparator.comparingLong(Moment::index).thenComparing(Moment::ends));
-    return moments;
+    boundaries.sort(Comparator.comparingLong(Boundary::index).thenComparing(Boundary::ends));
+    return boundaries;
   }
 
   private static double least(Step step) {

@@ -24,7 +24,7 @@ import java.util.List;
 
 /** The report's section with the counterexamples of failed checks. */
 final class CounterexampleSection {
-  private static final int MOST = 100;
+  private static final int MAX_CALLS = 100;
 
   private CounterexampleSection() {}
 
@@ -71,13 +71,13 @@ final class CounterexampleSection {
   }
 
   private static Counterexample first(Counterexample whole) {
-    int steps = Math.min(MOST, whole.steps().size());
+    int steps = Math.min(MAX_CALLS, whole.steps().size());
     return new Counterexample(
         whole.story(),
         whole.steps().subList(0, steps),
         whole.arrows().stream()
             .filter(arrow -> arrow.from() < steps && arrow.to() < steps)
-            .limit(MOST)
+            .limit(MAX_CALLS)
             .toList());
   }
 

@@ -19,7 +19,7 @@ import java.util.Locale;
 
 /** A collapsible list of a run's notable events. */
 final class EventList {
-  private static final int MOST = 150;
+  private static final int MAX_EVENTS = 150;
 
   private EventList() {}
 
@@ -34,18 +34,18 @@ final class EventList {
                 .with(
                     tbody(
                         each(
-                            marks.subList(0, Math.min(MOST, marks.size())),
+                            marks.subList(0, Math.min(MAX_EVENTS, marks.size())),
                             mark -> row(side, mark)))))
         .condWith(
-            marks.size() > MOST,
-            p("and " + (marks.size() - MOST) + " more in the trace").withClass("note"));
+            marks.size() > MAX_EVENTS,
+            p("and " + (marks.size() - MAX_EVENTS) + " more in the trace").withClass("note"));
   }
 
   private static DomContent row(Side side, Mark mark) {
     String at = String.format(Locale.ROOT, "%.3f", mark.at());
-    String moment = "replay.html#side=%s&t=%s".formatted(side.role().toLowerCase(Locale.ROOT), at);
+    String link = "replay.html#side=%s&t=%s".formatted(side.role().toLowerCase(Locale.ROOT), at);
     return tr(
-        td(a(at + " s").withHref(moment)).withClass("number"),
+        td(a(at + " s").withHref(link)).withClass("number"),
         td(Texts.clean(mark.event().node())),
         td(Texts.clean(mark.event().what())).withClass("what"),
         td(Texts.clean(mark.details())));

@@ -45,7 +45,7 @@ public final class WritesLane implements LaneChart.Lane {
   /** Returns the largest number of writes of the newest generation in one bin. */
   public static int peak(Timeline timeline, Axis axis) {
     return timeline.resources().stream()
-        .mapToInt(node -> most(bins(timeline, node, axis, false)))
+        .mapToInt(node -> max(bins(timeline, node, axis, false)))
         .max()
         .orElse(0);
   }
@@ -97,10 +97,10 @@ public final class WritesLane implements LaneChart.Lane {
   private Svg late(double line) {
     Svg late = Svg.group("late");
     Map<Integer, List<Write>> bins = bins(timeline, node, axis, true);
-    int most = Math.max(1, most(bins));
+    int max = Math.max(1, max(bins));
     bins.forEach(
         (bin, writes) -> {
-          double height = Math.max(7, BELOW * writes.size() / most);
+          double height = Math.max(7, BELOW * writes.size() / max);
           boolean refused = writes.stream().allMatch(write -> write.fate() == Fate.REFUSED);
           long generation = writes.getFirst().generation();
           Svg bar = refused ? refusal(left(bin), line, height) : stale(left(bin), line, height);
@@ -192,7 +192,7 @@ public final class WritesLane implements LaneChart.Lane {
     return bins;
   }
 
-  private static int most(Map<Integer, List<Write>> bins) {
+  private static int max(Map<Integer, List<Write>> bins) {
     return bins.values().stream().mapToInt(List::size).max().orElse(0);
   }
 

@@ -32,7 +32,7 @@ public final class CausalOrder {
   private static final Set<String> WRITES = Set.of("write-accepted", "write-refused");
 
   /** The maximum number of events, sends and receipts that keeps a chart readable. */
-  private static final int MOST = 72;
+  private static final int MAX_EVENTS = 72;
 
   /** How many of those may precede the time of interest. */
   private static final int MAX_BEFORE = 24;
@@ -59,12 +59,12 @@ public final class CausalOrder {
   }
 
   /**
-   * Selects what this axis shows, or as much of it as fits around {@code moment}.
+   * Selects what this axis shows, or as much of it as fits around {@code time}.
    *
-   * @param moment in seconds
+   * @param time in seconds
    */
-  public static Recording of(Recording recording, Axis shown, double moment) {
-    return new CausalOrder(recording, shown).around(moment);
+  public static Recording of(Recording recording, Axis shown, double time) {
+    return new CausalOrder(recording, shown).around(time);
   }
 
   /** Returns an axis that covers the result of {@link #of}. */
@@ -72,7 +72,7 @@ public final class CausalOrder {
     return new Axis(0, ordered.seconds(), LaneChart.LEFT, LaneChart.RIGHT, "");
   }
 
-  private Recording around(double moment) {
+  private Recording around(double time) {
     recording.events().stream()
         .sorted(Comparator.comparingLong(TraceEvent::atMicros))
         .forEach(this::read);
@@ -82,7 +82,7 @@ public final class CausalOrder {
     }
     happenings.sort(
         Comparator.comparingLong(Happening::atMicros).thenComparing(Happening::received));
-    long end = date(moment) + STEP;
+    long end = date(time) + STEP;
     var moved = new ArrayList<Message>();
     for (int i = 0; i < messages.size(); i++) {
       if (sent.containsKey(i) || received.containsKey(i)) {
@@ -143,18 +143,18 @@ public final class CausalOrder {
    *
    * @return the highest one
    */
-  private long date(double moment) {
+  private long date(double time) {
     int before =
         (int)
             happenings.stream()
-                .filter(it -> recording.secondsAtMicros(it.atMicros()) < moment)
+                .filter(it -> recording.secondsAtMicros(it.atMicros()) < time)
                 .count();
-    int first = Math.max(0, Math.min(before - MAX_BEFORE, happenings.size() - MOST));
+    int first = Math.max(0, Math.min(before - MAX_BEFORE, happenings.size() - MAX_EVENTS));
     happenings.subList(0, first).forEach(it -> it.take().accept(BEFORE));
     var clocks = new TreeMap<String, Long>();
     happenings.stream()
         .skip(first)
-        .limit(MOST)
+        .limit(MAX_EVENTS)
         .forEach(
             it -> {
               long heard = it.heard().getAsLong();

@@ -24,7 +24,7 @@ public record Flights(List<Flight> all, int messages) {
   /** Similar arrows are merged if both their ends are within this many pixels. */
   private static final double SAME = 6;
 
-  private static final int MOST = 48;
+  private static final int MAX_ARROWS = 48;
 
   /**
    * The minimum delay of a late message, in seconds. On an idle machine, loopback takes 1 % of
@@ -46,7 +46,7 @@ public record Flights(List<Flight> all, int messages) {
             .flatMap(message -> flight(message, recording, axis, late).stream())
             .toList();
     List<Flight> few = flights;
-    for (double same = SAME; same == SAME || few.size() > MOST && same < 200; same *= 2) {
+    for (double same = SAME; same == SAME || few.size() > MAX_ARROWS && same < 200; same *= 2) {
       few = thinned(joined(flights, same), scene.focus());
     }
     return new Flights(
@@ -120,19 +120,19 @@ public record Flights(List<Flight> all, int messages) {
    */
   private static List<Flight> thinned(List<Flight> flights, Set<String> focus) {
     List<Flight> left = new ArrayList<>(flights);
-    while (left.size() > MOST) {
+    while (left.size() > MAX_ARROWS) {
       Map<List<String>, Long> repeated = new LinkedHashMap<>();
       for (Flight flight : left) {
         if (flight.fate() == Fate.ARRIVED && !told(flight, focus)) {
           repeated.merge(way(flight), 1L, Long::sum);
         }
       }
-      Optional<Map.Entry<List<String>, Long>> most =
+      Optional<Map.Entry<List<String>, Long>> max =
           repeated.entrySet().stream().max(Map.Entry.comparingByValue());
-      if (most.isEmpty() || most.get().getValue() == 1) {
+      if (max.isEmpty() || max.get().getValue() == 1) {
         break;
       }
-      left = behindFirst(left, most.get().getKey());
+      left = behindFirst(left, max.get().getKey());
     }
     return left;
   }

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param x the horizontal axis
  * @param y the vertical axis
- * @param curves at most {@link #MOST_CURVES}
+ * @param curves at most {@link #MAX_CURVES}
  */
 public record Plot(String title, Scale x, Scale y, List<Curve> curves) {
 
@@ -44,13 +44,13 @@ public record Plot(String title, Scale x, Scale y, List<Curve> curves) {
   }
 
   /** The number of distinct curve colours. */
-  public static final int MOST_CURVES = 6;
+  public static final int MAX_CURVES = 6;
 
   public Plot {
     curves = List.copyOf(curves);
-    if (curves.isEmpty() || curves.size() > MOST_CURVES) {
+    if (curves.isEmpty() || curves.size() > MAX_CURVES) {
       throw new IllegalArgumentException(
-          "%d curves: a plot has 1 to %d".formatted(curves.size(), MOST_CURVES));
+          "%d curves: a plot has 1 to %d".formatted(curves.size(), MAX_CURVES));
     }
   }
 }

@@ -28,14 +28,14 @@ final class PlotAxis {
     this.from = from;
     this.to = to;
     this.zero = logarithmic && DoubleStream.of(values).anyMatch(v -> v <= 0);
-    double most = DoubleStream.of(values).max().orElse(1);
+    double max = DoubleStream.of(values).max().orElse(1);
     if (logarithmic) {
-      double least = DoubleStream.of(values).filter(v -> v > 0).min().orElse(1);
-      this.low = Math.floor(Math.log10(least) + 1e-9) - (zero ? 1 : 0);
-      this.high = Math.max(low + 1, Math.ceil(Math.log10(Math.max(most, least)) - 1e-9));
+      double min = DoubleStream.of(values).filter(v -> v > 0).min().orElse(1);
+      this.low = Math.floor(Math.log10(min) + 1e-9) - (zero ? 1 : 0);
+      this.high = Math.max(low + 1, Math.ceil(Math.log10(Math.max(max, min)) - 1e-9));
     } else {
       this.low = Math.min(0, DoubleStream.of(values).min().orElse(0));
-      this.high = most > low ? most : low + 1;
+      this.high = max > low ? max : low + 1;
     }
   }
 
@@ -55,11 +55,11 @@ final class PlotAxis {
   }
 
   private double step() {
-    double least = (high - low) / TICKS;
-    double power = Math.pow(10, Math.floor(Math.log10(least)));
+    double min = (high - low) / TICKS;
+    double power = Math.pow(10, Math.floor(Math.log10(min)));
     return DoubleStream.of(1, 2, 5, 10)
         .map(factor -> factor * power)
-        .filter(step -> step >= least - 1e-12)
+        .filter(step -> step >= min - 1e-12)
         .findFirst()
         .orElse(10 * power);
   }

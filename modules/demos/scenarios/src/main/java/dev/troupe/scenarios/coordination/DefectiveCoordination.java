@@ -24,12 +24,12 @@ record DefectiveCoordination(CoordinationState state, Lack lack)
   interface Lack {
 
     /** Applies the change, possibly incorrectly. */
-    default Step<CoordinationState> apply(CoordinationState state, Change<?> change, long moment) {
-      return state.apply(change, moment);
+    default Step<CoordinationState> apply(CoordinationState state, Change<?> change, long time) {
+      return state.apply(change, time);
     }
 
     /** Returns the time that the state machine uses instead of the log time. */
-    default long moment(long ofTheGroup) {
+    default long time(long ofTheGroup) {
       return ofTheGroup;
     }
 
@@ -73,13 +73,13 @@ record DefectiveCoordination(CoordinationState state, Lack lack)
   }
 
   @Override
-  public Step<DefectiveCoordination> apply(Change<?> change, long moment) {
-    return with(lack.apply(state, change, lack.moment(moment)));
+  public Step<DefectiveCoordination> apply(Change<?> change, long time) {
+    return with(lack.apply(state, change, lack.time(time)));
   }
 
   @Override
-  public Step<DefectiveCoordination> pass(long moment) {
-    return with(state.pass(lack.moment(moment)));
+  public Step<DefectiveCoordination> pass(long time) {
+    return with(state.pass(lack.time(time)));
   }
 
   @Override

@@ -22,38 +22,38 @@ enum Defects implements Lack {
   /** A lock without expiry. */
   EXPIRY {
     @Override
-    public Step<CoordinationState> apply(CoordinationState state, Change<?> change, long moment) {
+    public Step<CoordinationState> apply(CoordinationState state, Change<?> change, long time) {
       return state.apply(
           change instanceof Lease.Grant(String owner, long millis)
               ? new Lease.Grant(owner, Duration.ofDays(300).toMillis())
               : change,
-          moment);
+          time);
     }
   },
 
   /** Releases the lock without checking its owner, like deleting a key. */
   OWNER {
     @Override
-    public Step<CoordinationState> apply(CoordinationState state, Change<?> change, long moment) {
+    public Step<CoordinationState> apply(CoordinationState state, Change<?> change, long time) {
       if (change instanceof Lock.Release(String name, long lease)) {
         var view = (Lock.View) state.answer(new Lock.Look(name)).orElseThrow();
         if (!view.holders().isEmpty()) {
-          return state.apply(new Lock.Release(name, view.holders().getFirst().lease()), moment);
+          return state.apply(new Lock.Release(name, view.holders().getFirst().lease()), time);
         }
       }
-      return state.apply(change, moment);
+      return state.apply(change, time);
     }
   },
 
   /** Ignores the conditions of a write. */
   CONDITION {
     @Override
-    public Step<CoordinationState> apply(CoordinationState state, Change<?> change, long moment) {
+    public Step<CoordinationState> apply(CoordinationState state, Change<?> change, long time) {
       return state.apply(
           change instanceof Key.Write write
               ? new Key.Write(write.lease(), List.of(), write.then())
               : change,
-          moment);
+          time);
     }
   },
 
@@ -73,15 +73,15 @@ enum Defects implements Lack {
   /** Deletes a job when a worker takes it. */
   VISIBILITY {
     @Override
-    public Step<CoordinationState> apply(CoordinationState state, Change<?> change, long moment) {
+    public Step<CoordinationState> apply(CoordinationState state, Change<?> change, long time) {
       if (change instanceof Job.Complete) {
         return Step.of(state, new Job.Done());
       }
-      var step = state.apply(change, moment);
+      var step = state.apply(change, time);
       if (!(step.reply() instanceof Job.Taken taken)) {
         return step;
       }
-      var gone = step.state().apply(new Job.Complete(taken.job(), taken.token()), moment);
+      var gone = step.state().apply(new Job.Complete(taken.job(), taken.token()), time);
       return Step.of(gone.state(), taken);
     }
   },
@@ -89,11 +89,11 @@ enum Defects implements Lack {
   /** Each node has the whole limit. */
   SHARES {
     @Override
-    public Step<CoordinationState> apply(CoordinationState state, Change<?> change, long moment) {
+    public Step<CoordinationState> apply(CoordinationState state, Change<?> change, long time) {
       return change instanceof Limit.Claim claim
           ? Step.of(
               state, new Limit.Share(THOUSANDTHS * Math.min(claim.wanted(), claim.perSecond())))
-          : state.apply(change, moment);
+          : state.apply(change, time);
     }
   };
 
@@ -104,7 +104,7 @@ enum Defects implements Lack {
   static Lack monotonicTime(WallClock wall) {
     return new Lack() {
       @Override
-      public long moment(long ofTheGroup) {
+      public long time(long ofTheGroup) {
         return wall.now().toEpochMilli();
       }
     };

@@ -64,7 +64,7 @@ final class RunStatistics extends TraceStatistics {
   }
 
   /** The most that a node sent in ten seconds, in kbit/s. */
-  double mostSent() {
+  double maxSent() {
     return events("gossip-traffic")
         .mapToDouble(event -> 8.0 * event.number("bytes") / Math.max(1, event.number("millis")))
         .max()
@@ -80,7 +80,7 @@ final class RunStatistics extends TraceStatistics {
     figures.put("seen-failed", failures());
     figures.put("lies", count("lie-told"));
     figures.put("refused", count("gossip-refused"));
-    figures.put("most-sent-kbit-s", Math.round(10 * mostSent()) / 10.0);
+    figures.put("most-sent-kbit-s", Math.round(10 * maxSent()) / 10.0);
     return figures;
   }
 }

@@ -87,9 +87,9 @@ final class RunStatistics extends TraceStatistics {
     for (TraceEvent event : events) {
       if (event.what().equals("link") && event.text("rule").equals("slow")) {
         String way = event.node() + " " + event.text("to");
-        long most = event.number("latency-ms") + event.number("jitter-ms");
-        Long before = slowest.put(way, Math.max(most, slowest.getOrDefault(way, 0L)));
-        ramps += before != null && most > before ? 1 : 0;
+        long max = event.number("latency-ms") + event.number("jitter-ms");
+        Long before = slowest.put(way, Math.max(max, slowest.getOrDefault(way, 0L)));
+        ramps += before != null && max > before ? 1 : 0;
       }
     }
     return ramps;

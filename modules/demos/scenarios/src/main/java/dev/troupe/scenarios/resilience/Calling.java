@@ -45,10 +45,10 @@ public final class Calling {
     Guard of(ActorSystem<?> system, NodeContext node, ResilienceSettings settings);
   }
 
-  private static Roles roles(Wants wants, Guarding guarding, Room room) {
+  private static Roles roles(Wants wants, Guarding guarding, Room capacity) {
     return Services.chain(
         wants,
-        room,
+        capacity,
         (system, node, config, next) -> {
           Guard guard = guarding.of(system, node, ResilienceSettings.from(config, NEXT));
           return (deadline, one) -> guard.call(deadline, left -> one.ask(next.getFirst(), left));
@@ -89,14 +89,14 @@ public final class Calling {
   /** Half of the calls need only the first service. */
   public static Job depending() {
     var wants = new Wants(80, 2);
-    var room = new Room(20, 20);
-    return job("depending", roles(wants, Calling::guarded, room))
+    var capacity = new Room(20, 20);
+    return job("depending", roles(wants, Calling::guarded, capacity))
         .nodeSetting("troupe.resilience.next.bulkhead.max-concurrent-calls", 10)
         .nodeSetting("troupe.resilience.next.bulkhead.queue-capacity", 0)
         .twin(
             "bulkhead",
             "no bulkhead or circuit breaker: calls to the next service use up all capacity",
-            roles(wants, Calling::exposed, room))
+            roles(wants, Calling::exposed, capacity))
         .checkedBy(Served.others(), Served.inTheEnd());
   }
 

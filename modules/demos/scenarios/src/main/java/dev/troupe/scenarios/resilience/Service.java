@@ -89,7 +89,7 @@ final class Service extends AbstractBehavior<Service.Message> {
   record Room(int waiting, int inHand) {}
 
   private final NodeContext node;
-  private final Room room;
+  private final Room capacity;
   private final TimerScheduler<Message> timers;
   private final Optional<Others> others;
   private final Peers<Message> services;
@@ -100,10 +100,12 @@ final class Service extends AbstractBehavior<Service.Message> {
   private long freeAt; // when the work already started will be done
   private int inHand;
 
-  static Behavior<Message> create(NodeContext node, List<NodeId> next, Others others, Room room) {
+  static Behavior<Message> create(
+      NodeContext node, List<NodeId> next, Others others, Room capacity) {
     return Behaviors.setup(
         context ->
-            Behaviors.withTimers(timers -> new Service(context, timers, node, next, others, room)));
+            Behaviors.withTimers(
+                timers -> new Service(context, timers, node, next, others, capacity)));
   }
 
   private Service(
@@ -112,10 +114,10 @@ final class Service extends AbstractBehavior<Service.Message> {
       NodeContext node,
       List<NodeId> next,
       Others others,
-      Room room) {
+      Room capacity) {
     super(context);
     this.node = node;
-    this.room = room;
+    this.capacity = capacity;
     this.timers = timers;
     this.others = next.isEmpty() ? Optional.empty() : Optional.of(others);
     this.services = node.discovery().peers(KEY);
@@ -136,7 +138,7 @@ final class Service extends AbstractBehavior<Service.Message> {
       node.trace().emit("arrived");
     }
     switch (message) {
-      case Request request when waiting.size() >= room.waiting() ->
+      case Request request when waiting.size() >= capacity.waiting() ->
           request.replyTo().tell(new Answer(request.request(), false, false));
       case Request request -> waiting.add(request);
       case Worked(Request request) -> ask(request);
@@ -152,7 +154,7 @@ final class Service extends AbstractBehavior<Service.Message> {
   /** Starts the next queued requests whose replies are still useful. */
   private void work() {
     long now = node.monotonic().nanos();
-    while (freeAt <= now + AHEAD.toNanos() && inHand < room.inHand() && !waiting.isEmpty()) {
+    while (freeAt <= now + AHEAD.toNanos() && inHand < capacity.inHand() && !waiting.isEmpty()) {
       Request request = waiting.remove();
       if (!request.deadline().hasPassed()) {
         inHand++;

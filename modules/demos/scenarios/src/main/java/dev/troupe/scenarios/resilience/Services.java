@@ -59,10 +59,10 @@ final class Services {
   }
 
   /** Each service calls the next. */
-  static Roles chain(Wants wants, Room room, Asking asking) {
+  static Roles chain(Wants wants, Room capacity, Asking asking) {
     return roles(
         wants,
-        room,
+        capacity,
         asking,
         (nodes, self) -> nodes.subList(self + 1, Math.min(self + 2, nodes.size())));
   }
@@ -77,7 +77,10 @@ final class Services {
   }
 
   private static Roles roles(
-      Wants wants, Room room, Asking asking, BiFunction<List<NodeId>, Integer, List<NodeId>> next) {
+      Wants wants,
+      Room capacity,
+      Asking asking,
+      BiFunction<List<NodeId>, Integer, List<NodeId>> next) {
     return Roles.standard()
         .with(
             "service",
@@ -85,18 +88,26 @@ final class Services {
               List<NodeId> nodes =
                   config.getStringList("troupe.heartbeat.nodes").stream().map(NodeId::new).toList();
               int self = nodes.indexOf(id);
-              return starter(config, wants, room, asking, next.apply(nodes, self), self == 0);
+              return starter(config, wants, capacity, asking, next.apply(nodes, self), self == 0);
             });
   }
 
   private static Starter starter(
-      Config config, Wants wants, Room room, Asking asking, List<NodeId> others, boolean isFirst) {
+      Config config,
+      Wants wants,
+      Room capacity,
+      Asking asking,
+      List<NodeId> others,
+      boolean isFirst) {
     return (node, spawner) -> {
       Behavior<Service.Message> service =
           Behaviors.setup(
               context ->
                   Service.create(
-                      node, others, asking.of(context.getSystem(), node, config, others), room));
+                      node,
+                      others,
+                      asking.of(context.getSystem(), node, config, others),
+                      capacity));
       var started = spawner.spawn(service, "service");
       if (isFirst) {
         spawner.spawn(Users.create(node, wants, started), "users");

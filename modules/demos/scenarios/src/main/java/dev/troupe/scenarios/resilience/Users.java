@@ -16,7 +16,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 final class Users {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
-  private static final int MOST = 1_000_000;
+  private static final int MAX = 1_000_000;
 
   /**
    * The load.
@@ -38,7 +38,7 @@ final class Users {
             Behaviors.withTimers(
                 timers -> {
                   var system = context.getSystem();
-                  var asked = new RequestWaitingList<Answer>("first", MOST, system, node);
+                  var asked = new RequestWaitingList<Answer>("first", MAX, system, node);
                   var answers = Children.watched(context, asked.receiver(), "answers");
                   var turn = new int[1];
                   timers.startTimerAtFixedRate(

@@ -54,7 +54,7 @@ final class NaiveOrchestrator extends AbstractBehavior<Object> {
   }
 
   private final NodeContext node;
-  private final SortedMap<String, NodeId> homes;
+  private final SortedMap<String, NodeId> owners;
   private final Duration timeout;
   private final String life;
   private final SortedMap<RequestKey, Order> orders = new TreeMap<>(BY_ID);
@@ -62,32 +62,32 @@ final class NaiveOrchestrator extends AbstractBehavior<Object> {
   /** Replaces the role {@code orders}. */
   static Roles.Starter role(NodeId id, Config config) {
     var timeout = OrdersSettings.from(config).timeout();
-    var homes = SagaSettings.from(config).homes();
-    return (node, spawner) -> spawner.spawn(create(node, homes, timeout), "sagas");
+    var owners = SagaSettings.from(config).homes();
+    return (node, spawner) -> spawner.spawn(create(node, owners, timeout), "sagas");
   }
 
   /**
-   * @param homes the owner node of each service
+   * @param owners the owner node of each service
    * @param timeout the timeout of a call
    */
   private static Behavior<Saga.Command> create(
-      NodeContext node, SortedMap<String, NodeId> homes, Duration timeout) {
+      NodeContext node, SortedMap<String, NodeId> owners, Duration timeout) {
     return Behaviors.setup(
             (ActorContext<Object> context) -> {
               node.discovery().announce(Saga.KEY, context.getSelf().narrow());
-              return new NaiveOrchestrator(node, homes, timeout, context);
+              return new NaiveOrchestrator(node, owners, timeout, context);
             })
         .narrow();
   }
 
   private NaiveOrchestrator(
       NodeContext node,
-      SortedMap<String, NodeId> homes,
+      SortedMap<String, NodeId> owners,
       Duration timeout,
       ActorContext<Object> context) {
     super(context);
     this.node = node;
-    this.homes = homes;
+    this.owners = owners;
     this.timeout = timeout;
     this.life = "naive-%s-%d".formatted(node.id(), node.wall().now().toEpochMilli());
   }
@@ -124,7 +124,7 @@ final class NaiveOrchestrator extends AbstractBehavior<Object> {
     var calls = new SequentialCalls.Work(id, command.facts(), life, orders.size());
     Children.forOneRequest(
         getContext(),
-        SequentialCalls.create(node, homes, timeout, calls, getContext().getSelf().narrow()));
+        SequentialCalls.create(node, owners, timeout, calls, getContext().getSelf().narrow()));
     command.replyTo().tell(new Started(id, 1));
   }
 

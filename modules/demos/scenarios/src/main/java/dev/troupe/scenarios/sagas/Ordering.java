@@ -43,7 +43,7 @@ public final class Ordering {
 
   /** {@code node-1} to {@code node-N} own the orders, and each service has its own node. */
   public static Job job() {
-    return atHome(orders("ordering", OrderingClients::new))
+    return onFixedNodes(orders("ordering", OrderingClients::new))
         .twin(
             "saga",
             "the services are called in sequence, from memory, with try and catch",
@@ -56,7 +56,7 @@ public final class Ordering {
 
   /** The same without an orchestrator: services react to events. */
   public static Job choreographed() {
-    return atHome(orders("choreographing", OrderingClients::new))
+    return onFixedNodes(orders("choreographing", OrderingClients::new))
         .nodeSetting("troupe.orders.choreographed", true)
         .nodeSetting("troupe.outbox.timeout", "1s")
         .nodeSetting("troupe.outbox.exponential-max-wait-duration", "1s")
@@ -111,7 +111,7 @@ public final class Ordering {
 
   /** The same shop, with a view of payments by day that clients read and rebuild. */
   public static Job reporting() {
-    return atHome(shop("reporting", ReportingClients::new))
+    return onFixedNodes(shop("reporting", ReportingClients::new))
         .twin(
             "cqrs",
             "the view's offset is saved once per second, separately from its rows",
@@ -175,7 +175,7 @@ public final class Ordering {
   }
 
   /** Places the orders and services on fixed nodes. */
-  private static Job atHome(Job shop) {
+  private static Job onFixedNodes(Job shop) {
     return shop.hosting("orders")
         .others(SERVICES.stream().map(service -> new NodeSpec(service, List.of(service))).toList())
         .keepingMembers()

@@ -17,7 +17,7 @@ final class ReportReader extends FinalReader {
   /** Longer than the backoff of an order's retry, and of a view after a failure. */
   private static final Duration QUIET = Duration.ofSeconds(3);
 
-  private static final String HOME = "payments";
+  private static final String OWNER = "payments";
   private static final int ENTRIES_PER_PAGE = 50;
   private static final int DAYS_PER_PAGE = 100;
 
@@ -29,7 +29,7 @@ final class ReportReader extends FinalReader {
   }
 
   private void ask(String path, Consumer<Reply> then) {
-    context.api().ask(HOME, Question.get("report", path), then);
+    context.api().ask(OWNER, Question.get("report", path), then);
   }
 
   @Override

@@ -46,7 +46,7 @@ final class SequentialCalls extends AbstractBehavior<Object> {
   private record Call(String step, String service, String what, String undo, Facts facts) {}
 
   private final NodeContext node;
-  private final SortedMap<String, NodeId> homes;
+  private final SortedMap<String, NodeId> owners;
   private final Duration timeout;
   private final Work work;
   private final ActorRef<Ended> parent;
@@ -58,7 +58,7 @@ final class SequentialCalls extends AbstractBehavior<Object> {
 
   static Behavior<Object> create(
       NodeContext node,
-      SortedMap<String, NodeId> homes,
+      SortedMap<String, NodeId> owners,
       Duration timeout,
       Work work,
       ActorRef<Ended> parent) {
@@ -67,7 +67,7 @@ final class SequentialCalls extends AbstractBehavior<Object> {
             Behaviors.withTimers(
                 timers -> {
                   var calls =
-                      new SequentialCalls(context, node, homes, timeout, work, parent, timers);
+                      new SequentialCalls(context, node, owners, timeout, work, parent, timers);
                   calls.next();
                   return calls;
                 }));
@@ -76,14 +76,14 @@ final class SequentialCalls extends AbstractBehavior<Object> {
   private SequentialCalls(
       ActorContext<Object> context,
       NodeContext node,
-      SortedMap<String, NodeId> homes,
+      SortedMap<String, NodeId> owners,
       Duration timeout,
       Work work,
       ActorRef<Ended> parent,
       TimerScheduler<Object> timers) {
     super(context);
     this.node = node;
-    this.homes = homes;
+    this.owners = owners;
     this.timeout = timeout;
     this.work = work;
     this.parent = parent;
@@ -117,7 +117,7 @@ final class SequentialCalls extends AbstractBehavior<Object> {
     node.discovery()
         .peers(Participant.key(call.service()))
         .tell(
-            homes.get(call.service()),
+            owners.get(call.service()),
             new Perform(
                 key,
                 work.order().toString(),

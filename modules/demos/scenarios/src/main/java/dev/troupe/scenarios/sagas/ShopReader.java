@@ -80,11 +80,11 @@ final class ShopReader extends FinalReader {
 
   /** Requests a page of a service's records, from the service's own node if it has one. */
   private void books(int service, long from, int limit, Consumer<Reply> then) {
-    String home = Ordering.SERVICES.get(service);
-    String path = "/%s?from=%d&limit=%d".formatted(BOOKS.get(home), from, limit);
+    String owner = Ordering.SERVICES.get(service);
+    String path = "/%s?from=%d&limit=%d".formatted(BOOKS.get(owner), from, limit);
     var nodes = context.world().nodes();
-    String node = nodes.contains(home) ? home : nodes.getFirst();
-    context.api().ask(node, Question.get(home, path), then);
+    String node = nodes.contains(owner) ? owner : nodes.getFirst();
+    context.api().ask(node, Question.get(owner, path), then);
   }
 
   /** Polls the orders' states and the length of the records. */

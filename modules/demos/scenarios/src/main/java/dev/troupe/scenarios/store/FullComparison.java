@@ -26,7 +26,7 @@ final class FullComparison {
   private static final Object NOW = "now";
 
   private final NodeContext node;
-  private final Peers<Replica.Command> homes;
+  private final Peers<Replica.Command> replicas;
   private final ActorRef<Object> self;
   private final List<Integer> partitions;
   private final Directory ring;
@@ -38,7 +38,7 @@ final class FullComparison {
 
   private FullComparison(NodeContext node, Directory ring, ActorRef<Object> self) {
     this.node = node;
-    this.homes = node.discovery().peers(Replica.KEY);
+    this.replicas = node.discovery().peers(Replica.KEY);
     this.self = self;
     this.ring = ring;
     this.partitions = ring.partitionsOf(node.id());
@@ -97,7 +97,7 @@ final class FullComparison {
     }
   }
 
-  private void tell(NodeId home, Replica.Command question) {
-    homes.tell(home, question);
+  private void tell(NodeId replica, Replica.Command question) {
+    replicas.tell(replica, question);
   }
 }

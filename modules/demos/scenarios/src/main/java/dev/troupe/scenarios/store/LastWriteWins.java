@@ -57,8 +57,8 @@ final class LastWriteWins {
     return Behaviors.receiveMessage(
         reply -> {
           replyTo.tell(
-              reply instanceof Found(var key, var siblings, var homes)
-                  ? new Found(key, latest(siblings), homes)
+              reply instanceof Found(var key, var siblings, var replicas)
+                  ? new Found(key, latest(siblings), replicas)
                   : reply);
           return Behaviors.stopped();
         });

@@ -38,32 +38,32 @@ final class ReplicaReader {
     this.context = context;
   }
 
-  static Clients looks(ClientContext context, StoredValues goods, Ring ring) {
-    var homes = new ReplicaReader(context);
-    for (String key : keys(context, goods)) {
-      ring.homes(ring.partition(key)).forEach(home -> homes.look(key, home));
+  static Clients looks(ClientContext context, StoredValues values, Ring ring) {
+    var reader = new ReplicaReader(context);
+    for (String key : keys(context, values)) {
+      ring.homes(ring.partition(key)).forEach(replica -> reader.look(key, replica));
     }
-    var look = new Look("look", goods::view, homes::isFinal, PAUSE);
-    return new Rounds(context, homes.targets, look);
+    var look = new Look("look", values::view, reader::isFinal, PAUSE);
+    return new Rounds(context, reader.targets, look);
   }
 
-  static TreeSet<String> keys(ClientContext context, StoredValues goods) {
+  static TreeSet<String> keys(ClientContext context, StoredValues values) {
     var keys = new TreeSet<String>();
     for (int client = 1; client <= RequestSchedule.clients(context.workload()); client++) {
       for (int choice = 1; choice <= context.workload().count(Storing.KEYS, 2); choice++) {
-        keys.add(goods.key(client, choice));
+        keys.add(values.key(client, choice));
       }
     }
     return keys;
   }
 
-  private void look(String key, NodeId home) {
+  private void look(String key, NodeId replica) {
     targets.add(
         new Target(
-            home.name(),
+            replica.name(),
             StoreRequests.get(key, "one"),
-            JsonNodeFactory.instance.objectNode().put("node", home.name()).put("key", key),
-            reply -> StoreRequests.readAt(home.name(), reply)));
+            JsonNodeFactory.instance.objectNode().put("node", replica.name()).put("key", key),
+            reply -> StoreRequests.readAt(replica.name(), reply)));
   }
 
   private boolean isFinal(SortedMap<Integer, JsonNode> answers) {

@@ -37,25 +37,25 @@ final class RingChanges implements Clients {
    * @param goes whether the first node leaves afterwards
    * @param pace the time between two changes
    */
-  RingChanges(ClientContext context, StoredValues goods, int coming, boolean goes, Duration pace) {
+  RingChanges(ClientContext context, StoredValues values, int coming, boolean goes, Duration pace) {
     var nodes = context.world().nodes();
     this.context = context;
     this.pace = pace;
     this.coming = nodes.subList(nodes.size() - coming, nodes.size());
     this.going = goes ? Optional.of(nodes.getFirst()) : Optional.empty();
     this.asked = nodes.get(1);
-    this.last = everyKey(context, goods);
+    this.last = everyKey(context, values);
   }
 
-  private static Clients everyKey(ClientContext context, StoredValues goods) {
+  private static Clients everyKey(ClientContext context, StoredValues values) {
     var targets = new ArrayList<Target>();
-    for (String key : ReplicaReader.keys(context, goods)) {
+    for (String key : ReplicaReader.keys(context, values)) {
       for (String node : context.world().nodes()) {
         var about = JsonNodeFactory.instance.objectNode().put("node", node).put("key", key);
         targets.add(new Target(node, StoreRequests.get(key, "quorum"), about, StoreRequests::read));
       }
     }
-    return new Rounds(context, targets, new Look("look", goods::view, all -> true, Rounds.PAUSE));
+    return new Rounds(context, targets, new Look("look", values::view, all -> true, Rounds.PAUSE));
   }
 
   /** Returns whether the ring has been committed, so that keys can be read. */
@@ -109,14 +109,14 @@ final class RingChanges implements Clients {
 
   /** Returns whether the nodes' shares differ by at most one, and a leaving node has none. */
   private boolean isShared(JsonNode ring) {
-    int least = Integer.MAX_VALUE;
-    int most = 0;
+    int min = Integer.MAX_VALUE;
+    int max = 0;
     int in = 0;
     for (JsonNode node : ring.path("nodes")) {
       int partitions = node.path("partitions").asInt();
       if (node.path("part").asText().equals("in")) {
-        least = Math.min(least, partitions);
-        most = Math.max(most, partitions);
+        min = Math.min(min, partitions);
+        max = Math.max(max, partitions);
         in++;
       } else if (partitions > 0) {
         return false;
@@ -124,7 +124,7 @@ final class RingChanges implements Clients {
     }
     return ring.path("moving").asInt() == 0
         && in == context.world().nodes().size() - (going.isPresent() ? 1 : 0)
-        && most - least <= 1;
+        && max - min <= 1;
   }
 
   @Override

@@ -32,8 +32,8 @@ final class StoreRequests {
   }
 
   /** Returns the response only if it came from this replica alone. */
-  static Optional<JsonNode> readAt(String home, Reply reply) {
-    return read(reply).filter(body -> texts(body.path("answered")).equals(List.of(home)));
+  static Optional<JsonNode> readAt(String replica, Reply reply) {
+    return read(reply).filter(body -> texts(body.path("answered")).equals(List.of(replica)));
   }
 
   static List<String> texts(JsonNode list) {

@@ -40,7 +40,7 @@ public final class Storing {
   private static final String REPAIR = "troupe.store.read-repair";
   private static final Config OFF = ConfigFactory.parseMap(Map.of(REPAIR, "off"));
   private static final int PARTITIONS = 16;
-  private static final int COPIES = 3;
+  private static final int REPLICATION_FACTOR = 3;
 
   /** The checkers of every workload without sessions. */
   private static final Checker[] CHECKERS = {
@@ -131,7 +131,7 @@ public final class Storing {
                   var newcomers = new RingChanges(context, StoredValues.NOTES, coming, goes, pace);
                   return new StoringClients(context, StoredValues.NOTES, newcomers, true);
                 }))
-        .fewest(COPIES + coming)
+        .fewest(REPLICATION_FACTOR + coming)
         .reached("partition-taken", run -> run.later("partition-taken"))
         .nodeSetting("troupe.store.nodes", nodes -> nodes.subList(0, nodes.size() - coming));
   }
@@ -142,7 +142,7 @@ public final class Storing {
         .nodeSetting("troupe.store.ring", "agreed")
         .nodeSetting(
             "troupe.replicated-log.groups.coordination.voters",
-            nodes -> nodes.subList(0, Math.min(COPIES, nodes.size())));
+            nodes -> nodes.subList(0, Math.min(REPLICATION_FACTOR, nodes.size())));
   }
 
   /** {@code visiting}: clients with sessions use a different node for each request. */
@@ -174,8 +174,8 @@ public final class Storing {
   }
 
   /** Disables read repair, so that only hints bring a replica up to date. */
-  private static Job hinted(String name, StoredValues goods, Checker... judges) {
-    return job(name, goods, context -> {}, judges)
+  private static Job hinted(String name, StoredValues values, Checker... checkers) {
+    return job(name, values, context -> {}, checkers)
         .nodeSetting(REPAIR, "off")
         .twin(
             "hints",
@@ -188,33 +188,33 @@ public final class Storing {
   }
 
   /** {@code keys} (default 2) is the number of keys per client, or the number of shared carts. */
-  private static Job job(String name, StoredValues goods, Checker judge) {
-    return job(name, goods, context -> {}, judge);
+  private static Job job(String name, StoredValues values, Checker checker) {
+    return job(name, values, context -> {}, checker);
   }
 
   private static Job job(
-      String name, StoredValues goods, Consumer<ClientContext> listening, Checker... judges) {
+      String name, StoredValues values, Consumer<ClientContext> listening, Checker... checkers) {
     return store(
             name,
             context -> {
               listening.accept(context);
-              return new StoringClients(context, goods, looks(context, goods), false);
+              return new StoringClients(context, values, looks(context, values), false);
             })
         .checkedBy(CHECKERS)
-        .checkedBy(judges);
+        .checkedBy(checkers);
   }
 
   private static Job store(String name, Function<ClientContext, Clients> clients) {
     return new Job(name, clients)
         .settings(FixedRateClients.SETTINGS)
         .settings(Map.of(KEYS, Setting.COUNT))
-        .fewest(COPIES)
+        .fewest(REPLICATION_FACTOR)
         .hosting("store")
         .keepingMembers()
         .nodeSetting("troupe.heartbeat.nodes", nodes -> nodes)
         .nodeSetting("troupe.store.nodes", nodes -> nodes)
         .nodeSetting("troupe.store.partitions", PARTITIONS)
-        .nodeSetting("troupe.store.replication-factor", COPIES)
+        .nodeSetting("troupe.store.replication-factor", REPLICATION_FACTOR)
         .reached("node-crashed", run -> run.later("crashed"))
         .reached("written-while-a-home-was-down", run -> new RunStatistics(run).writtenWhileDown())
         .reached("siblings-read", run -> new RunStatistics(run).siblingsRead())
@@ -223,12 +223,12 @@ public final class Storing {
         .figures(run -> new RunStatistics(run).figures());
   }
 
-  private static Clients looks(ClientContext context, StoredValues goods) {
-    return ReplicaReader.looks(context, goods, ring(context));
+  private static Clients looks(ClientContext context, StoredValues values) {
+    return ReplicaReader.looks(context, values, ring(context));
   }
 
   private static Ring ring(ClientContext context) {
     var nodes = context.world().nodes().stream().map(NodeId::new).toList();
-    return new Ring(nodes, PARTITIONS, COPIES);
+    return new Ring(nodes, PARTITIONS, REPLICATION_FACTOR);
   }
 }

@@ -19,19 +19,19 @@ final class StoringClients extends FixedRateClients {
 
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
-  private final StoredValues goods;
+  private final StoredValues values;
   private final int choices;
 
   /** The nodes to choose from for each request; empty if each client keeps its node. */
   private final List<String> nodes;
 
   /**
-   * @param lookers the observers that read the final state
+   * @param observers the observers that read the final state
    * @param roam whether a client uses a different node for each request
    */
-  StoringClients(ClientContext context, StoredValues goods, Clients lookers, boolean roam) {
-    super(context, lookers);
-    this.goods = goods;
+  StoringClients(ClientContext context, StoredValues values, Clients observers, boolean roam) {
+    super(context, observers);
+    this.values = values;
     this.choices = context.workload().count(Storing.KEYS, 2);
     this.nodes = roam ? context.world().nodes() : List.of();
   }
@@ -45,18 +45,18 @@ final class StoringClients extends FixedRateClients {
             : Optional.of(nodes.get(random.nextInt(nodes.size())));
     return caller -> {
       node.ifPresent(caller::moveTo);
-      read(caller, goods.key(caller.number(), choice));
+      read(caller, values.key(caller.number(), choice));
     };
   }
 
   private void read(Caller caller, String key) {
     caller.ask(
         "get",
-        JSON.objectNode().put("key", key).put("level", goods.level()),
-        StoreRequests.get(key, goods.level()),
+        JSON.objectNode().put("key", key).put("level", values.level()),
+        StoreRequests.get(key, values.level()),
         StoreRequests::read,
         read -> {
-          caller.ok(goods.view(read));
+          caller.ok(values.view(read));
           write(caller, key, read);
         });
   }
@@ -64,17 +64,17 @@ final class StoringClients extends FixedRateClients {
   private void write(Caller caller, String key, JsonNode read) {
     String write = caller.label();
     List<String> siblings = StoreRequests.texts(read.path("values"));
-    var put = JSON.objectNode().put("key", key).put("value", write).put("level", goods.level());
+    var put = JSON.objectNode().put("key", key).put("value", write).put("level", values.level());
     var over = put.putArray("over");
-    siblings.forEach(sibling -> over.add(goods.write(sibling)));
-    if (goods == StoredValues.CARTS) {
+    siblings.forEach(sibling -> over.add(values.write(sibling)));
+    if (values == StoredValues.CARTS) {
       put.put("item", write);
     }
     caller.ask(
         "put",
         put,
         StoreRequests.put(
-            key, goods.level(), goods.value(write, siblings), read.path("context").asText()),
+            key, values.level(), values.value(write, siblings), read.path("context").asText()),
         written -> caller.ok());
   }
 }

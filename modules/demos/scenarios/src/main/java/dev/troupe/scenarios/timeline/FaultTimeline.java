@@ -49,7 +49,7 @@ public final class FaultTimeline {
     }
   }
 
-  private final NavigableSet<Long> moments = new TreeSet<>(List.of(Long.MIN_VALUE));
+  private final NavigableSet<Long> times = new TreeSet<>(List.of(Long.MIN_VALUE));
   private final Map<String, StateOverTime<Condition>> nodes = new TreeMap<>();
   private final Map<Ends, StateOverTime<Link>> links = new LinkedHashMap<>();
   private final Map<String, List<Long>> starts = new TreeMap<>();
@@ -69,7 +69,7 @@ public final class FaultTimeline {
         .forEach(this::take);
     List<Operation> all = history.operations();
     this.begin = all.isEmpty() ? 0 : all.getFirst().timeNanos();
-    this.end = all.isEmpty() ? 0 : moment(all.getLast());
+    this.end = all.isEmpty() ? 0 : time(all.getLast());
     this.lastFault = faults.stream().mapToLong(Fields::index).max().orElse(-1);
     this.slack =
         fields(history, "machine").stream().mapToLong(it -> 1000 * it.number("slack-ms")).sum();
@@ -88,7 +88,7 @@ public final class FaultTimeline {
     String name = fault.text("node");
     var node = node(name);
     boolean down = node.at(at) == Condition.DOWN;
-    moments.add(at);
+    times.add(at);
     switch (fault.text("what")) {
       case "crashed" -> {
         node.from(at, Condition.DOWN);
@@ -124,8 +124,8 @@ public final class FaultTimeline {
   }
 
   /** Returns the times of all faults and healings, and the minimum value. */
-  public NavigableSet<Long> moments() {
-    return Collections.unmodifiableNavigableSet(moments);
+  public NavigableSet<Long> times() {
+    return Collections.unmodifiableNavigableSet(times);
   }
 
   public StateOverTime<Condition> node(String node) {
@@ -140,25 +140,25 @@ public final class FaultTimeline {
     return links.computeIfAbsent(ends, any -> new StateOverTime<>(Link.CLEAR));
   }
 
-  public boolean areAllUp(long moment) {
-    return nodes.values().stream().allMatch(node -> node.at(moment) == Condition.UP);
+  public boolean areAllUp(long time) {
+    return nodes.values().stream().allMatch(node -> node.at(time) == Condition.UP);
   }
 
   /** Whether at this moment the node runs, and each link from it and to it is open. */
-  public boolean isReachable(String node, long moment) {
-    return node(node).at(moment) == Condition.UP
+  public boolean isReachable(String node, long time) {
+    return node(node).at(time) == Condition.UP
         && links.entrySet().stream()
             .filter(link -> link.getKey().has(node))
-            .allMatch(link -> link.getValue().at(moment).open());
+            .allMatch(link -> link.getValue().at(time).open());
   }
 
   /** Returns whether at this time these nodes all run, with healthy links between them. */
-  public boolean areWell(Collection<String> some, long moment) {
-    return some.stream().allMatch(node -> node(node).at(moment) == Condition.UP)
+  public boolean areWell(Collection<String> some, long time) {
+    return some.stream().allMatch(node -> node(node).at(time) == Condition.UP)
         && links.entrySet().stream()
             .filter(
                 link -> some.contains(link.getKey().from()) && some.contains(link.getKey().to()))
-            .allMatch(link -> link.getValue().at(moment).equals(Link.CLEAR));
+            .allMatch(link -> link.getValue().at(time).equals(Link.CLEAR));
   }
 
   /** Returns the times at which messages in flight on this link may have been lost. */
@@ -171,8 +171,8 @@ public final class FaultTimeline {
   }
 
   /** Returns whether a link was reset at this time. */
-  public boolean isReset(long moment) {
-    return resets.contains(moment);
+  public boolean isReset(long time) {
+    return resets.contains(time);
   }
 
   /** The times at which a node went down. */
@@ -188,7 +188,7 @@ public final class FaultTimeline {
   /** Returns the times at which a restarted node became ready. */
   public List<Long> returns(String node) {
     var course = node(node);
-    return course.moments().stream()
+    return course.times().stream()
         .filter(at -> at > Long.MIN_VALUE && course.at(at - 1) == Condition.DOWN)
         .filter(at -> course.at(at) != Condition.DOWN)
         .toList();
@@ -204,7 +204,7 @@ public final class FaultTimeline {
   }
 
   /** When this was recorded. */
-  public long moment(Operation operation) {
+  public long time(Operation operation) {
     return (operation.timeNanos() - begin) / 1000;
   }
 

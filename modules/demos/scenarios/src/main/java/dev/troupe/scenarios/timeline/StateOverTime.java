@@ -12,21 +12,21 @@ public final class StateOverTime<S> {
     states.put(Long.MIN_VALUE, atFirst);
   }
 
-  void from(long moment, S state) {
-    states.put(moment, state);
+  void from(long time, S state) {
+    states.put(time, state);
   }
 
-  public S at(long moment) {
-    return states.floorEntry(moment).getValue();
+  public S at(long time) {
+    return states.floorEntry(time).getValue();
   }
 
   /** Returns the times of all changes, and the minimum value. */
-  public NavigableSet<Long> moments() {
+  public NavigableSet<Long> times() {
     return states.navigableKeySet();
   }
 
   /** Returns when the state at this time began. */
-  public long since(long moment) {
-    return states.floorKey(moment);
+  public long since(long time) {
+    return states.floorKey(time);
   }
 }

@@ -48,10 +48,10 @@ public final class Transferring {
 
   /** Assigns the accounts to the nodes round-robin. */
   private static Map<String, String> homes(List<String> nodes) {
-    var homes = new TreeMap<String, String>();
+    var owners = new TreeMap<String, String>();
     for (int i = 0; i < ACCOUNTS; i++) {
-      homes.put(account(i), nodes.get(i % nodes.size()));
+      owners.put(account(i), nodes.get(i % nodes.size()));
     }
-    return homes;
+    return owners;
   }
 }

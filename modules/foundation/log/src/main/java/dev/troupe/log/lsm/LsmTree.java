@@ -299,10 +299,10 @@ public final class LsmTree implements Closeable {
     List<SortedRun> runs = view.runs();
     int count = 0;
     long size = 0;
-    long room = SpaceLimited.room(storage, 3 * minFreeBytes); // writes continue meanwhile
+    long freeSpace = SpaceLimited.freeSpace(storage, 3 * minFreeBytes); // writes continue meanwhile
     while (count < runs.size() && (count == 0 || runs.get(count).size() <= MAX_SIZE_RATIO * size)) {
       size += runs.get(count).size();
-      if (size > room) {
+      if (size > freeSpace) {
         break;
       }
       count++;
@@ -337,7 +337,7 @@ public final class LsmTree implements Closeable {
     for (Entries at = new LiveEntries(all, survivors.get()); at.next(); ) {
       live += TableFile.entryBytes(at.key(), at.value());
     }
-    if (3 * live < 2 * total && live < SpaceLimited.room(storage, minFreeBytes)) {
+    if (3 * live < 2 * total && live < SpaceLimited.freeSpace(storage, minFreeBytes)) {
       merge(runs);
     }
   }

@@ -17,7 +17,7 @@ final class SpaceLimited implements Entries {
   }
 
   /** Returns how many bytes a merge can write. */
-  static long room(Storage storage, long minFreeBytes) {
+  static long freeSpace(Storage storage, long minFreeBytes) {
     try {
       return minFreeBytes == 0 ? Long.MAX_VALUE : storage.usableBytes() - minFreeBytes;
     } catch (IOException e) {

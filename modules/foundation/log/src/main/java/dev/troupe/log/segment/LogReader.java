@@ -17,7 +17,7 @@ public final class LogReader implements Closeable {
 
   // The read-ahead stays small for scattered records and grows for sequential ones.
   private static final int LEAST_READ_AHEAD_BYTES = 512;
-  private static final int MOST_READ_AHEAD_BYTES = 64 << 10;
+  private static final int MAX_READ_AHEAD_BYTES = 64 << 10;
 
   private final SegmentedLog log;
   private final Storage storage;
@@ -74,7 +74,7 @@ public final class LogReader implements Closeable {
             new FileWindow(
                 storage.openForRead(found.file()),
                 LEAST_READ_AHEAD_BYTES,
-                MOST_READ_AHEAD_BYTES,
+                MAX_READ_AHEAD_BYTES,
                 () -> segment.size());
       } catch (NoSuchFileException deletedMeanwhile) {
         throw new UnknownOffsetException(storage.describe(), offset);

@@ -18,7 +18,7 @@ import java.util.OptionalLong;
 public final class LogVerifier {
 
   private static final int LEAST_READ_AHEAD_BYTES = 4 << 10;
-  private static final int MOST_READ_AHEAD_BYTES = 256 << 10;
+  private static final int MAX_READ_AHEAD_BYTES = 256 << 10;
 
   /**
    * The result of a verification.
@@ -73,7 +73,7 @@ public final class LogVerifier {
     long size = storage.size(name);
     try (FileWindow file =
         new FileWindow(
-            storage.openForRead(name), LEAST_READ_AHEAD_BYTES, MOST_READ_AHEAD_BYTES, () -> size)) {
+            storage.openForRead(name), LEAST_READ_AHEAD_BYTES, MAX_READ_AHEAD_BYTES, () -> size)) {
       try {
         SegmentFormat.checkHeader(storage, file, base, size);
       } catch (CorruptLogException damaged) {

@@ -12,7 +12,7 @@ import java.io.IOException;
 final class SegmentScan {
 
   private static final int LEAST_READ_AHEAD_BYTES = 4 << 10;
-  private static final int MOST_READ_AHEAD_BYTES = 256 << 10;
+  private static final int MAX_READ_AHEAD_BYTES = 256 << 10;
 
   private final Storage storage;
   private final Segment segment;
@@ -28,7 +28,7 @@ final class SegmentScan {
         new FileWindow(
             storage.openForRead(segment.file()),
             LEAST_READ_AHEAD_BYTES,
-            MOST_READ_AHEAD_BYTES,
+            MAX_READ_AHEAD_BYTES,
             segment::size)) {
       SegmentFormat.checkHeader(storage, file, base, segment.size());
       BatchScanner scanner = new BatchScanner(file, base, segment.size());

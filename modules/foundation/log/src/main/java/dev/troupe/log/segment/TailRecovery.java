@@ -31,7 +31,7 @@ final class TailRecovery {
   }
 
   private static final int LEAST_READ_AHEAD_BYTES = 4 << 10;
-  private static final int MOST_READ_AHEAD_BYTES = 256 << 10;
+  private static final int MAX_READ_AHEAD_BYTES = 256 << 10;
 
   private final Storage storage;
   private final long base;
@@ -49,7 +49,7 @@ final class TailRecovery {
     Tail tail;
     try (FileWindow file =
         new FileWindow(
-            storage.openForRead(name), LEAST_READ_AHEAD_BYTES, MOST_READ_AHEAD_BYTES, () -> size)) {
+            storage.openForRead(name), LEAST_READ_AHEAD_BYTES, MAX_READ_AHEAD_BYTES, () -> size)) {
       // The header is fsynced before the first batch is written, so a crash can leave only an empty
       // segment without one.
       boolean crashedWhileCreated =

@@ -17,7 +17,7 @@ public final class FileWindow implements Closeable {
 
   private final ReadFile file;
   private final int leastAhead;
-  private final int mostAhead;
+  private final int maxAhead;
   private final LongSupplier end;
   private ByteBuffer window = ByteBuffer.allocate(0);
   private long start;
@@ -26,14 +26,14 @@ public final class FileWindow implements Closeable {
   /**
    * @param file the file; closed with this window
    * @param leastAhead the minimum number of bytes to read, if the file has them
-   * @param mostAhead the maximum read-ahead, which doubles with each sequential read
+   * @param maxAhead the maximum read-ahead, which doubles with each sequential read
    * @param end the position up to which the file's bytes are final; may grow. Nothing past it is
    *     read, since a write may be in progress there
    */
-  public FileWindow(ReadFile file, int leastAhead, int mostAhead, LongSupplier end) {
+  public FileWindow(ReadFile file, int leastAhead, int maxAhead, LongSupplier end) {
     this.file = file;
     this.leastAhead = leastAhead;
-    this.mostAhead = mostAhead;
+    this.maxAhead = maxAhead;
     this.ahead = leastAhead;
     this.end = end;
   }
@@ -58,9 +58,9 @@ public final class FileWindow implements Closeable {
     }
     long windowEnd = start + window.limit();
     boolean goesOn = windowEnd > 0 && position >= start && position <= windowEnd + ahead;
-    ahead = goesOn ? Math.min(2 * ahead, mostAhead) : leastAhead;
+    ahead = goesOn ? Math.min(2 * ahead, maxAhead) : leastAhead;
     int wanted = (int) Math.min(Math.max(length, ahead), available);
-    if (window.capacity() < wanted || window.capacity() > 4L * Math.max(wanted, mostAhead)) {
+    if (window.capacity() < wanted || window.capacity() > 4L * Math.max(wanted, maxAhead)) {
       window = ByteBuffer.allocate(wanted);
     }
     int read = file.read(window.clear().limit(wanted), position);

@@ -35,9 +35,9 @@ public record TimeInterval(Instant earliest, Instant latest) {
     return latest.isBefore(other.earliest);
   }
 
-  /** Returns whether {@code moment} has certainly passed, whichever clock it was read from. */
-  public boolean isAfter(Instant moment) {
-    return earliest.isAfter(moment);
+  /** Returns whether {@code time} has certainly passed, whichever clock it was read from. */
+  public boolean isAfter(Instant time) {
+    return earliest.isAfter(time);
   }
 
   /** Returns whether the intervals overlap, so that their order is unknown. */

@@ -33,11 +33,6 @@ public final class HeldLease {
     return clock.nanos() < until;
   }
 
-  /** Returns the end of its validity on this node's monotonic clock. */
-  long until() {
-    return until;
-  }
-
   void extend(long later) {
     until = Math.max(until, later);
   }

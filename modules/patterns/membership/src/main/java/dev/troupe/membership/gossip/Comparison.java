@@ -30,7 +30,7 @@ final class Comparison {
   private final View view;
   private final Function<NodeId, Optional<Entry>> known;
   private final int listed;
-  private final int mostRanges;
+  private final int maxRanges;
   private final List<Entry> owed = new ArrayList<>();
   private final List<NodeId> wanted = new ArrayList<>();
   private final List<Range> ranges = new ArrayList<>();
@@ -45,7 +45,7 @@ final class Comparison {
     this.view = view;
     this.known = known;
     this.listed = settings.listed();
-    this.mostRanges = settings.messageLimit() / (8 * RANGE_BYTES);
+    this.maxRanges = settings.messageLimit() / (8 * RANGE_BYTES);
   }
 
   /** Queues an entry that the peer requested or has in an older version. */
@@ -74,7 +74,7 @@ final class Comparison {
       listings.add(listing(mine));
     } else if (theirs.size() <= listed) {
       ranges.add(mine); // the peer's listing will be shorter
-    } else if (ranges.size() < mostRanges) {
+    } else if (ranges.size() < maxRanges) {
       ranges.addAll(view.split(mine.depth(), mine.prefix()));
     }
   }

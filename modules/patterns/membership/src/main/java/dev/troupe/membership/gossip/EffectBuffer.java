@@ -17,7 +17,7 @@ import java.util.TreeMap;
 final class EffectBuffer {
 
   private static final long REPORT_EVERY = Duration.ofSeconds(10).toNanos();
-  private static final int MOST_REFUSALS = 8;
+  private static final int MAX_REFUSALS = 8;
 
   private final GossipSettings settings;
   private final TokenBucket bucket;
@@ -59,7 +59,7 @@ final class EffectBuffer {
       refusalsFrom = now;
       refusalsTold = 0;
     }
-    if (refusalsTold < MOST_REFUSALS) {
+    if (refusalsTold < MAX_REFUSALS) {
       refusalsTold++;
       add(
           new Report(

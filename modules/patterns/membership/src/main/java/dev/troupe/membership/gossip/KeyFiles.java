@@ -125,8 +125,8 @@ final class KeyFiles {
     try {
       return Utf8.read(Path.of(keys.text(key)));
     } catch (IOException | InvalidPathException e) {
-      String why = e.getClass().getSimpleName();
-      throw keys.refuse(key, "it cannot be read (%s): %s".formatted(why, remedy));
+      String reason = e.getClass().getSimpleName();
+      throw keys.refuse(key, "it cannot be read (%s): %s".formatted(reason, remedy));
     }
   }
 

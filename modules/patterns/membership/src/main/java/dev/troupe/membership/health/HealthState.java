@@ -78,7 +78,7 @@ public final class HealthState implements Health {
     local.checked(now - checkAt);
     checkAt = now + settings.checkInterval().toNanos();
     for (PeerHealth peer : peers.values()) {
-      Level next = peer.judge(patience(), now);
+      Level next = peer.evaluate(patience(), now);
       if (next == Level.FAILED) {
         fail(peer, now, verdicts);
       } else {

@@ -28,11 +28,11 @@ final class PeerHealth {
     this.peer = peer;
     this.settings = settings;
     this.since = now;
-    beginAnew();
+    reset();
     this.contactBy = now + settings.firstContact().toNanos();
   }
 
-  private void beginAnew() {
+  private void reset() {
     phi = new PhiAccrual(settings.phi());
     lost = new LostBeats(settings.interval(), settings.phi().acceptablePause());
   }
@@ -50,8 +50,8 @@ final class PeerHealth {
     return silentSince != NEVER;
   }
 
-  boolean isFailedSince(long moment) {
-    return level == Level.FAILED && failedAt > moment;
+  boolean isFailedSince(long time) {
+    return level == Level.FAILED && failedAt > time;
   }
 
   double phi(long now) {
@@ -81,10 +81,10 @@ final class PeerHealth {
    *
    * @param reborn whether it is the first of a new incarnation, whose intervals are not known yet
    */
-  Level beat(boolean reborn, int patience, long now) {
-    boolean late = isSilentFor(patience, now);
+  Level beat(boolean reborn, int multiplier, long now) {
+    boolean late = isSilentFor(multiplier, now);
     if (reborn) {
-      beginAnew();
+      reset();
     }
     lost.heartbeat(now, late);
     if (!reborn && countedAt != NEVER && now - countedAt < settings.interval().toNanos() / 4) {
@@ -101,12 +101,12 @@ final class PeerHealth {
   }
 
   /** Returns the level that the current silence implies. Only a suspect can become failed. */
-  Level judge(int patience, long now) {
+  Level evaluate(int multiplier, long now) {
     countMisses(now);
-    if (!isSilentFor(patience, now)) {
+    if (!isSilentFor(multiplier, now)) {
       silentSince = NEVER;
       // An unhealthy node may be losing the heartbeats itself.
-      if (level == Level.HEALTHY && patience == 1 && lost.suspects(now)) {
+      if (level == Level.HEALTHY && multiplier == 1 && lost.suspects(now)) {
         misses = settings.recovery();
         return Level.SUSPECT;
       }
@@ -119,7 +119,7 @@ final class PeerHealth {
     return switch (level) {
       case UNKNOWN, HEALTHY -> Level.SUSPECT;
       case SUSPECT ->
-          now - silentSince < settings.failAfter().toNanos() * patience
+          now - silentSince < settings.failAfter().toNanos() * multiplier
               ? Level.SUSPECT
               : Level.FAILED;
       case FAILED -> Level.FAILED;
@@ -135,11 +135,11 @@ final class PeerHealth {
     }
   }
 
-  private boolean isSilentFor(int patience, long now) {
+  private boolean isSilentFor(int multiplier, long now) {
     long once = settings.phi().acceptablePause().plus(settings.interval()).toNanos();
     return countedAt == NEVER
         ? now >= contactBy
-        : phi.suspects(now - (patience - 1) * once); // phi cannot be scaled, so shift the time
+        : phi.suspects(now - (multiplier - 1) * once); // phi cannot be scaled, so shift the time
   }
 
   /** Discounts a local pause of this length. */

@@ -11,12 +11,12 @@ final class Intervals {
   private double squares;
 
   /**
-   * @param most the window size
+   * @param max the window size
    * @param expected the expected interval; sums are kept relative to it, to avoid cancellation when
    *     large squares are subtracted
    */
-  Intervals(int most, long expected) {
-    this.ring = new long[most];
+  Intervals(int max, long expected) {
+    this.ring = new long[max];
     this.origin = expected;
   }
 

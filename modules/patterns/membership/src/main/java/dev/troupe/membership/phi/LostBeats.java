@@ -14,7 +14,7 @@ import org.apiguardian.api.API;
 public final class LostBeats {
 
   private final long interval;
-  private final long most;
+  private final long max;
   private long newest;
   private long behind;
   private boolean heard;
@@ -25,7 +25,7 @@ public final class LostBeats {
    */
   public LostBeats(Duration interval, Duration acceptablePause) {
     this.interval = interval.toNanos();
-    this.most = 2 * interval.plus(acceptablePause).toNanos();
+    this.max = 2 * interval.plus(acceptablePause).toNanos();
   }
 
   /**
@@ -37,7 +37,7 @@ public final class LostBeats {
    */
   public void heartbeat(long now, boolean accident) {
     // Cap the deficit at twice the threshold, so that recovery does not take too long.
-    long before = accident ? 0 : Math.min(2 * most, behind(now));
+    long before = accident ? 0 : Math.min(2 * max, behind(now));
     behind = Math.max(0, before - 2 * interval);
     newest = now;
     heard = true;
@@ -52,7 +52,7 @@ public final class LostBeats {
    * Returns whether the deficit has reached twice the sum of an interval and the acceptable pause.
    */
   public boolean suspects(long now) {
-    return heard && behind(now) >= most;
+    return heard && behind(now) >= max;
   }
 
   private long behind(long now) {

@@ -27,19 +27,20 @@ public final class HintedStore {
   private HintedStore() {}
 
   /**
-   * Passes the store's hints on. Its {@code home} is the target, its {@code keeper} the stand-in.
+   * Passes the store's hints on. Its {@code home} is the target, its {@code keeper} the
+   * stand-in.
    */
   private record HintsOf(ActorRef<Hints.Command> handoff) implements Hinting {
 
     @Override
-    public void hint(NodeId home, String key, Siblings<Content> state, Runnable kept) {
-      handoff.tell(new Hints.Keep(home, key, state, kept));
+    public void hint(NodeId replica, String key, Siblings<Content> state, Runnable kept) {
+      handoff.tell(new Hints.Keep(replica, key, state, kept));
     }
 
     @Override
     public void standIn(
-        NodeId keeper, NodeId home, String key, Siblings<Content> state, Runnable kept) {
-      handoff.tell(new Hints.StandIn(keeper, home, key, state, kept));
+        NodeId keeper, NodeId replica, String key, Siblings<Content> state, Runnable kept) {
+      handoff.tell(new Hints.StandIn(keeper, replica, key, state, kept));
     }
   }
 

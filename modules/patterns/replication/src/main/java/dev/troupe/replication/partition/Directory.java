@@ -45,7 +45,7 @@ public final class Directory {
   /** Returns the nodes that store a partition or are receiving one. */
   public SortedSet<NodeId> nodes() {
     var nodes = new TreeSet<NodeId>();
-    table.values().forEach(homes -> nodes.addAll(homes.all()));
+    table.values().forEach(replicas -> nodes.addAll(replicas.all()));
     return nodes;
   }
 

@@ -16,22 +16,22 @@ import java.util.TreeMap;
  */
 public final class HashRing {
 
-  private final SortedMap<Long, NodeId> places = new TreeMap<>();
+  private final SortedMap<Long, NodeId> virtualNodes = new TreeMap<>();
   private final int nodes;
 
   /**
    * Creates a ring.
    *
-   * @param places the number of virtual nodes of each node. A hundred make shares even within a few
-   *     percent; twice as many give twice the share
+   * @param virtualNodes the number of virtual nodes of each node. A hundred make shares even within
+   *     a few percent; twice as many give twice the share
    * @throws IllegalArgumentException if there is no node, or one has no virtual node
    */
-  public HashRing(Map<NodeId, Integer> places) {
-    if (places.isEmpty()) {
+  public HashRing(Map<NodeId, Integer> virtualNodes) {
+    if (virtualNodes.isEmpty()) {
       throw new IllegalArgumentException("A ring needs at least one node.");
     }
-    this.nodes = places.size();
-    new TreeMap<>(places)
+    this.nodes = virtualNodes.size();
+    new TreeMap<>(virtualNodes)
         .forEach(
             (node, count) -> {
               if (count < 1) {
@@ -40,7 +40,7 @@ public final class HashRing {
                         .formatted(node, count));
               }
               for (int i = 0; i < count; i++) {
-                this.places.put(MerkleTree.hash(node + "/" + i), node);
+                this.virtualNodes.put(MerkleTree.hash(node + "/" + i), node);
               }
             });
   }
@@ -51,19 +51,19 @@ public final class HashRing {
    * @param copies how many distinct nodes to return; all nodes if there are fewer
    */
   public List<NodeId> homes(String key, int copies) {
-    var homes = new ArrayList<NodeId>();
+    var replicas = new ArrayList<NodeId>();
     long place = MerkleTree.hash(key);
-    for (var half : List.of(places.tailMap(place), places.headMap(place))) {
+    for (var half : List.of(virtualNodes.tailMap(place), virtualNodes.headMap(place))) {
       for (NodeId node : half.values()) {
-        if (homes.size() == Math.min(copies, nodes)) {
-          return homes;
+        if (replicas.size() == Math.min(copies, nodes)) {
+          return replicas;
         }
-        if (!homes.contains(node)) {
-          homes.add(node);
+        if (!replicas.contains(node)) {
+          replicas.add(node);
         }
       }
     }
-    return homes;
+    return replicas;
   }
 
   /** Returns {@link #homes(String, int)} under its standard name. */

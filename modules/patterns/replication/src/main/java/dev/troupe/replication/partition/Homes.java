@@ -24,8 +24,8 @@ public record Homes(long epoch, List<NodeId> now, List<NodeId> next) {
   }
 
   /** Returns the replicas of a partition that is not moving. */
-  public static Homes of(long epoch, List<NodeId> homes) {
-    return new Homes(epoch, homes, homes);
+  public static Homes of(long epoch, List<NodeId> replicas) {
+    return new Homes(epoch, replicas, replicas);
   }
 
   public boolean isMoving() {

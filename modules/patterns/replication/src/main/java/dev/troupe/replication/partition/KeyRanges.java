@@ -90,16 +90,16 @@ public final class KeyRanges {
   }
 
   /**
-   * Splits each range that had more than {@code most} requests since the last call, and resets the
+   * Splits each range that had more than {@code max} requests since the last call, and resets the
    * counts. A single key cannot be split.
    *
    * @return the lower bounds of the new ranges, which start on the same replicas as the old ones
    */
-  public List<String> split(long most) {
+  public List<String> split(long max) {
     var cut = new ArrayList<String>();
     for (Range range : all()) {
       Load load = loads.get(range.from());
-      if (load.requests > most) {
+      if (load.requests > max) {
         var keys = load.latest.stream().sorted().toList();
         String middle = keys.get(keys.size() / 2);
         if (middle.equals(range.from())) { // The range already starts there.

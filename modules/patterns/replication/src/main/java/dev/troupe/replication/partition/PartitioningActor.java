@@ -194,9 +194,9 @@ public final class PartitioningActor {
     }
     isAdopting = true;
     changed.forEach(
-        (partition, homes) -> {
+        (partition, replicas) -> {
           var before = known.get(partition);
-          if (before != null && before.isNew(self) && !homes.isMoving()) {
+          if (before != null && before.isNew(self) && !replicas.isMoving()) {
             node.trace().emit("partition-taken", "partition", partition, "of", table.size());
           }
         });
@@ -207,12 +207,12 @@ public final class PartitioningActor {
     return true;
   }
 
-  private static boolean isNewer(Homes homes, Homes known) {
-    return known == null || known.epoch() < homes.epoch();
+  private static boolean isNewer(Homes replicas, Homes known) {
+    return known == null || known.epoch() < replicas.epoch();
   }
 
-  private boolean isMine(Homes homes) {
-    return homes != null && homes.all().contains(self);
+  private boolean isMine(Homes replicas) {
+    return replicas != null && replicas.all().contains(self);
   }
 
   /** Makes at most one write. Its result arrives as a change, which triggers the next. */
@@ -243,7 +243,7 @@ public final class PartitioningActor {
     if (rollBack(table, parts)) {
       return;
     }
-    long moving = table.values().stream().filter(homes -> homes.isNew(self)).count();
+    long moving = table.values().stream().filter(replicas -> replicas.isNew(self)).count();
     if (staying.contains(self) && moving < MAX_MOVING) {
       plan.next(self, table, staying)
           .ifPresent(
@@ -259,10 +259,10 @@ public final class PartitioningActor {
    */
   private boolean rollBack(SortedMap<Integer, Homes> table, SortedMap<NodeId, Part> parts) {
     for (var entry : table.entrySet()) {
-      Homes homes = entry.getValue();
-      if (homes.next().stream()
-          .anyMatch(it -> homes.isNew(it) && parts.getOrDefault(it, Part.IN) != Part.IN)) {
-        move(entry.getKey(), Homes.of(homes.epoch() + 1, homes.now()));
+      Homes replicas = entry.getValue();
+      if (replicas.next().stream()
+          .anyMatch(it -> replicas.isNew(it) && parts.getOrDefault(it, Part.IN) != Part.IN)) {
+        move(entry.getKey(), Homes.of(replicas.epoch() + 1, replicas.now()));
         return true;
       }
     }
@@ -278,7 +278,7 @@ public final class PartitioningActor {
     }
     var all = new TreeMap<String, String>();
     initial.forEach(
-        (partition, homes) -> all.put(Agreed.key(partition), Homes.of(1, homes).text()));
+        (partition, replicas) -> all.put(Agreed.key(partition), Homes.of(1, replicas).text()));
     nodes.forEach(node -> all.put(Agreed.key(node), Agreed.text(Part.IN)));
     var absent = new TreeMap<String, Optional<String>>();
     all.keySet().forEach(key -> absent.put(key, Optional.empty()));

@@ -49,10 +49,10 @@ public interface Plan {
     donors.sort(Comparator.comparing(staying::contains).thenComparing(node -> -loads.get(node)));
     for (NodeId donor : donors) {
       for (var entry : from(self, table, staying)) {
-        var homes = entry.getValue();
-        boolean isFree = !homes.isMoving() || !staying.contains(donor) && homes.isNew(donor);
-        if (isFree && homes.next().contains(donor) && !homes.all().contains(self)) {
-          return Optional.of(new Move(entry.getKey(), replaced(homes.next(), donor, self)));
+        var replicas = entry.getValue();
+        boolean isFree = !replicas.isMoving() || !staying.contains(donor) && replicas.isNew(donor);
+        if (isFree && replicas.next().contains(donor) && !replicas.all().contains(self)) {
+          return Optional.of(new Move(entry.getKey(), replaced(replicas.next(), donor, self)));
         }
       }
     }
@@ -68,7 +68,7 @@ public interface Plan {
     return order;
   }
 
-  private static List<NodeId> replaced(List<NodeId> homes, NodeId old, NodeId by) {
-    return homes.stream().map(home -> home.equals(old) ? by : home).toList();
+  private static List<NodeId> replaced(List<NodeId> replicas, NodeId old, NodeId by) {
+    return replicas.stream().map(replica -> replica.equals(old) ? by : replica).toList();
   }
 }

@@ -98,12 +98,12 @@ public final class Session {
    */
   public Session after(Store.Reply reply) {
     return switch (reply) {
-      case Found(var key, var siblings, var homes) -> {
+      case Found(var key, var siblings, var replicas) -> {
         var known = known(key);
         var read = known.read().join(siblings.context());
         yield with(new Known(key, read, known.written().filter(dot -> !read.covers(dot))));
       }
-      case Written(var key, var dot, var homes) ->
+      case Written(var key, var dot, var replicas) ->
           with(new Known(key, known(key).read(), Optional.of(dot)));
       default -> this;
     };

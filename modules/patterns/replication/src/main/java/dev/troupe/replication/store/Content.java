@@ -69,7 +69,8 @@ public record Content(Optional<Bytes> value, @JsonInclude(Include.NON_DEFAULT) l
     stored
         .context()
         .counters()
-        .forEach((home, counter) -> name.append(home).append(':').append(counter).append(' '));
+        .forEach(
+            (replica, counter) -> name.append(replica).append(':').append(counter).append(' '));
     stored.versions().forEach(version -> name.append(version.dot()).append(' '));
     return name.toString();
   }

@@ -119,9 +119,9 @@ final class CoordinatorState {
 
   /** Returns the reply if the request has to be rejected before it starts. */
   private Optional<Store.Reply> refusal(String key, VersionVector seen, int size) {
-    var why = RequestLimits.broken(settings, key, seen, size);
-    if (why.isPresent()) {
-      return why.map(Refused::new);
+    var reason = RequestLimits.broken(settings, key, seen, size);
+    if (reason.isPresent()) {
+      return reason.map(Refused::new);
     }
     if (pending.size() >= settings.maxRequests()) {
       return Optional.of(new Overloaded(settings.maxRequests()));
@@ -155,13 +155,13 @@ final class CoordinatorState {
     if (refusal.isPresent()) {
       return List.of(new Effect.Answer(id, refusal.get()));
     }
-    var homes = homes(key);
-    NodeId first = suspects.first(homes.now(), self);
+    var replicas = homes(key);
+    NodeId first = suspects.first(replicas.now(), self);
     long hintAt = now + settings.hintAfter().toNanos();
     var update = new Effect.SendUpdate(first, id, key, content, seen, written);
-    var standIns = level == Level.SLOPPY ? standIns(homes) : List.<NodeId>of();
+    var standIns = level == Level.SLOPPY ? standIns(replicas) : List.<NodeId>of();
     var write =
-        new PendingWrite(update, new Tally(homes, level, zone), standIns, hintAt, deadline(now));
+        new PendingWrite(update, new Tally(replicas, level, zone), standIns, hintAt, deadline(now));
     pending.put(id, write);
     unhinted.add(write);
     if (written.isPresent()) {
@@ -174,9 +174,9 @@ final class CoordinatorState {
    * Returns the available nodes, this one first. Replicas are left out, or a disk would count
    * twice.
    */
-  private List<NodeId> standIns(Homes homes) {
+  private List<NodeId> standIns(Homes replicas) {
     var others = new ArrayList<>(directory.nodes());
-    others.removeAll(homes.all());
+    others.removeAll(replicas.all());
     others.removeIf(suspects::isAway);
     others.sort(Comparator.comparing(node -> !node.equals(self)));
     return others;
@@ -213,16 +213,16 @@ final class CoordinatorState {
   /**
    * Orders replicas for a read: this node, then available ones in this zone, rotating among equals.
    */
-  private List<NodeId> order(List<NodeId> homes) {
-    var order = new ArrayList<>(homes);
+  private List<NodeId> order(List<NodeId> replicas) {
+    var order = new ArrayList<>(replicas);
     Collections.rotate(order, reads);
     order.sort(Comparator.comparingInt(this::distance));
     return order;
   }
 
-  private int distance(NodeId home) {
-    int place = zone.isNear(home) ? 1 : 2;
-    return home.equals(self) ? 0 : suspects.isAway(home) ? 3 : place;
+  private int distance(NodeId replica) {
+    int place = zone.isNear(replica) ? 1 : 2;
+    return replica.equals(self) ? 0 : suspects.isAway(replica) ? 3 : place;
   }
 
   long nextRequest() {
@@ -245,19 +245,19 @@ final class CoordinatorState {
   List<Effect> again(long id, NodeId refusedBy) {
     return switch (pending.get(id)) {
       case PendingWrite write when write.isBegun() || write.isRefusedBy(refusedBy) -> {
-        var homes = homes(write.key());
-        var others = new ArrayList<>(homes.now());
+        var replicas = homes(write.key());
+        var others = new ArrayList<>(replicas.now());
         others.remove(refusedBy);
         var effects =
-            write.among(homes, suspects.first(others.isEmpty() ? homes.now() : others, self));
+            write.among(replicas, suspects.first(others.isEmpty() ? replicas.now() : others, self));
         tidy(id, write);
         yield effects;
       }
       case PendingRead read -> {
-        var homes = homes(read.key());
-        var again = read.among(homes);
+        var replicas = homes(read.key());
+        var again = read.among(replicas);
         pending.put(id, again);
-        yield again.ask(order(homes.all()), true);
+        yield again.ask(order(replicas.all()), true);
       }
       case null, default -> List.of();
     };
@@ -297,8 +297,8 @@ final class CoordinatorState {
               write.merged(by);
           case Merged(var of, var by) when request instanceof PendingRead read -> read.merged(by);
           case Outdated(var of, var by, var epoch) -> List.of(new Effect.Again(id, by));
-          case Rejected(var of, var by, var why) when request instanceof PendingWrite write ->
-              write.rejected(why);
+          case Rejected(var of, var by, var reason) when request instanceof PendingWrite write ->
+              write.rejected(reason);
           case Fetched(var of, var by, Siblings<Content> state)
               when request instanceof PendingRead read ->
               read.fetched(by, state);
@@ -343,9 +343,9 @@ final class CoordinatorState {
   }
 
   /** The hint for this replica is persisted, which may complete the write. */
-  List<Effect> hinted(long id, NodeId home) {
+  List<Effect> hinted(long id, NodeId replica) {
     if (pending.get(id) instanceof PendingWrite write) {
-      var effects = write.hinted(home);
+      var effects = write.hinted(replica);
       tidy(id, write);
       return effects;
     }

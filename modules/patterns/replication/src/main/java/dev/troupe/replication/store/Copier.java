@@ -123,9 +123,9 @@ final class Copier {
    * A source replies only once it has adopted this epoch. From then on it rejects coordinators that
    * do not know about this replica.
    */
-  private FetchPage page(long request, NodeId home) {
+  private FetchPage page(long request, NodeId replica) {
     long epoch = directory.homes(partition).epoch();
-    return new FetchPage(request, partition, copied.get(home), self.narrow(), epoch);
+    return new FetchPage(request, partition, copied.get(replica), self.narrow(), epoch);
   }
 
   /**
@@ -151,13 +151,13 @@ final class Copier {
   /** Requests a page from each reachable source that has no request in flight. */
   private void ask() {
     long now = node.monotonic().nanos();
-    for (NodeId home : List.copyOf(copied.keySet())) {
-      var last = asked.get(home);
-      if ((last == null || last.until() <= now) && replicaActors.find(home).isPresent()) {
+    for (NodeId replica : List.copyOf(copied.keySet())) {
+      var last = asked.get(replica);
+      if ((last == null || last.until() <= now) && replicaActors.find(replica).isPresent()) {
         long request =
             last == null ? ++requests : last.request(); // The first reply may still come.
-        asked.put(home, new Asked(request, now + timeout));
-        replicaActors.tell(home, page(request, home));
+        asked.put(replica, new Asked(request, now + timeout));
+        replicaActors.tell(replica, page(request, replica));
       }
     }
   }

@@ -55,7 +55,7 @@ final class DotRecovery {
   private void ask(Dot forgotten) {
     askAgain = node.monotonic().nanos() + AGAIN;
     silent.forEach(
-        home -> replicaActors.tell(home, new FetchGiven(0, partition, forgotten, answers)));
+        replica -> replicaActors.tell(replica, new FetchGiven(0, partition, forgotten, answers)));
   }
 
   void heard(NodeId by) {

@@ -13,7 +13,7 @@ public interface Hinting {
    * @param kept runs when the hint is persisted or, if there was no space, when its key is durably
    *     marked for anti-entropy
    */
-  void hint(NodeId home, String key, Siblings<Content> state, Runnable kept);
+  void hint(NodeId replica, String key, Siblings<Content> state, Runnable kept);
 
   /**
    * Stores a hint on the node {@code keeper} too, for a sloppy quorum.
@@ -21,13 +21,13 @@ public interface Hinting {
    * @param kept runs when that node has persisted it; never if it is down or has no space
    */
   default void standIn(
-      NodeId keeper, NodeId home, String key, Siblings<Content> state, Runnable kept) {}
+      NodeId keeper, NodeId replica, String key, Siblings<Content> state, Runnable kept) {}
 
   /**
    * Returns an instance that stores nothing. Only read repair and anti-entropy then repair
    * replicas.
    */
   static Hinting none() {
-    return (home, key, state, kept) -> kept.run();
+    return (replica, key, state, kept) -> kept.run();
   }
 }

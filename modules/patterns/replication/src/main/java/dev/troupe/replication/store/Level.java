@@ -27,13 +27,13 @@ public enum Level {
   /**
    * Returns how many replies this level needs.
    *
-   * @param copies the replication factor
+   * @param replicationFactor the replication factor
    */
-  public int needed(int copies) {
+  public int needed(int replicationFactor) {
     return switch (this) {
       case ONE -> 1;
-      case ZONE, SLOPPY, QUORUM -> copies / 2 + 1;
-      case ALL -> copies;
+      case ZONE, SLOPPY, QUORUM -> replicationFactor / 2 + 1;
+      case ALL -> replicationFactor;
     };
   }
 }

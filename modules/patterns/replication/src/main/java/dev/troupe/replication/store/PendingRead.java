@@ -87,7 +87,8 @@ final class PendingRead implements CoordinatorState.Pending {
   /** Returns whether the level cannot be met because too many replicas are still copying. */
   private boolean isHopeless() {
     return !copying.isEmpty()
-        && !tally.isEnough(tally.homes().stream().filter(home -> !copying.contains(home)).toList());
+        && !tally.isEnough(
+            tally.homes().stream().filter(replica -> !copying.contains(replica)).toList());
   }
 
   /**
@@ -98,11 +99,11 @@ final class PendingRead implements CoordinatorState.Pending {
    */
   List<Effect> ask(List<NodeId> order, boolean all) {
     var effects = new ArrayList<Effect>();
-    for (NodeId home : order) {
+    for (NodeId replica : order) {
       if (all || !tally.isEnough(questioned)) {
         boolean brief = tally.level() != Level.ONE && !questioned.isEmpty();
-        questioned.add(home);
-        effects.add(new SendFetch(home, id, key, brief));
+        questioned.add(replica);
+        effects.add(new SendFetch(replica, id, key, brief));
       }
     }
     return effects;
@@ -111,9 +112,9 @@ final class PendingRead implements CoordinatorState.Pending {
   /** Asks the replicas that were not asked yet. */
   private List<Effect> askOthers() {
     var effects = new ArrayList<Effect>();
-    for (NodeId home : tally.homes()) {
-      if (questioned.add(home)) {
-        effects.add(new SendFetch(home, id, key, false));
+    for (NodeId replica : tally.homes()) {
+      if (questioned.add(replica)) {
+        effects.add(new SendFetch(replica, id, key, false));
       }
     }
     return effects;
@@ -131,7 +132,7 @@ final class PendingRead implements CoordinatorState.Pending {
   private List<NodeId> silent() {
     return tally.missing().stream()
         .filter(questioned::contains)
-        .filter(home -> !copying.contains(home) && !named.containsKey(home))
+        .filter(replica -> !copying.contains(replica) && !named.containsKey(replica))
         .toList();
   }
 
@@ -146,16 +147,16 @@ final class PendingRead implements CoordinatorState.Pending {
   }
 
   /** Abandons this read, and returns a new one among the given replicas. */
-  PendingRead among(Homes homes) {
+  PendingRead among(Homes replicas) {
     answered = true;
-    return new PendingRead(id, key, seen, tally.among(homes), deadline, repair);
+    return new PendingRead(id, key, seen, tally.among(replicas), deadline, repair);
   }
 
   List<Effect> fetched(NodeId by, Siblings<Content> state) {
     told.add(state);
     named.remove(by);
     var effects = new ArrayList<>(know(by, state));
-    new TreeMap<>(named).forEach((home, name) -> effects.addAll(named(home, name)));
+    new TreeMap<>(named).forEach((replica, name) -> effects.addAll(named(replica, name)));
     return effects;
   }
 
@@ -215,10 +216,10 @@ final class PendingRead implements CoordinatorState.Pending {
       effects.add(new Answer(id, new Found(key, known, tally.answered())));
     }
     if (repair != ReadRepair.OFF) {
-      for (NodeId home : tally.answered()) {
-        if (!whole.contains(home) && (hasNews || !repairsInFlight.containsKey(home))) {
-          repairsInFlight.merge(home, 1, Integer::sum);
-          effects.add(new SendMerge(home, id, key, known));
+      for (NodeId replica : tally.answered()) {
+        if (!whole.contains(replica) && (hasNews || !repairsInFlight.containsKey(replica))) {
+          repairsInFlight.merge(replica, 1, Integer::sum);
+          effects.add(new SendMerge(replica, id, key, known));
         }
       }
     }

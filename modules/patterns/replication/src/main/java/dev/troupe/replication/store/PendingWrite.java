@@ -104,24 +104,24 @@ final class PendingWrite implements CoordinatorState.Pending {
   }
 
   /** Returns whether a rejection by this replica means that the write was applied nowhere. */
-  boolean isRefusedBy(NodeId home) {
-    return state == null && !isWaiting && home.equals(first);
+  boolean isRefusedBy(NodeId replica) {
+    return state == null && !isWaiting && replica.equals(first);
   }
 
   /** Continues with the given replicas. Earlier acknowledgements still count. */
-  List<Effect> among(Homes homes, NodeId nextFirst) {
+  List<Effect> among(Homes replicas, NodeId nextFirst) {
     var before = tally.answered();
-    tally = tally.among(homes);
+    tally = tally.among(replicas);
     before.forEach(tally::count);
     if (state == null) {
       first = nextFirst;
       return List.of(update.to(first));
     }
     var effects = new ArrayList<>(written());
-    for (NodeId home : tally.missing()) {
-      effects.add(new SendMerge(home, id, key, state));
+    for (NodeId replica : tally.missing()) {
+      effects.add(new SendMerge(replica, id, key, state));
       if (late) {
-        effects.addAll(hint(home));
+        effects.addAll(hint(replica));
       }
     }
     return effects;
@@ -188,11 +188,11 @@ final class PendingWrite implements CoordinatorState.Pending {
     state = next;
     dot = given;
     var effects = new ArrayList<Effect>();
-    for (NodeId home : tally.missing()) {
-      if (!home.equals(first)) {
-        effects.add(new SendMerge(home, id, key, state));
-        if (late || suspects.isAway(home)) {
-          effects.addAll(hint(home));
+    for (NodeId replica : tally.missing()) {
+      if (!replica.equals(first)) {
+        effects.add(new SendMerge(replica, id, key, state));
+        if (late || suspects.isAway(replica)) {
+          effects.addAll(hint(replica));
         }
       }
     }
@@ -204,17 +204,17 @@ final class PendingWrite implements CoordinatorState.Pending {
     late = true;
     return state == null
         ? List.of()
-        : tally.missing().stream().flatMap(home -> hint(home).stream()).toList();
+        : tally.missing().stream().flatMap(replica -> hint(replica).stream()).toList();
   }
 
-  private List<Effect> hint(NodeId home) {
-    if (hinted.contains(home)) {
+  private List<Effect> hint(NodeId replica) {
+    if (hinted.contains(replica)) {
       return List.of();
     }
-    hinted.add(home);
-    var hint = new Hint(home, id, key, state);
+    hinted.add(replica);
+    var hint = new Hint(replica, id, key, state);
     return standIns.hasNext()
-        ? List.of(hint, new StandIn(standIns.next(), home, id, key, state))
+        ? List.of(hint, new StandIn(standIns.next(), replica, id, key, state))
         : List.of(hint);
   }
 
@@ -223,8 +223,8 @@ final class PendingWrite implements CoordinatorState.Pending {
     return written();
   }
 
-  List<Effect> hinted(NodeId home) {
-    kept.add(home);
+  List<Effect> hinted(NodeId replica) {
+    kept.add(replica);
     return written();
   }
 
@@ -248,8 +248,8 @@ final class PendingWrite implements CoordinatorState.Pending {
         : List.of();
   }
 
-  List<Effect> rejected(String why) {
-    return state == null ? answer(new Refused(why)) : List.of();
+  List<Effect> rejected(String reason) {
+    return state == null ? answer(new Refused(reason)) : List.of();
   }
 
   List<Effect> expired(SuspectedNodes suspects) {

@@ -69,16 +69,6 @@ public final class Replica {
         long epoch) {
       this(request, partition, key, content, seen, replyTo, written, epoch, false);
     }
-
-    public Update(
-        long request,
-        int partition,
-        String key,
-        Content content,
-        VersionVector seen,
-        ActorRef<Reply> replyTo) {
-      this(request, partition, key, content, seen, replyTo, Optional.empty(), 0);
-    }
   }
 
   /** Merges a state from another replica or a hint. Idempotent and commutative. */
@@ -105,12 +95,7 @@ public final class Replica {
    */
   public record Fetch(
       long request, int partition, String key, ActorRef<Reply> replyTo, boolean brief, long epoch)
-      implements Command {
-
-    public Fetch(long request, int partition, String key, ActorRef<Reply> replyTo) {
-      this(request, partition, key, replyTo, false, 0);
-    }
-  }
+      implements Command {}
 
   /** Requests the key with a dot that the sender may have lost in a crash. */
   public record FetchGiven(long request, int partition, Dot dot, ActorRef<Reply> replyTo)
@@ -339,11 +324,7 @@ public final class Replica {
    *
    * @param epoch of the partition when this copy started; 0 in earlier versions
    */
-  public record Began(List<NodeId> from, long epoch) implements Event {
-    public Began(List<NodeId> from) {
-      this(from, 0);
-    }
-  }
+  public record Began(List<NodeId> from, long epoch) implements Event {}
 
   /** The partition was deleted from this node. */
   public record Left() implements Event {}

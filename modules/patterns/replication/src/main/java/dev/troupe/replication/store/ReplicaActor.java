@@ -27,7 +27,6 @@ import dev.troupe.replication.store.Replica.Updated;
 import dev.troupe.replication.store.ReplicaState.Decision;
 import dev.troupe.replication.store.Store.CopiesFrom;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -72,15 +71,6 @@ final class ReplicaActor extends PersistentActor<Command, Event, ReplicaState> {
   private boolean isLeaving;
 
   private long discardedAtSnapshot;
-
-  /** Creates a replica for a fixed ring. */
-  static Behavior<Command> create(
-      NodeContext node, StoreSettings settings, int partition, Consumer<CopiesFrom> copying) {
-    var others = new ArrayList<>(settings.ring().homes(partition));
-    others.remove(node.id());
-    var directory = settings.ring().directory();
-    return create(node, settings, directory, partition, others, Optional.empty(), copying);
-  }
 
   /**
    * @param others the nodes to copy from if the journal names none

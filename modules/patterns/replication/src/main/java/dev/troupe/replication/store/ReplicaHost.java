@@ -111,7 +111,7 @@ final class ReplicaHost {
     var then =
         began
             .map(ring -> ring.homes(partition))
-            .filter(homes -> homes.contains(node.id()))
+            .filter(replicas -> replicas.contains(node.id()))
             .map(this::others)
             .orElse(now);
     now.removeAll(directory.gone());
@@ -124,8 +124,8 @@ final class ReplicaHost {
     partitions.put(partition, keeper);
   }
 
-  private List<NodeId> others(List<NodeId> homes) {
-    var others = new ArrayList<>(homes);
+  private List<NodeId> others(List<NodeId> replicas) {
+    var others = new ArrayList<>(replicas);
     others.remove(node.id());
     return others;
   }
@@ -137,18 +137,18 @@ final class ReplicaHost {
   }
 
   private Behavior<Object> receive(Command command) {
-    Homes homes = directory.homes(command.partition());
-    if (homes == null) {
+    Homes replicas = directory.homes(command.partition());
+    if (replicas == null) {
       node.trace().emit("not-at-home", "partition", command.partition());
-    } else if (command.epoch() < homes.epoch()
-        || command instanceof FetchPage page && page.epoch() > homes.epoch()) {
-      refuse(command, homes.epoch());
-    } else if (homes.all().contains(node.id()) && !leaving.contains(command.partition())) {
+    } else if (command.epoch() < replicas.epoch()
+        || command instanceof FetchPage page && page.epoch() > replicas.epoch()) {
+      refuse(command, replicas.epoch());
+    } else if (replicas.all().contains(node.id()) && !leaving.contains(command.partition())) {
       if (!partitions.containsKey(command.partition())) {
         look(); // The partition was assigned to this node just now.
       }
       partitions.get(command.partition()).tell(command);
-    } else if (homes.epoch() > 0
+    } else if (replicas.epoch() > 0
         && command instanceof Merge hint
         && hint.epoch() == Replica.UNCOUNTED) {
       hint.replyTo()

@@ -27,17 +27,4 @@ public record ReplicaSnapshot(
   public ReplicaSnapshot {
     copying = copying == null ? List.of() : copying; // missing in earlier versions
   }
-
-  public ReplicaSnapshot(
-      long counter,
-      List<Replica.Stored> keys,
-      Optional<String> name,
-      List<Replica.Copied> copying,
-      Optional<Replica.Aged> aged) {
-    this(counter, keys, name, copying, aged, 0);
-  }
-
-  public ReplicaSnapshot(long counter, List<Replica.Stored> keys) {
-    this(counter, keys, Optional.empty(), List.of(), Optional.empty());
-  }
 }

@@ -44,11 +44,11 @@ final class RequestLimits {
               .formatted(seen.counters().size(), MAX_CONTEXT_ENTRIES));
     }
     return seen.counters().keySet().stream()
-        .filter(home -> !HOME.matcher(home).matches())
+        .filter(replica -> !HOME.matcher(replica).matches())
         .findFirst()
         .map(
-            home ->
+            replica ->
                 "Invalid context: '%s' is not the name of a replica. Pass the context of a read, unchanged."
-                    .formatted(home));
+                    .formatted(replica));
   }
 }

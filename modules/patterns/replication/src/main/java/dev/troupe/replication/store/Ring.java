@@ -75,7 +75,7 @@ public record Ring(List<NodeId> nodes, int partitions, int copies) {
   /** Returns a new directory with this placement. */
   public Directory directory() {
     var table = new TreeMap<Integer, Homes>();
-    table().forEach((partition, homes) -> table.put(partition, Homes.of(0, homes)));
+    table().forEach((partition, replicas) -> table.put(partition, Homes.of(0, replicas)));
     return new Directory(table);
   }
 

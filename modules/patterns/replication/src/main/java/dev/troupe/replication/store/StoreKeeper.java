@@ -60,7 +60,7 @@ public final class StoreKeeper {
   private final Directory directory;
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
-  private final Peers<Replica.Command> homes;
+  private final Peers<Replica.Command> replicaNodes;
   private final ActorRef<Replica.Reply> answers;
   private final ActorRef<Command> self;
   private final CoordinatorState state;
@@ -125,7 +125,7 @@ public final class StoreKeeper {
     this.directory = sharing.directory();
     this.context = context;
     this.timers = timers;
-    this.homes = node.discovery().peers(Replica.KEY);
+    this.replicaNodes = node.discovery().peers(Replica.KEY);
     this.answers = context.messageAdapter(Replica.Reply.class, Heard::new);
     this.self = context.getSelf();
     this.state = new CoordinatorState(node.id(), settings, directory);
@@ -143,7 +143,10 @@ public final class StoreKeeper {
       var itself = new TreeSet<>(List.of(node.id()));
       directory.partitionsOf(node.id()).forEach(it -> copying.put(it, itself));
     }
-    settings.ring().nodes().forEach(homes::find); // Start the lookups before the first request.
+    settings
+        .ring()
+        .nodes()
+        .forEach(replicaNodes::find); // Start the lookups before the first request.
     node.discovery().announce(Store.KEY, self);
   }
 
@@ -172,7 +175,7 @@ public final class StoreKeeper {
         enact(state.read(id, key, seen, level, now()));
       }
       case Heard(var reply) -> enact(state.heard(reply));
-      case Hinted(var id, var home) -> enact(state.hinted(id, home));
+      case Hinted(var id, var replica) -> enact(state.hinted(id, replica));
       case StandsIn(var id, var keeper) -> enact(state.standsIn(id, keeper));
       case Away(var peer) -> state.unhealthy(peer);
       case Back(var peer) -> state.healthy(peer);
@@ -251,7 +254,7 @@ public final class StoreKeeper {
     long read =
         begin(
             reply -> {
-              if (!(reply instanceof Found(var key, var stored, var homes))) {
+              if (!(reply instanceof Found(var key, var stored, var replicaNodes))) {
                 asked.replyTo().tell(new NotBegun((Store.GetReply) reply));
               } else if (Content.highestToken(stored) > asked.token()) {
                 asked.replyTo().tell(new StaleToken(key, Content.highestToken(stored)));
@@ -301,9 +304,9 @@ public final class StoreKeeper {
   private void enact(List<Effect> effects) {
     for (Effect effect : effects) {
       switch (effect) {
-        case Effect.SendUpdate(var home, var id, var key, var content, var seen, var written) ->
-            homes.tell(
-                home,
+        case Effect.SendUpdate(var replica, var id, var key, var content, var seen, var written) ->
+            replicaNodes.tell(
+                replica,
                 new Replica.Update(
                     id,
                     partition(key),
@@ -314,22 +317,26 @@ public final class StoreKeeper {
                     written,
                     state.epoch(id),
                     true));
-        case Effect.SendMerge(var home, var id, var key, var stored) ->
-            homes.tell(
-                home, new Replica.Merge(id, partition(key), key, stored, answers, state.epoch(id)));
-        case Effect.SendFetch(var home, var id, var key, var brief) ->
-            homes.tell(
-                home, new Replica.Fetch(id, partition(key), key, answers, brief, state.epoch(id)));
-        case Effect.Probe(var home, var id, var key) ->
-            homes.tell(
-                home, new Replica.Fetch(id, partition(key), key, answers, true, Replica.UNCOUNTED));
+        case Effect.SendMerge(var replica, var id, var key, var stored) ->
+            replicaNodes.tell(
+                replica,
+                new Replica.Merge(id, partition(key), key, stored, answers, state.epoch(id)));
+        case Effect.SendFetch(var replica, var id, var key, var brief) ->
+            replicaNodes.tell(
+                replica,
+                new Replica.Fetch(id, partition(key), key, answers, brief, state.epoch(id)));
+        case Effect.Probe(var replica, var id, var key) ->
+            replicaNodes.tell(
+                replica,
+                new Replica.Fetch(id, partition(key), key, answers, true, Replica.UNCOUNTED));
         case Effect.Again(var id, var refusedBy) ->
             timers.startSingleTimer(id, new Retry(id, refusedBy), RETRY);
         case Effect.Answer(var id, var reply) -> clients.remove(id).accept(reply);
-        case Effect.Hint(var home, var id, var key, var stored) ->
-            hinting.hint(home, key, stored, () -> self.tell(new Hinted(id, home)));
-        case Effect.StandIn(var keeper, var home, var id, var key, var stored) ->
-            hinting.standIn(keeper, home, key, stored, () -> self.tell(new StandsIn(id, keeper)));
+        case Effect.Hint(var replica, var id, var key, var stored) ->
+            hinting.hint(replica, key, stored, () -> self.tell(new Hinted(id, replica)));
+        case Effect.StandIn(var keeper, var replica, var id, var key, var stored) ->
+            hinting.standIn(
+                keeper, replica, key, stored, () -> self.tell(new StandsIn(id, keeper)));
       }
     }
   }

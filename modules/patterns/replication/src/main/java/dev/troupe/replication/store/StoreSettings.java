@@ -154,12 +154,12 @@ public record StoreSettings(
           "troupe.store.max-sibling-bytes",
           "make it at least max-value-bytes and 1 KiB, " + (maxValue + 1024));
     }
-    long most = (long) settings.ring.copies() * settings.maxSiblingBytes + ENVELOPE_BYTES;
-    if (config.hasPath(FRAME) && most > config.getBytes(FRAME)) {
+    long max = (long) settings.ring.copies() * settings.maxSiblingBytes + ENVELOPE_BYTES;
+    if (config.hasPath(FRAME) && max > config.getBytes(FRAME)) {
       throw keys.refuse(
           "troupe.store.max-sibling-bytes",
           "with a replication factor of %d, a message can have %d bytes, but %s is %d: lower this setting, or raise that one"
-              .formatted(settings.ring.copies(), most, FRAME, config.getBytes(FRAME)));
+              .formatted(settings.ring.copies(), max, FRAME, config.getBytes(FRAME)));
     }
     return settings;
   }
@@ -193,10 +193,10 @@ public record StoreSettings(
 
   private static Ring ring(Keys keys) {
     int partitions = keys.integer("troupe.store.partitions", 1, 65_536);
-    int copies = keys.integer("troupe.store.replication-factor", 1, 100);
+    int replicationFactor = keys.integer("troupe.store.replication-factor", 1, 100);
     try {
       var nodes = keys.texts("troupe.store.nodes").stream().map(NodeId::new).toList();
-      return new Ring(nodes, partitions, copies);
+      return new Ring(nodes, partitions, replicationFactor);
     } catch (IllegalArgumentException e) {
       throw keys.refuse("troupe.store.nodes", e.getMessage());
     }

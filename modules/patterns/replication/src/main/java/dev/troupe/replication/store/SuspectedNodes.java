@@ -42,9 +42,9 @@ final class SuspectedNodes {
    * Chooses the replica that takes a write first: this node if possible, else the first available
    * one.
    */
-  NodeId first(List<NodeId> homes, NodeId self) {
-    return homes.stream()
-        .min(Comparator.comparingInt(home -> home.equals(self) ? 0 : isAway(home) ? 2 : 1))
+  NodeId first(List<NodeId> replicas, NodeId self) {
+    return replicas.stream()
+        .min(Comparator.comparingInt(replica -> replica.equals(self) ? 0 : isAway(replica) ? 2 : 1))
         .orElseThrow();
   }
 }

@@ -14,7 +14,7 @@ import java.util.TreeSet;
  */
 final class Tally {
 
-  private final Homes homes;
+  private final Homes replicas;
   private final Level level;
   private final Zone zone;
   private final List<NodeId> answered = new ArrayList<>();
@@ -28,15 +28,11 @@ final class Tally {
   /** The nodes that count in a replica's place. */
   private final Set<NodeId> standIns = new TreeSet<>();
 
-  Tally(Homes homes, Level level) {
-    this(homes, level, Zone.NONE);
-  }
-
   /**
    * @param zone the coordinator's zone
    */
-  Tally(Homes homes, Level level, Zone zone) {
-    this.homes = homes;
+  Tally(Homes replicas, Level level, Zone zone) {
+    this.replicas = replicas;
     this.level = level;
     this.zone = zone;
   }
@@ -48,11 +44,11 @@ final class Tally {
 
   /** Counts a replica once, however often it replies. Other nodes do not count. */
   boolean count(NodeId by) {
-    return homes.all().contains(by) && !answered.contains(by) && answered.add(by);
+    return replicas.all().contains(by) && !answered.contains(by) && answered.add(by);
   }
 
   void copying(NodeId by) {
-    if (homes.isNew(by)) {
+    if (replicas.isNew(by)) {
       copying.add(by);
     }
   }
@@ -66,25 +62,27 @@ final class Tally {
   }
 
   boolean isEnough(Collection<NodeId> some) {
-    return isEnough(some, homes.now()) && (!homes.isMoving() || isEnough(some, homes.next()));
+    return isEnough(some, replicas.now())
+        && (!replicas.isMoving() || isEnough(some, replicas.next()));
   }
 
   private boolean isEnough(Collection<NodeId> some, List<NodeId> all) {
     var of = level == Level.ZONE ? zone.nearOf(all) : all;
     int count = standIns.size(); // This runs several times per request, so it avoids streams.
-    for (NodeId home : of) {
-      count += some.contains(home) || copying.contains(home) ? 1 : 0;
+    for (NodeId replica : of) {
+      count += some.contains(replica) || copying.contains(replica) ? 1 : 0;
     }
     return count >= level.needed(of.size());
   }
 
   /** Returns the number of replies needed among the current replicas. */
   int needed() {
-    return level.needed(level == Level.ZONE ? zone.nearOf(homes.now()).size() : homes.now().size());
+    return level.needed(
+        level == Level.ZONE ? zone.nearOf(replicas.now()).size() : replicas.now().size());
   }
 
   long epoch() {
-    return homes.epoch();
+    return replicas.epoch();
   }
 
   Level level() {
@@ -92,12 +90,12 @@ final class Tally {
   }
 
   List<NodeId> homes() {
-    return homes.all();
+    return replicas.all();
   }
 
   /** Returns the replicas without those that the partition is still moving to. */
   List<NodeId> current() {
-    return homes.now();
+    return replicas.now();
   }
 
   List<NodeId> answered() {
@@ -105,6 +103,6 @@ final class Tally {
   }
 
   List<NodeId> missing() {
-    return homes.all().stream().filter(home -> !answered.contains(home)).toList();
+    return replicas.all().stream().filter(replica -> !answered.contains(replica)).toList();
   }
 }

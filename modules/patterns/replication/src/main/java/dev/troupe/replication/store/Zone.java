@@ -18,8 +18,8 @@ record Zone(List<NodeId> nodes) {
   }
 
   /** Returns the replicas in this zone, or all of them if it has none. */
-  List<NodeId> nearOf(List<NodeId> homes) {
-    var near = homes.stream().filter(this::isNear).toList();
-    return near.isEmpty() ? homes : near;
+  List<NodeId> nearOf(List<NodeId> replicas) {
+    var near = replicas.stream().filter(this::isNear).toList();
+    return near.isEmpty() ? replicas : near;
   }
 }

@@ -169,7 +169,7 @@ public final class Cluster implements AutoCloseable {
     int partition = settings.ring().partition(key);
     var reply =
         this.<Replica.Command, Replica.Reply>ask(
-            home, Replica.KEY, to -> new Replica.Fetch(1, partition, key, to));
+            home, Replica.KEY, to -> new Replica.Fetch(1, partition, key, to, false, 0));
     return ((Replica.Fetched) reply).state();
   }
 

@@ -102,6 +102,6 @@ class DigestReadTest {
     home.merge(new Merge(1, 0, "k", NEW, null)).events().forEach(home::apply);
     assertThat(home.fetch(new Fetch(1, 0, "k", null, true, 0)))
         .isEqualTo(new Digest(1, homes.getFirst(), Content.name(NEW)));
-    assertThat(home.fetch(new Fetch(1, 0, "k", null))).isInstanceOf(Fetched.class);
+    assertThat(home.fetch(new Fetch(1, 0, "k", null, false, 0))).isInstanceOf(Fetched.class);
   }
 }

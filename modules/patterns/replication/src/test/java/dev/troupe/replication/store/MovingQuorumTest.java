@@ -37,7 +37,7 @@ class MovingQuorumTest {
   private static final Homes AFTER = MOVING.moved();
 
   private static List<List<NodeId>> quorums(Homes homes) {
-    var tally = new Tally(homes, Level.QUORUM);
+    var tally = new Tally(homes, Level.QUORUM, Zone.NONE);
     return IntStream.range(0, 1 << ALL.size())
         .mapToObj(
             set ->
@@ -72,7 +72,7 @@ class MovingQuorumTest {
   /** No write was made to the next replicas alone while one of them is still copying. */
   @Test
   void copyingNewReplicaBlocksNoRead() {
-    var tally = new Tally(MOVING, Level.QUORUM);
+    var tally = new Tally(MOVING, Level.QUORUM, Zone.NONE);
     tally.count(ALL.get(0));
     tally.count(ALL.get(2));
     assertThat(tally.isEnough()).isFalse();
@@ -114,7 +114,12 @@ class MovingQuorumTest {
           .isInstanceOf(Fetched.class);
       var late = VersionVector.EMPTY;
       assertThat(
-              ask(cluster, home, to -> new Replica.Update(1, 0, "k", Content.TOMBSTONE, late, to)))
+              ask(
+                  cluster,
+                  home,
+                  to ->
+                      new Replica.Update(
+                          1, 0, "k", Content.TOMBSTONE, late, to, Optional.empty(), 0)))
           .isEqualTo(new Outdated(1, home, 5));
       assertThat(ask(cluster, home, to -> new FetchPage(1, 0, "", to, 6)))
           .as("it has not promised yet what the copier knows")

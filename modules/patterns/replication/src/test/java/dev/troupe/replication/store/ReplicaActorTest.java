@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.Bytes;
+import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.TestNode;
 import dev.troupe.replication.partition.Directory;
@@ -34,6 +35,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.testkit.javadsl.EventSourcedBehaviorTestKit;
 import org.apache.pekko.persistence.testkit.javadsl.PersistenceTestKit;
@@ -60,7 +62,7 @@ class ReplicaActorTest {
   private EventSourcedBehaviorTestKit<Command, Event, ReplicaState> replica(String settings) {
     return EventSourcedBehaviorTestKit.create(
         kit.system(),
-        ReplicaActor.create(node, Settings.store(settings), 7, from -> {}),
+        replica(node, Settings.store(settings)),
         EventSourcedBehaviorTestKit.enabledSerializationSettings().withVerifyState(false));
   }
 
@@ -108,7 +110,9 @@ class ReplicaActorTest {
 
   private static Reply put(
       EventSourcedBehaviorTestKit<Command, Event, ReplicaState> replica, String key, Content what) {
-    return replica.<Reply>runCommand(to -> new Update(1, 7, key, what, NOTHING, to)).reply();
+    return replica
+        .<Reply>runCommand(to -> new Update(1, 7, key, what, NOTHING, to, Optional.empty(), 0))
+        .reply();
   }
 
   private static Content text(String text) {
@@ -125,7 +129,8 @@ class ReplicaActorTest {
         .as("the second may have been given and forgotten")
         .isEqualTo(new Dot(first.replica(), 3));
     replica.restart();
-    var found = (Fetched) replica.<Reply>runCommand(to -> new Fetch(1, 7, "a", to)).reply();
+    var found =
+        (Fetched) replica.<Reply>runCommand(to -> new Fetch(1, 7, "a", to, false, 0)).reply();
     assertThat(found.state().values()).containsExactly(text("milk"), text("eggs"));
   }
 
@@ -137,7 +142,8 @@ class ReplicaActorTest {
     replica.<Reply>runCommand(to -> new Merge(1, 7, "a", deleted, to));
     replica.restart();
     replica.<Reply>runCommand(to -> new Merge(1, 7, "a", old, to));
-    var found = (Fetched) replica.<Reply>runCommand(to -> new Fetch(1, 7, "a", to)).reply();
+    var found =
+        (Fetched) replica.<Reply>runCommand(to -> new Fetch(1, 7, "a", to, false, 0)).reply();
     assertThat(found.state()).isEqualTo(deleted);
   }
 
@@ -146,11 +152,13 @@ class ReplicaActorTest {
     var replica = whole("");
     var first = ((Updated) put(replica, "a", text("milk"))).dot();
     var second = new Dot(first.replica(), 2);
-    var milk = (Fetched) replica.<Reply>runCommand(to -> new Fetch(1, 7, "a", to)).reply();
+    var milk =
+        (Fetched) replica.<Reply>runCommand(to -> new Fetch(1, 7, "a", to, false, 0)).reply();
     others(new Stored("a", milk.state().update(NOTHING, text("eggs"), second)));
     replica.restart();
     assertThat(dot(() -> put(replica, "a", text("rice"))).counter()).isEqualTo(3);
-    var found = (Fetched) replica.<Reply>runCommand(to -> new Fetch(1, 7, "a", to)).reply();
+    var found =
+        (Fetched) replica.<Reply>runCommand(to -> new Fetch(1, 7, "a", to, false, 0)).reply();
     assertThat(found.state().values()).containsExactly(text("milk"), text("eggs"), text("rice"));
   }
 
@@ -160,12 +168,13 @@ class ReplicaActorTest {
     var first = ((Updated) put(whole(""), "a", text("milk"))).dot();
     var settings = Settings.store("timeout = 200ms, hint-after = 100ms");
     var again = new TestNode("n1", nodes, 2);
-    var replica = kit.spawn(ReplicaActor.create(again, settings, 7, from -> {}));
+    var replica = kit.spawn(replica(again, settings));
     var answers = kit.createTestProbe(Reply.class);
     var replies =
         Stream.generate(
             () -> {
-              replica.tell(new Update(1, 7, "a", text("eggs"), NOTHING, answers.ref()));
+              replica.tell(
+                  new Update(1, 7, "a", text("eggs"), NOTHING, answers.ref(), Optional.empty(), 0));
               return answers.receiveMessage();
             });
     assertThat(dot(replies.iterator()::next).replica()).isNotEqualTo(first.replica());
@@ -173,7 +182,7 @@ class ReplicaActorTest {
 
   @Test
   void dotIsAnnouncedEarlyButAcknowledgedOnlyWhenPersisted() {
-    var replica = kit.spawn(ReplicaActor.create(node, Settings.store(""), 7, from -> {}));
+    var replica = kit.spawn(replica(node, Settings.store("")));
     var answers = kit.createTestProbe(Reply.class);
     var to = answers.ref();
     replica.tell(new Update(1, 7, "a", text("milk"), NOTHING, to, Optional.empty(), 0, true));
@@ -189,10 +198,11 @@ class ReplicaActorTest {
 
   @Test
   void unpersistedWriteIsNeverAcknowledged() {
-    var replica = kit.spawn(ReplicaActor.create(node, Settings.store(""), 7, from -> {}));
+    var replica = kit.spawn(replica(node, Settings.store("")));
     var answers = kit.createTestProbe(Reply.class);
     PersistenceTestKit.create(kit.system()).failNextPersisted("store|n1/7");
-    replica.tell(new Update(1, 7, "a", text("milk"), NOTHING, answers.getRef()));
+    replica.tell(
+        new Update(1, 7, "a", text("milk"), NOTHING, answers.getRef(), Optional.empty(), 0));
     kit.createTestProbe().expectTerminated(replica, Duration.ofSeconds(20));
     answers.expectNoMessage();
     assertThat(node.traced()).isEmpty();
@@ -200,7 +210,7 @@ class ReplicaActorTest {
 
   @Test
   void unpersistedMergeIsNeverAcknowledged() {
-    var replica = kit.spawn(ReplicaActor.create(node, Settings.store(""), 7, from -> {}));
+    var replica = kit.spawn(replica(node, Settings.store("")));
     var answers = kit.createTestProbe(Reply.class);
     PersistenceTestKit.create(kit.system()).failNextPersisted("store|n1/7");
     var state = Siblings.<Content>none().update(NOTHING, text("milk"), "n2");
@@ -231,12 +241,12 @@ class ReplicaActorTest {
                 Optional.of(List.of(n2)),
                 from.ref()::tell));
     var answers = kit.createTestProbe(Reply.class);
-    back.tell(new Fetch(1, 7, "a", answers.ref()));
+    back.tell(new Fetch(1, 7, "a", answers.ref(), false, 0));
     assertThat(answers.receiveMessage()).isInstanceOf(Replica.Copying.class);
     assertThat(from.receiveMessage().homes()).containsExactly(n2);
     var nothing = new Page(1, n2, List.of(), true);
     back.tell(new TakePage(7, nothing, kit.createTestProbe(Copied.class).ref()));
-    back.tell(new Fetch(2, 7, "a", answers.ref()));
+    back.tell(new Fetch(2, 7, "a", answers.ref(), false, 0));
     assertThat(((Fetched) answers.receiveMessage()).state()).isEqualTo(Siblings.none());
   }
 
@@ -250,7 +260,14 @@ class ReplicaActorTest {
     }
     replica.restart();
     assertThat(dot(() -> put(replica, "k0", text("last")))).isEqualTo(new Dot(first.replica(), 37));
-    var found = (Fetched) replica.<Reply>runCommand(to -> new Fetch(1, 7, "k1", to)).reply();
+    var found =
+        (Fetched) replica.<Reply>runCommand(to -> new Fetch(1, 7, "k1", to, false, 0)).reply();
     assertThat(found.state().values()).hasSize(7);
+  }
+
+  private static Behavior<Replica.Command> replica(NodeContext node, StoreSettings settings) {
+    var others = settings.ring().homes(7).stream().filter(it -> !it.equals(node.id())).toList();
+    return ReplicaActor.create(
+        node, settings, settings.ring().directory(), 7, others, Optional.empty(), from -> {});
   }
 }

@@ -52,7 +52,8 @@ class ReplicaStateTest {
 
   private Reply put(String key, String value, VersionVector seen) {
     return persistAndReply(
-        here.update(new Update(1, 0, key, Content.of(Bytes.of(value)), seen, null)));
+        here.update(
+            new Update(1, 0, key, Content.of(Bytes.of(value)), seen, null, Optional.empty(), 0)));
   }
 
   private Reply merge(String key, Siblings<Content> state) {
@@ -60,7 +61,7 @@ class ReplicaStateTest {
   }
 
   private Siblings<Content> stored(String key) {
-    return ((Fetched) here.fetch(new Fetch(1, 0, key, null))).state();
+    return ((Fetched) here.fetch(new Fetch(1, 0, key, null, false, 0))).state();
   }
 
   private static Dot dot(Reply reply) {
@@ -81,7 +82,9 @@ class ReplicaStateTest {
 
   private void delete(String key, long token) {
     var tombstone = new Content(Optional.empty(), token);
-    persistAndReply(here.update(new Update(1, 0, key, tombstone, stored(key).context(), null)));
+    persistAndReply(
+        here.update(
+            new Update(1, 0, key, tombstone, stored(key).context(), null, Optional.empty(), 0)));
   }
 
   @Test
@@ -122,7 +125,9 @@ class ReplicaStateTest {
   void anOldCopyAfterADeleteBringsNothingBack() {
     put("a", "milk", NOTHING);
     var old = stored("a");
-    persistAndReply(here.update(new Update(1, 0, "a", Content.TOMBSTONE, old.context(), null)));
+    persistAndReply(
+        here.update(
+            new Update(1, 0, "a", Content.TOMBSTONE, old.context(), null, Optional.empty(), 0)));
     merge("a", old);
     assertThat(stored("a").values()).containsExactly(Content.TOMBSTONE);
   }
@@ -148,7 +153,16 @@ class ReplicaStateTest {
     here.apply(new Stored("a", old));
     assertThat(stored("a")).isEqualTo(old);
     assertThat(dot(put("a", "2", NOTHING))).isEqualTo(new Dot("n1", 2));
-    here = home(N1, 1_000, N2).restore(new ReplicaSnapshot(7, List.of(new Stored("a", old))));
+    here =
+        home(N1, 1_000, N2)
+            .restore(
+                new ReplicaSnapshot(
+                    7,
+                    List.of(new Stored("a", old)),
+                    Optional.empty(),
+                    List.of(),
+                    Optional.empty(),
+                    0));
     assertThat(stored("a")).isEqualTo(old);
     assertThat(dot(put("a", "2", NOTHING))).isEqualTo(new Dot("n1", 8));
   }
@@ -179,7 +193,7 @@ class ReplicaStateTest {
               page.keys().size() == 1 || page.keys().stream().mapToInt(Stored::size).sum() <= 1_000)
           .isTrue();
       persistAndReply(here.take(new TakePage(0, page, null)));
-      assertThat(here.fetch(new Fetch(1, 0, "k1", null))).isInstanceOf(Copying.class);
+      assertThat(here.fetch(new Fetch(1, 0, "k1", null, false, 0))).isInstanceOf(Copying.class);
       var after = home(N1, 1_000, N2, n3).restore(here.snapshot());
       assertThat(after.copying()).as("it goes on after a crash").isEqualTo(here.copying());
       here = after;
@@ -240,7 +254,7 @@ class ReplicaStateTest {
         var seen = random.nextBoolean() ? NOTHING : stored(key).context();
         if (random.nextInt(4) == 0) {
           var restored = home(N1, 100_000).restore(here.snapshot());
-          var next = new Update(1, 0, key, Content.TOMBSTONE, seen, null);
+          var next = new Update(1, 0, key, Content.TOMBSTONE, seen, null, Optional.empty(), 0);
           assertThat(restored.update(next)).isEqualTo(here.update(next));
           here = restored;
         }
@@ -252,7 +266,11 @@ class ReplicaStateTest {
   /** Once tombstones are collected, only the snapshot has the counter. */
   @Test
   void theCounterDoesNotFallWithTheKeys() {
-    here = home(N1, 1_000).restore(new ReplicaSnapshot(41, List.of()));
+    here =
+        home(N1, 1_000)
+            .restore(
+                new ReplicaSnapshot(
+                    41, List.of(), Optional.empty(), List.of(), Optional.empty(), 0));
     assertThat(dot(put("a", "1", NOTHING))).isEqualTo(new Dot("n1", 42));
   }
 
@@ -263,11 +281,13 @@ class ReplicaStateTest {
     var young = new Content(Optional.of(Bytes.of("new")), 2);
     var copy = Siblings.<Content>none().update(NOTHING, old, "n2");
     merge("a", copy);
-    persistAndReply(here.update(new Update(1, 0, "a", young, NOTHING, null)));
+    persistAndReply(here.update(new Update(1, 0, "a", young, NOTHING, null, Optional.empty(), 0)));
     assertThat(stored("a").values()).containsExactly(young);
     merge("a", Siblings.<Content>none().update(NOTHING, old, "n3"));
     assertThat(stored("a").values()).containsExactly(young);
-    assertThat(persistAndReply(here.update(new Update(1, 0, "a", old, NOTHING, null))))
+    assertThat(
+            persistAndReply(
+                here.update(new Update(1, 0, "a", old, NOTHING, null, Optional.empty(), 0))))
         .isInstanceOf(Rejected.class);
   }
 

@@ -34,7 +34,11 @@ class StoredFormTest {
             .update(VersionVector.EMPTY, Content.of(Bytes.of("milk")), new Dot("node-1", 3))
             .update(VersionVector.EMPTY, Content.TOMBSTONE, new Dot("node-2", 1L << 40));
     var stored = new Stored("cart-1", siblings);
-    List<Object> expected = List.of(stored, new ReplicaSnapshot(17, List.of(stored)));
+    List<Object> expected =
+        List.of(
+            stored,
+            new ReplicaSnapshot(
+                17, List.of(stored), Optional.empty(), List.of(), Optional.empty(), 0));
     assertThat(StoredForms.read(getClass(), "version-1.txt", expected)).isEqualTo(expected);
   }
 
@@ -47,7 +51,7 @@ class StoredFormTest {
             new Named("node-1~k2x"),
             copied,
             new ReplicaSnapshot(
-                17, List.of(), Optional.of("node-1~k2x"), List.of(copied), Optional.empty()),
+                17, List.of(), Optional.of("node-1~k2x"), List.of(copied), Optional.empty(), 0),
             new RingKeeper.Settled(ring));
     assertThat(StoredForms.read(getClass(), "version-2.txt", expected)).isEqualTo(expected);
   }
@@ -60,7 +64,7 @@ class StoredFormTest {
             aged,
             new Forgotten(List.of("cart-1", "cart-2")),
             new ReplicaSnapshot(
-                17, List.of(), Optional.of("node-1~k2x"), List.of(), Optional.of(aged)));
+                17, List.of(), Optional.of("node-1~k2x"), List.of(), Optional.of(aged), 0));
     assertThat(StoredForms.read(getClass(), "version-3.txt", expected)).isEqualTo(expected);
   }
 
@@ -69,7 +73,7 @@ class StoredFormTest {
     var homes = Homes.of(3, List.of(new NodeId("node-1"), new NodeId("node-2")));
     List<Object> expected =
         List.of(
-            new Began(List.of(new NodeId("node-2"))),
+            new Began(List.of(new NodeId("node-2")), 0),
             new Left(),
             new RingKeeper.Adopted(new TreeMap<>(Map.of(7, homes.text()))));
     assertThat(StoredForms.read(getClass(), "version-4.txt", expected)).isEqualTo(expected);

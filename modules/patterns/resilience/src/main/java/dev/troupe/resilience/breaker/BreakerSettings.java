@@ -38,7 +38,7 @@ public record BreakerSettings(
     Duration maxWaitDurationInHalfOpenState,
     Duration leastPatience) {
 
-  private static final int MOST = 1_000_000;
+  private static final int MAX = 1_000_000;
 
   /**
    * Reads the settings below a path.
@@ -61,9 +61,9 @@ public record BreakerSettings(
                     "time-based",
                     "COUNT_BASED",
                     "TIME_BASED")),
-        keys.integer(path + ".sliding-window-size", 1, MOST),
-        keys.integer(path + ".minimum-number-of-calls", 1, MOST),
-        keys.integer(path + ".permitted-number-of-calls-in-half-open-state", 1, MOST),
+        keys.integer(path + ".sliding-window-size", 1, MAX),
+        keys.integer(path + ".minimum-number-of-calls", 1, MAX),
+        keys.integer(path + ".permitted-number-of-calls-in-half-open-state", 1, MAX),
         wait,
         keys.number(path + ".exponential-backoff-multiplier", 1, 100),
         Collections.max(

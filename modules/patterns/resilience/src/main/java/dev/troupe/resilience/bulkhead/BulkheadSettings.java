@@ -13,7 +13,7 @@ import java.time.Duration;
 public record BulkheadSettings(
     int maxConcurrentCalls, int queueCapacity, Duration maxWaitDuration) {
 
-  private static final int MOST = 10_000_000;
+  private static final int MAX = 10_000_000;
 
   /**
    * Reads the settings below a path.
@@ -23,8 +23,8 @@ public record BulkheadSettings(
   public static BulkheadSettings from(Config config, String path) {
     var keys = new Keys(config);
     return new BulkheadSettings(
-        keys.integer(path + ".max-concurrent-calls", 1, MOST),
-        keys.integer(path + ".queue-capacity", 0, MOST),
+        keys.integer(path + ".max-concurrent-calls", 1, MAX),
+        keys.integer(path + ".queue-capacity", 0, MAX),
         keys.duration(path + ".max-wait-duration", Duration.ZERO));
   }
 }

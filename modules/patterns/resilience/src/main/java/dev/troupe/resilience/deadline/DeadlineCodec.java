@@ -18,13 +18,13 @@ import org.apache.pekko.serialization.Serialization;
 final class DeadlineCodec {
 
   private static final Pattern HEADER = Pattern.compile("(\\d{1,8})([HMSmun])");
-  private static final long MOST = 99_999_999;
+  private static final long MAX = 99_999_999;
 
   private DeadlineCodec() {}
 
   static String format(Duration left) {
     long millis = left.toMillis();
-    return millis <= MOST ? millis + "m" : Math.min(MOST, left.toSeconds()) + "S";
+    return millis <= MAX ? millis + "m" : Math.min(MAX, left.toSeconds()) + "S";
   }
 
   static Duration parse(String value) {

@@ -95,8 +95,8 @@ public final class Retry implements Guard {
     return failure instanceof CallNotPermittedException || failure instanceof FinalFailure;
   }
 
-  private <T> CompletionStage<T> givenUp(String why, Throwable failure) {
-    node.trace().emit("retry-given-up", "dependency", name, "for-want-of", why);
+  private <T> CompletionStage<T> givenUp(String reason, Throwable failure) {
+    node.trace().emit("retry-given-up", "dependency", name, "for-want-of", reason);
     return CompletableFuture.failedStage(failure);
   }
 

@@ -11,24 +11,24 @@ public final class RetryBudget {
   private static final long ONE = 1_000_000;
 
   private final long part;
-  private final long most;
+  private final long max;
   private final AtomicLong saved;
 
   /**
    * Creates a full budget.
    *
    * @param ratio the retries that each call deposits; at least 0
-   * @param most the capacity, in retries
+   * @param max the capacity, in retries
    */
-  public RetryBudget(double ratio, int most) {
+  public RetryBudget(double ratio, int max) {
     this.part = (long) (ratio * ONE);
-    this.most = most * ONE;
-    this.saved = new AtomicLong(this.most);
+    this.max = max * ONE;
+    this.saved = new AtomicLong(this.max);
   }
 
   /** Records a call that is not a retry. */
   public void called() {
-    saved.updateAndGet(before -> Math.min(most, before + part));
+    saved.updateAndGet(before -> Math.min(max, before + part));
   }
 
   /**

@@ -25,24 +25,24 @@ public final class SetAside<M> extends BehaviorInterceptor<M, M> {
   private static final int REMEMBERED = 1000;
 
   private static final Duration FIRST = Duration.ofMillis(10);
-  private static final Duration MOST = Duration.ofSeconds(1);
+  private static final Duration MAX = Duration.ofSeconds(1);
 
   /** The number of failures per request. It survives restarts of the actor. */
   private final Map<Object, Integer> crashes;
 
-  private final int most;
+  private final int max;
   private final Function<M, Optional<Object>> key;
   private final Consumer<M> aside;
 
   private SetAside(
       Class<M> protocol,
       Map<Object, Integer> crashes,
-      int most,
+      int max,
       Function<M, Optional<Object>> key,
       Consumer<M> aside) {
     super(protocol);
     this.crashes = crashes;
-    this.most = most;
+    this.max = max;
     this.key = key;
     this.aside = aside;
   }
@@ -67,7 +67,7 @@ public final class SetAside<M> extends BehaviorInterceptor<M, M> {
               Behaviors.intercept(
                   () -> new SetAside<>(protocol, known, crashes, key, aside), actor);
           return Behaviors.supervise(guarded)
-              .onFailure(SupervisorStrategy.restartWithBackoff(FIRST, MOST, 0));
+              .onFailure(SupervisorStrategy.restartWithBackoff(FIRST, MAX, 0));
         });
   }
 
@@ -75,7 +75,7 @@ public final class SetAside<M> extends BehaviorInterceptor<M, M> {
   public Behavior<M> aroundReceive(
       TypedActorContext<M> context, M message, ReceiveTarget<M> target) {
     Optional<Object> request = key.apply(message);
-    if (request.map(crashes::get).filter(times -> times >= most).isPresent()) {
+    if (request.map(crashes::get).filter(times -> times >= max).isPresent()) {
       aside.accept(message);
       return Behaviors.same();
     }

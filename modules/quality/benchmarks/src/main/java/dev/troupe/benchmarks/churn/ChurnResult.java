@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * The results of one rolling restart.
  *
- * @param most the highest kbit/s of any node in any ten seconds
+ * @param max the highest kbit/s of any node in any ten seconds
  * @param median the median over nodes of each node's worst ten seconds
  * @param mean kbit/s over all nodes and the whole run
  * @param messages the mean messages per second per node
@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param oneLeader whether all nodes named the same leader ten seconds after convergence
  */
 record ChurnResult(
-    double most,
+    double max,
     double median,
     double mean,
     double messages,

@@ -180,7 +180,7 @@ final class ChurnRun implements AutoCloseable {
 
   private ChurnResult churned(Optional<Duration> time) {
     List<Double> kilobits =
-        meters.values().stream().map(TrafficMeter::mostKilobits).sorted().toList();
+        meters.values().stream().map(TrafficMeter::maxKilobits).sorted().toList();
     double bytes = meters.values().stream().mapToLong(TrafficMeter::bytes).sum();
     double messages = meters.values().stream().mapToLong(TrafficMeter::messages).sum();
     return new ChurnResult(

@@ -51,18 +51,18 @@ final class ChurnTable extends Results {
         "| %s | %d | %.1f | %.1f | %.1f | %.1f | %.1f %% | %s (%.0f of %d) | %.0f | %.0f | %.0f | %.0f | %s |",
         run,
         seeds.size(),
-        most(seeds, ChurnResult::most),
-        most(seeds, ChurnResult::median),
-        most(seeds, ChurnResult::mean),
-        most(seeds, ChurnResult::messages),
-        100 * most(seeds, ChurnResult::withheld),
+        max(seeds, ChurnResult::max),
+        max(seeds, ChurnResult::median),
+        max(seeds, ChurnResult::mean),
+        max(seeds, ChurnResult::messages),
+        100 * max(seeds, ChurnResult::withheld),
         agreed(seeds),
-        -most(seeds, churned -> -churned.agreedBatches()),
+        -max(seeds, churned -> -churned.agreedBatches()),
         run.batches(),
         sum(seeds, ChurnResult::falselyFailed),
-        most(seeds, ChurnResult::refuted),
+        max(seeds, ChurnResult::refuted),
         sum(seeds, ChurnResult::cameBack),
-        most(seeds, ChurnResult::handovers),
+        max(seeds, ChurnResult::handovers),
         seeds.stream().allMatch(ChurnResult::oneLeader) ? "yes" : "no");
   }
 
@@ -70,10 +70,10 @@ final class ChurnTable extends Results {
     if (seeds.stream().anyMatch(churned -> churned.agreed().isEmpty())) {
       return "not in time";
     }
-    return format("%.1f s", most(seeds, it -> ChurnResult.seconds(it.agreed().orElseThrow())));
+    return format("%.1f s", max(seeds, it -> ChurnResult.seconds(it.agreed().orElseThrow())));
   }
 
-  private static double most(List<ChurnResult> seeds, ToDoubleFunction<ChurnResult> of) {
+  private static double max(List<ChurnResult> seeds, ToDoubleFunction<ChurnResult> of) {
     return seeds.stream().mapToDouble(of).max().getAsDouble();
   }
 

@@ -14,7 +14,7 @@ final class TrafficMeter {
 
   private final Deque<Sent> window = new ArrayDeque<>();
   private long inWindow;
-  private long most;
+  private long max;
   private long bytes;
   private long messages;
 
@@ -29,14 +29,14 @@ final class TrafficMeter {
     }
     window.add(new Sent(now, size));
     inWindow += size;
-    most = Math.max(most, inWindow);
+    max = Math.max(max, inWindow);
     bytes += size;
     messages++;
   }
 
   /** Returns the peak rate over any ten seconds, in kbit/s. */
-  double mostKilobits() {
-    return kilobits(most, WINDOW);
+  double maxKilobits() {
+    return kilobits(max, WINDOW);
   }
 
   long bytes() {

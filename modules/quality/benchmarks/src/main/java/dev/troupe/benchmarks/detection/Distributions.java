@@ -29,8 +29,8 @@ final class Distributions {
     return random.nextInt(bound);
   }
 
-  long between(Duration least, Duration most) {
-    return random.nextLong(least.toNanos(), most.toNanos() + 1);
+  long between(Duration min, Duration max) {
+    return random.nextLong(min.toNanos(), max.toNanos() + 1);
   }
 
   /** Returns the time until the next event of a Poisson process. */
@@ -42,10 +42,10 @@ final class Distributions {
    * Returns a log-normal duration.
    *
    * @param sigma the standard deviation of the logarithm
-   * @param most the cap
+   * @param max the cap
    */
-  long logNormal(Duration median, double sigma, Duration most) {
+  long logNormal(Duration median, double sigma, Duration max) {
     double length = median.toNanos() * StrictMath.exp(sigma * random.nextGaussian());
-    return (long) Math.min(length, most.toNanos());
+    return (long) Math.min(length, max.toNanos());
   }
 }

@@ -68,11 +68,11 @@ public final class Nodes implements AutoCloseable {
       throws InterruptedException {
     var here = LiveNode.of(new NodeId("n" + from), nodes.get(from).system(), Trace.none());
     var peers = here.discovery().peers(protocol);
-    var home = new NodeId("n" + at);
-    while (peers.find(home).isEmpty()) {
+    var replica = new NodeId("n" + at);
+    while (peers.find(replica).isEmpty()) {
       TimeUnit.MILLISECONDS.sleep(50);
     }
-    return peers.find(home).orElseThrow();
+    return peers.find(replica).orElseThrow();
   }
 
   @Override

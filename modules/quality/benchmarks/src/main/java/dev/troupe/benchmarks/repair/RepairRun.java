@@ -58,9 +58,10 @@ final class RepairRun implements AutoCloseable {
                 List.of(TrafficCounter.class.getName())));
   }
 
-  private <Q, R> R ask(int at, NodeId home, ProtocolKey<Q> protocol, Function<ActorRef<R>, Q> asked)
+  private <Q, R> R ask(
+      int at, NodeId replica, ProtocolKey<Q> protocol, Function<ActorRef<R>, Q> asked)
       throws Exception {
-    ActorRef<Q> actor = nodes.find(at, protocol, ring.nodes().indexOf(home));
+    ActorRef<Q> actor = nodes.find(at, protocol, ring.nodes().indexOf(replica));
     return Asks.get(nodes.systems().get(at))
         .<Q, R>ask(actor, asked, TIMEOUT)
         .toCompletableFuture()
@@ -68,25 +69,25 @@ final class RepairRun implements AutoCloseable {
   }
 
   /** Writes these keys to only this replica. */
-  private void tell(int home, Iterable<Stored> keys) throws Exception {
+  private void tell(int replica, Iterable<Stored> keys) throws Exception {
     var batches = new TreeMap<Integer, List<Stored>>();
     for (Stored key : keys) {
       int partition = ring.partition(key.key());
       var batch = batches.computeIfAbsent(partition, any -> new ArrayList<>());
       batch.add(key);
       if (batch.size() == BATCH) {
-        tell(home, partition, batches.remove(partition));
+        tell(replica, partition, batches.remove(partition));
       }
     }
     for (var batch : batches.entrySet()) {
-      tell(home, batch.getKey(), batch.getValue());
+      tell(replica, batch.getKey(), batch.getValue());
     }
   }
 
-  private void tell(int home, int partition, List<Stored> keys) throws Exception {
+  private void tell(int replica, int partition, List<Stored> keys) throws Exception {
     this.<Replica.Command, Replica.Reply>ask(
-        home,
-        ring.nodes().get(home),
+        replica,
+        ring.nodes().get(replica),
         Replica.KEY,
         to -> new Replica.Settle(1, partition, List.of(), keys, to));
   }

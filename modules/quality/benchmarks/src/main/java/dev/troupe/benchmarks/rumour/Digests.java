@@ -30,7 +30,7 @@ final class Digests {
 
   private static final NodeId ONE = Case.node(1);
   private static final NodeId OTHER = Case.node(2);
-  private static final int MOST_EXCHANGES = 50;
+  private static final int MAX_EXCHANGES = 50;
 
   private final int size;
   private final int differing;
@@ -106,7 +106,7 @@ final class Digests {
   Cost bloom(boolean salted) {
     int messages = 0;
     int bytes = 0;
-    for (int exchange = 1; exchange <= MOST_EXCHANGES; exchange++) {
+    for (int exchange = 1; exchange <= MAX_EXCHANGES; exchange++) {
       long salt = salted ? random.nextLong() : 7;
       var first = new Bloom(one, size, salt);
       List<Entry> forOne = other.stream().filter(e -> !first.contains(e)).toList();

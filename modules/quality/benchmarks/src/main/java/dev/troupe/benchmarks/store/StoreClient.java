@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  */
 final class StoreClient {
 
-  private static final int MOST_TRIES = 20;
+  private static final int MAX_TRIES = 20;
 
   private final String name;
   private final String value;
@@ -87,9 +87,9 @@ final class StoreClient {
   }
 
   private void fill(int key) {
-    if (IntStream.range(0, MOST_TRIES).noneMatch(attempt -> Api.require(() -> write(key)))) {
+    if (IntStream.range(0, MAX_TRIES).noneMatch(attempt -> Api.require(() -> write(key)))) {
       throw new IllegalStateException(
-          "%s could not be written in %d attempts".formatted(path(key), MOST_TRIES));
+          "%s could not be written in %d attempts".formatted(path(key), MAX_TRIES));
     }
   }
 }

@@ -21,7 +21,7 @@ public final class StoreMain {
   private static final int VALUE_BYTES = 1024;
   private static final int KEYS = 100;
   private static final List<Integer> CLIENTS = List.of(32, 1); // largest first, as warm-up
-  private static final int MOST = 32;
+  private static final int MAX_CLIENTS = 32;
 
   private StoreMain() {}
 
@@ -29,10 +29,14 @@ public final class StoreMain {
     Path file = Path.of(arguments[0]);
     Path folder = Path.of(arguments[1]);
     var table = new StoreTable(VALUE_BYTES, KEYS, ROUNDS, ROUND);
-    try (var store = StoreRun.start(folder, MOST, KEYS, VALUE_BYTES, TIMEOUT, Jvms.FLAGS)) {
-      table.row("all up, cold", "write", MOST, store.writes(MOST, Duration.ZERO, 1, FIRST_ROUND));
-      store.reads(MOST, COLD.dividedBy(2), 0, ROUND); // JIT warm-up
-      store.writes(MOST, COLD.plus(COLD.dividedBy(2)), 0, ROUND);
+    try (var store = StoreRun.start(folder, MAX_CLIENTS, KEYS, VALUE_BYTES, TIMEOUT, Jvms.FLAGS)) {
+      table.row(
+          "all up, cold",
+          "write",
+          MAX_CLIENTS,
+          store.writes(MAX_CLIENTS, Duration.ZERO, 1, FIRST_ROUND));
+      store.reads(MAX_CLIENTS, COLD.dividedBy(2), 0, ROUND); // JIT warm-up
+      store.writes(MAX_CLIENTS, COLD.plus(COLD.dividedBy(2)), 0, ROUND);
       measure(store, "all up", table);
       store.pause();
       atFirst(store, "one paused, at first", table);
@@ -49,14 +53,15 @@ public final class StoreMain {
     table.write(file);
   }
 
-  private static void measure(StoreRun store, String homes, StoreTable table) {
+  private static void measure(StoreRun store, String replicas, StoreTable table) {
     for (int clients : CLIENTS) {
-      table.row(homes, "write", clients, store.writes(clients, WARM, ROUNDS, ROUND));
-      table.row(homes, "read", clients, store.reads(clients, WARM, ROUNDS, ROUND));
+      table.row(replicas, "write", clients, store.writes(clients, WARM, ROUNDS, ROUND));
+      table.row(replicas, "read", clients, store.reads(clients, WARM, ROUNDS, ROUND));
     }
   }
 
-  private static void atFirst(StoreRun store, String homes, StoreTable table) {
-    table.row(homes, "write", MOST, store.writes(MOST, Duration.ZERO, 1, AT_FIRST));
+  private static void atFirst(StoreRun store, String replicas, StoreTable table) {
+    table.row(
+        replicas, "write", MAX_CLIENTS, store.writes(MAX_CLIENTS, Duration.ZERO, 1, AT_FIRST));
   }
 }

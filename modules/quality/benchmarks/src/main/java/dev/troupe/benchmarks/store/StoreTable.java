@@ -50,11 +50,11 @@ final class StoreTable extends Results {
         round.toSeconds());
   }
 
-  void row(String homes, String what, int clients, StoreRun.Row row) {
+  void row(String replicas, String what, int clients, StoreRun.Row row) {
     List<Measured> rounds = row.rounds();
     line(
         "| %s | %s | %d | %s | %.0f ms | %.2f ms | %d |",
-        homes,
+        replicas,
         what,
         clients,
         Measured.cells(rounds),

@@ -51,9 +51,9 @@ public final class TransfersMain {
   }
 
   public static void main(String[] arguments) throws IOException {
-    int most = CLIENTS.getLast();
+    int max = CLIENTS.getLast();
     Map<String, Object> settings = new TreeMap<>();
-    for (int i = 0; i < most; i++) {
+    for (int i = 0; i < max; i++) {
       settings.put("troupe.accounts.owners." + account(i, true), NODES.get(i % 3));
       settings.put("troupe.accounts.owners." + account(i, false), NODES.get((i + 1) % 3));
     }
@@ -63,7 +63,7 @@ public final class TransfersMain {
     try (var jvms =
         Jvms.start(Path.of(arguments[1]), NodeMain.class, nodes, settings, Jvms.FLAGS)) {
       var payers =
-          IntStream.range(0, most).mapToObj(i -> payer(jvms.api(NODES.get(i % 3)), i)).toList();
+          IntStream.range(0, max).mapToObj(i -> payer(jvms.api(NODES.get(i % 3)), i)).toList();
       jvms.during(() -> ClosedLoop.run(payers, COLD)); // JIT warm-up
       for (int clients : CLIENTS) {
         var some = payers.subList(0, clients);

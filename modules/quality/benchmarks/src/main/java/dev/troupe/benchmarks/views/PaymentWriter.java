@@ -24,8 +24,8 @@ final class PaymentWriter extends CountingEntity<PaymentWriter.Pay, Event> {
   /** Persists a batch of payments, numbered from {@code from}. */
   record Pay(int from, CompletableFuture<Integer> done) {}
 
-  PaymentWriter(NodeId home) {
-    super(PersistenceId.of("payments", home.name()));
+  PaymentWriter(NodeId owner) {
+    super(PersistenceId.of("payments", owner.name()));
   }
 
   @Override

@@ -30,7 +30,7 @@ public final class ViewsMain {
   private static final int ON_EACH = 100_000;
   private static final int REBUILDS = 5;
   private static final int CLUSTERS = 3;
-  private static final NodeId HOME = new NodeId("payments");
+  private static final NodeId OWNER = new NodeId("payments");
 
   private static final String HEAD =
       """
@@ -119,8 +119,8 @@ public final class ViewsMain {
   private Behavior<Pay> node(Path folder) {
     return Behaviors.setup(
         context -> {
-          ActorRef<Pay> till = context.spawn(new PaymentWriter(HOME), "till");
-          var node = LiveNode.of(HOME, context.getSystem(), this::happened);
+          ActorRef<Pay> till = context.spawn(new PaymentWriter(OWNER), "till");
+          var node = LiveNode.of(OWNER, context.getSystem(), this::happened);
           return Behaviors.receiveMessage(
               pay -> {
                 if (pay.from() >= 0) {
@@ -129,7 +129,7 @@ public final class ViewsMain {
                   var database = new JdbcDataSource();
                   database.setURL(
                       "jdbc:h2:file:%s/views;WRITE_DELAY=0;DB_CLOSE_DELAY=-1".formatted(folder));
-                  view.complete(ReadModel.start(context, node, database, new PaymentsByDay(HOME)));
+                  view.complete(ReadModel.start(context, node, database, new PaymentsByDay(OWNER)));
                 }
                 return Behaviors.same();
               });

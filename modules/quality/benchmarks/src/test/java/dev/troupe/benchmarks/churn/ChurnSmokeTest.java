@@ -29,12 +29,12 @@ class ChurnSmokeTest {
   @Test
   void thePatternStaysWithinItsBudgetAndTheTwinDoesNot() {
     ChurnResult pattern = churn(Way.PATTERN, End.CRASH);
-    assertThat(pattern.most()).isBetween(5.0, 50.0);
+    assertThat(pattern.max()).isBetween(5.0, 50.0);
     assertThat(pattern.agreed()).isPresent();
     assertThat(pattern.oneLeader()).isTrue();
     assertThat(pattern.cameBack()).isZero();
     assertThat(pattern.falselyFailed()).isZero();
-    assertThat(churn(Way.WHOLE_VIEWS, End.CRASH).most()).isGreaterThan(2 * pattern.most());
+    assertThat(churn(Way.WHOLE_VIEWS, End.CRASH).max()).isGreaterThan(2 * pattern.max());
   }
 
   @Test
@@ -51,7 +51,7 @@ class ChurnSmokeTest {
     meter.sent(2_000, 9 * SECOND);
     meter.sent(4_000, 10 * SECOND); // the first is ten seconds old
     meter.sent(8_000, 19 * SECOND - 1);
-    assertThat(meter.mostKilobits()).isEqualTo(14_000 * 8 / 1_000 / 10.0);
+    assertThat(meter.maxKilobits()).isEqualTo(14_000 * 8 / 1_000 / 10.0);
     assertThat(meter.bytes()).isEqualTo(15_000);
     assertThat(meter.messages()).isEqualTo(4);
   }

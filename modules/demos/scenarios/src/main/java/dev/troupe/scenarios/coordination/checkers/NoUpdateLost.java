@@ -17,18 +17,16 @@ public final class NoUpdateLost extends NamedChecker {
 
   @Override
   public CheckResult check(History history) {
-    long least = Values.succeeded(history, "add").size();
-    long most = history.calls("add").stream().filter(Values::possible).count();
+    long min = Values.succeeded(history, "add").size();
+    long max = history.calls("add").stream().filter(Values::possible).count();
     List<Call> reads = Values.succeeded(history, "read");
-    if (least == 0 || reads.isEmpty()) {
-      return unknown("nothing to check: %d increments and %d reads succeeded", least, reads.size());
+    if (min == 0 || reads.isEmpty()) {
+      return unknown("nothing to check: %d increments and %d reads succeeded", min, reads.size());
     }
     Call last = reads.getLast();
     long value = Fields.result(last).number("value");
     String detail =
-        "the final count is %d; it must be between %d and %d".formatted(value, least, most);
-    return value < least || value > most
-        ? broken(detail, new Sketch().culprit(last))
-        : holds(detail);
+        "the final count is %d; it must be between %d and %d".formatted(value, min, max);
+    return value < min || value > max ? broken(detail, new Sketch().culprit(last)) : holds(detail);
   }
 }

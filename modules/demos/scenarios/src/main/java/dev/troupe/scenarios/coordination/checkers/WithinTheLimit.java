@@ -20,7 +20,7 @@ public final class WithinTheLimit extends NamedChecker {
   @Override
   public CheckResult check(History history) {
     var window = new ArrayDeque<Long>();
-    int most = 0;
+    int max = 0;
     long limit = 0;
     List<Call> granted = Values.succeeded(history, "permit");
     for (Call permit : granted) {
@@ -28,14 +28,14 @@ public final class WithinTheLimit extends NamedChecker {
       long at = permit.completion().orElseThrow().timeNanos();
       window.addLast(at);
       window.removeIf(earlier -> earlier <= at - WINDOW);
-      most = Math.max(most, window.size());
+      max = Math.max(max, window.size());
     }
-    if (granted.isEmpty() || most < limit) {
-      return unknown("at most %d permits were granted in 5 s: too few to test the limit", most);
+    if (granted.isEmpty() || max < limit) {
+      return unknown("at most %d permits were granted in 5 s: too few to test the limit", max);
     }
     String detail =
         "up to %d permits in 5 s; a limit of %d per second allows %d"
-            .formatted(most, limit, limit * SECONDS);
-    return most > limit * SECONDS ? broken(detail, List.of(detail)) : holds(detail);
+            .formatted(max, limit, limit * SECONDS);
+    return max > limit * SECONDS ? broken(detail, List.of(detail)) : holds(detail);
   }
 }

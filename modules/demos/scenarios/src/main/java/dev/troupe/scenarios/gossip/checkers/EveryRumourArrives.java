@@ -32,10 +32,11 @@ public final class EveryRumourArrives extends NamedChecker {
     if (last.isEmpty()) {
       return unknown("a running node was not queried at the end, or did not respond");
     }
-    var sights = Values.grouped(seen.changes(), it -> List.of(it.node(), it.sight().member()));
+    var memberViews =
+        Values.grouped(seen.changes(), it -> List.of(it.node(), it.memberView().member()));
     var findings = findings();
     for (Rumour rumour : said) {
-      inTime(seen, rumour, sights, findings);
+      inTime(seen, rumour, memberViews, findings);
       inTheEnd(seen, rumour, last.get(), findings);
     }
     String counted = "%d updates, %d nodes".formatted(said.size(), seen.nodes().size());
@@ -47,7 +48,7 @@ public final class EveryRumourArrives extends NamedChecker {
   private static void inTime(
       MembershipHistory seen,
       Rumour rumour,
-      Map<List<String>, List<Change>> sights,
+      Map<List<String>, List<Change>> memberViews,
       Findings findings) {
     OptionalLong due = seen.reach().connected(rumour.at(), Times.ARRIVES + seen.faults().slack());
     if (due.isEmpty()
@@ -58,9 +59,9 @@ public final class EveryRumourArrives extends NamedChecker {
     for (String node : seen.nodes()) {
       long born = seen.reach().bornBefore(node, due.getAsLong());
       long known = 0;
-      for (Change change : sights.getOrDefault(List.of(node, rumour.member()), List.of())) {
+      for (Change change : memberViews.getOrDefault(List.of(node, rumour.member()), List.of())) {
         if (change.at() >= born && change.at() <= due.getAsLong()) {
-          known = change.sight().rumour();
+          known = change.memberView().rumour();
         }
       }
       if (known < rumour.number()) {
@@ -84,15 +85,15 @@ public final class EveryRumourArrives extends NamedChecker {
     }
     last.forEach(
         (node, view) -> {
-          MemberView sight = view.members().get(rumour.member());
-          if (sight == null || sight.rumour() < rumour.number()) {
+          MemberView memberView = view.members().get(rumour.member());
+          if (memberView == null || memberView.rumour() < rumour.number()) {
             findings.add(
                 "update %s, published by %s at %s, had not reached %s at the end; it had %s",
                 rumour.number(),
                 rumour.member(),
                 Times.seconds(rumour.at()),
                 node,
-                sight == null ? "no such member" : sight);
+                memberView == null ? "no such member" : memberView);
           }
         });
   }

@@ -67,7 +67,7 @@ record MembershipHistory(
     var releases = new TreeMap<String, String>();
     Values.byCompletion(history, "view")
         .flatMap(call -> view(call).members().values().stream())
-        .forEach(sight -> releases.putIfAbsent(sight.member(), sight.release()));
+        .forEach(memberView -> releases.putIfAbsent(memberView.member(), memberView.release()));
     return releases;
   }
 
@@ -84,7 +84,7 @@ record MembershipHistory(
     var members = new TreeMap<String, MemberView>();
     result.list("members").stream()
         .map(MemberView::of)
-        .forEach(sight -> members.put(sight.member(), sight));
+        .forEach(memberView -> members.put(memberView.member(), memberView));
     return new View(result.text("leader"), members);
   }
 

@@ -21,16 +21,17 @@ public final class NobodyComesBack extends NamedChecker {
     var findings = findings();
     long removals = 0;
     for (Change change : seen.changes()) {
-      MemberView sight = change.sight();
+      MemberView memberView = change.memberView();
       var here = gone.computeIfAbsent(change.node(), any -> new TreeMap<>());
-      Change before = here.get(sight.member());
+      Change before = here.get(memberView.member());
       boolean thisIncarnation =
           before != null && !seen.reach().restarted(change.node(), before.at(), change.at());
-      boolean older = thisIncarnation && sight.incarnation() <= before.sight().incarnation();
-      if (sight.isGone()) {
+      boolean older =
+          thisIncarnation && memberView.incarnation() <= before.memberView().incarnation();
+      if (memberView.isGone()) {
         removals++;
         if (!older) {
-          here.put(sight.member(), change);
+          here.put(memberView.member(), change);
         }
       } else if (older) {
         findings.add("%s, which had been removed; %s", change, before);

@@ -20,13 +20,13 @@ public final class NobodyFailedNeedlessly extends NamedChecker {
     if (seen.nodes().isEmpty()) {
       return unknown("nothing to check: no node was asked for its view");
     }
-    List<Change> failures = seen.changes().stream().filter(it -> it.sight().isDown()).toList();
+    List<Change> failures = seen.changes().stream().filter(it -> it.memberView().isDown()).toList();
     var findings = findings();
     for (Change failure : failures) {
       long trouble =
           seen.reach()
               .faultyTime(
-                  failure.sight().member(), failure.at() - Times.HELD_AGAINST, failure.at());
+                  failure.memberView().member(), failure.at() - Times.HELD_AGAINST, failure.at());
       if (trouble < Times.TOLERATED) {
         findings.add("%s; it had been faulty for %s", failure, Times.seconds(trouble));
       }

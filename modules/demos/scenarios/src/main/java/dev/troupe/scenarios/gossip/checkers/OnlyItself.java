@@ -21,25 +21,26 @@ public final class OnlyItself extends NamedChecker {
   @Override
   public CheckResult check(History history) {
     var seen = MembershipHistory.of(history);
-    List<Change> own = seen.changes().stream().filter(it -> !it.sight().isDown()).toList();
+    List<Change> own = seen.changes().stream().filter(it -> !it.memberView().isDown()).toList();
     if (own.isEmpty()) {
       return unknown("nothing to check: no change was seen");
     }
     Map<Version, Change> versions = new LinkedHashMap<>();
     var findings = findings();
     for (Change change : own) {
-      MemberView sight = change.sight();
-      String release = seen.releases().getOrDefault(sight.member(), sight.release());
-      if (sight.isLeave()) {
+      MemberView memberView = change.memberView();
+      String release = seen.releases().getOrDefault(memberView.member(), memberView.release());
+      if (memberView.isLeave()) {
         findings.add(change + ", which was not told to leave");
-      } else if (!sight.release().equals(release)) {
+      } else if (!memberView.release().equals(release)) {
         findings.add("%s, whose release is %s", change, release);
-      } else if (!seen.wasTold(sight.member(), sight.rumour())) {
-        findings.add("%s, which never published update %d", change, sight.rumour());
+      } else if (!seen.wasTold(memberView.member(), memberView.rumour())) {
+        findings.add("%s, which never published update %d", change, memberView.rumour());
       } else {
-        var version = new Version(sight.member(), sight.incarnation(), sight.version());
+        var version =
+            new Version(memberView.member(), memberView.incarnation(), memberView.version());
         Change first = versions.putIfAbsent(version, change);
-        if (first != null && !first.sight().equals(sight)) {
+        if (first != null && !first.memberView().equals(memberView)) {
           findings.add("%s, but %s", change, first);
         }
       }

@@ -16,9 +16,9 @@ record Reachability(FaultTimeline faults, List<String> nodes) {
    * Returns the end of the first period of this length, from this time on, in which all were
    * connected.
    */
-  OptionalLong connected(long moment, long length) {
-    long from = moment;
-    for (long change : faults.moments()) {
+  OptionalLong connected(long time, long length) {
+    long from = time;
+    for (long change : faults.times()) {
       if (change >= from + length) {
         break;
       }
@@ -33,16 +33,16 @@ record Reachability(FaultTimeline faults, List<String> nodes) {
 
   /** Returns the time of the next change. */
   private long next(long change) {
-    Long next = faults.moments().higher(change);
+    Long next = faults.times().higher(change);
     return next == null ? Long.MAX_VALUE : next;
   }
 
-  private boolean areConnected(long moment) {
-    return faults.areAllUp(moment) && reaches(moment, false) && reaches(moment, true);
+  private boolean areConnected(long time) {
+    return faults.areAllUp(time) && reaches(time, false) && reaches(time, true);
   }
 
   /** Returns whether the first node can reach all others, or all others can reach it. */
-  private boolean reaches(long moment, boolean backwards) {
+  private boolean reaches(long time, boolean backwards) {
     var unreached = new ArrayList<>(nodes);
     var reached = new ArrayList<String>();
     nodes.stream().limit(1).forEach(reached::add);
@@ -51,8 +51,7 @@ record Reachability(FaultTimeline faults, List<String> nodes) {
       String here = reached.get(i);
       var next =
           unreached.stream()
-              .filter(
-                  there -> backwards ? carries(there, here, moment) : carries(here, there, moment))
+              .filter(there -> backwards ? carries(there, here, time) : carries(here, there, time))
               .toList();
       reached.addAll(next);
       unreached.removeAll(next);
@@ -60,14 +59,14 @@ record Reachability(FaultTimeline faults, List<String> nodes) {
     return unreached.isEmpty();
   }
 
-  private boolean carries(String from, String to, long moment) {
-    return faults.link(from, to).at(moment).open();
+  private boolean carries(String from, String to, long time) {
+    return faults.link(from, to).at(time).open();
   }
 
   /** Returns the total time in this interval during which a node was faulty. */
   long faultyTime(String node, long from, long to) {
     long sum = 0;
-    for (long change : faults.moments()) {
+    for (long change : faults.times()) {
       if (!faults.isReachable(node, change)) {
         sum += Math.max(0, Math.min(to, next(change)) - Math.max(from, change));
       }
@@ -76,9 +75,9 @@ record Reachability(FaultTimeline faults, List<String> nodes) {
   }
 
   /** Returns when the node's incarnation at this time started; the minimum value for the first. */
-  long bornBefore(String node, long moment) {
+  long bornBefore(String node, long time) {
     return faults.starts(node).stream()
-        .filter(start -> start <= moment)
+        .filter(start -> start <= time)
         .reduce(Long.MIN_VALUE, Math::max);
   }
 

@@ -28,11 +28,11 @@ public final class ViewsAgree extends NamedChecker {
         .forEach(
             (node, view) -> {
               for (String up : seen.upInTheEnd()) {
-                MemberView sight = view.members().get(up);
-                if (sight == null || !sight.status().equals("up")) {
+                MemberView memberView = view.members().get(up);
+                if (memberView == null || !memberView.status().equals("up")) {
                   findings.add(
                       "%s sees %s, which runs, %s",
-                      node, up, sight == null ? "nowhere" : sight.status());
+                      node, up, memberView == null ? "nowhere" : memberView.status());
                 }
               }
               if (view.leader().isEmpty() || !view.leader().equals(model.leader())) {

@@ -12,19 +12,19 @@ import java.util.Locale;
  * <p>Unknown without a report.
  */
 public final class WithinBudget extends NamedChecker {
-  private static final double MOST = 50;
+  private static final double MAX_KILOBITS = 50;
 
   @Override
   public CheckResult check(History history) {
     var findings = findings();
-    double most = 0;
+    double max = 0;
     long accounts = 0;
     for (var call : history.calls("traffic")) {
       var account = Fields.argument(call);
       double rate = 8.0 * account.number("bytes") / Math.max(1, account.number("millis"));
-      most = Math.max(most, rate);
+      max = Math.max(max, rate);
       accounts++;
-      if (rate > MOST) {
+      if (rate > MAX_KILOBITS) {
         findings.add(
             "%s: %s sent %s in the last %d ms",
             Times.seconds(account.number("at")),
@@ -33,7 +33,7 @@ public final class WithinBudget extends NamedChecker {
             account.number("millis"));
       }
     }
-    String counted = "%d traffic reports, the highest %s".formatted(accounts, kilobits(most));
+    String counted = "%d traffic reports, the highest %s".formatted(accounts, kilobits(max));
     return findings
         .unknownIf(accounts == 0, "nothing to check: no node reported ten seconds of traffic")
         .ifBroken(counted)

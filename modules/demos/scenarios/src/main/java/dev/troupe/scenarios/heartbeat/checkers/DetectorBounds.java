@@ -31,7 +31,7 @@ final class DetectorBounds {
   /** All nodes declare a crashed peer failed within this time. */
   static final long FAILED = 6_000_000;
 
-  /** At most {@link #mostFailures} peers are declared failed within this time. */
+  /** At most {@link #maxFailures} peers are declared failed within this time. */
   static final long WINDOW = 60_000_000;
 
   /**
@@ -42,7 +42,7 @@ final class DetectorBounds {
   private DetectorBounds() {}
 
   /** Returns the eviction cap for this number of peers. */
-  static int mostFailures(int peers) {
+  static int maxFailures(int peers) {
     return Math.max(1, (int) (0.34 * peers));
   }
 

@@ -21,7 +21,7 @@ public final class EvictionsAreCapped extends NamedChecker {
     if (watched.nodes().isEmpty()) {
       return unknown("nothing to check: no node was asked for its peers");
     }
-    int cap = DetectorBounds.mostFailures(watched.nodes().size() - 1);
+    int cap = DetectorBounds.maxFailures(watched.nodes().size() - 1);
     var levels = new Levels(watched);
     var findings = findings();
     int failures = 0;

@@ -33,9 +33,9 @@ final class Levels {
   }
 
   /** Returns the verdicts just before this time. */
-  static Levels before(WatchHistory history, long moment) {
+  static Levels before(WatchHistory history, long time) {
     var levels = new Levels(history);
-    history.changes().stream().filter(change -> change.at() < moment).forEach(levels::take);
+    history.changes().stream().filter(change -> change.at() < time).forEach(levels::take);
     return levels;
   }
 
@@ -45,11 +45,11 @@ final class Levels {
   }
 
   /** A node that has crashed since has forgotten its verdicts. */
-  Held of(String node, String peer, long moment) {
+  Held of(String node, String peer, long time) {
     Held known = held.getOrDefault(node, new TreeMap<>()).getOrDefault(peer, NOTHING);
     boolean died =
         history.faults().deaths(node).stream()
-            .anyMatch(death -> death > known.since() && death <= moment);
+            .anyMatch(death -> death > known.since() && death <= time);
     return died ? NOTHING : known;
   }
 }

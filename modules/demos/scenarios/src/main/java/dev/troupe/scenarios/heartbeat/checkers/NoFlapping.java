@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * Unknown if no node was queried.
  */
 public final class NoFlapping extends NamedChecker {
-  private static final int MOST = 1;
+  private static final int MAX_FLAPS = 1;
 
   @Override
   public CheckResult check(History history) {
@@ -31,14 +31,14 @@ public final class NoFlapping extends NamedChecker {
     var findings = findings();
     flaps.forEach(
         (pair, times) -> {
-          if (times > MOST) {
+          if (times > MAX_FLAPS) {
             findings.add("%s: marked unhealthy %d times", pair, times);
           }
         });
-    int most = flaps.values().stream().mapToInt(times -> times).max().orElse(0);
+    int max = flaps.values().stream().mapToInt(times -> times).max().orElse(0);
     String counted =
         "a slow but live peer was marked unhealthy up to %d times by one observer; %d is allowed"
-            .formatted(most, MOST);
+            .formatted(max, MAX_FLAPS);
     return findings.ifBroken(counted).elseHolds(counted);
   }
 

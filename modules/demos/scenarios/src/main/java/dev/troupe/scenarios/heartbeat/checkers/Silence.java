@@ -39,23 +39,23 @@ final class Silence {
     var hears = faults.node(observer);
     var way = faults.link(peer, observer);
     losses = faults.losses(peer, observer);
-    var moments = new TreeSet<Long>();
-    moments.addAll(ran.moments());
-    moments.addAll(hears.moments());
-    moments.addAll(way.moments());
+    var times = new TreeSet<Long>();
+    times.addAll(ran.times());
+    times.addAll(hears.times());
+    times.addAll(way.times());
     var searches = new ArrayList<Search>();
     for (String node : List.of(peer, observer)) {
       for (long start : faults.returns(node)) {
         var search = new Search(start, found(faults, peer, observer, start));
         searches.add(search);
-        moments.addAll(List.of(search.from(), search.to()));
+        times.addAll(List.of(search.from(), search.to()));
       }
     }
-    moments.add(Long.MAX_VALUE);
-    moments.remove(Long.MIN_VALUE);
+    times.add(Long.MAX_VALUE);
+    times.remove(Long.MIN_VALUE);
     long from = EVER;
     long backlog = EVER;
-    for (long to : moments) {
+    for (long to : times) {
       long begin = from;
       Link now = way.at(from);
       boolean speaks =
@@ -79,8 +79,8 @@ final class Silence {
     var back = faults.link(observer, peer);
     var breaks = faults.losses(observer, peer);
     long open = Long.MAX_VALUE;
-    for (long edge : back.moments()) {
-      Long next = back.moments().higher(edge);
+    for (long edge : back.times()) {
+      Long next = back.times().higher(edge);
       long end = next == null ? Long.MAX_VALUE : next;
       Link way = back.at(edge);
       if (end <= start || !way.open()) {
@@ -102,36 +102,36 @@ final class Silence {
    * runs for one heartbeat interval sends a heartbeat in it. Unless that is lost, it arrives
    * between the link's minimum and maximum latency later.
    */
-  long silentAtMost(long moment) {
+  long silentAtMost(long time) {
     for (Stretch stretch : stretches.reversed()) {
-      if (stretch.speaks() && stretch.from() <= moment) {
+      if (stretch.speaks() && stretch.from() <= time) {
         long lost = lossAfter(stretch.from());
-        long by = Math.min(moment, lost);
+        long by = Math.min(time, lost);
         long sent = Math.min(stretch.to(), by - stretch.slowest());
         if (stretch.backlog() <= by && sent - DetectorBounds.BEAT >= stretch.from()) {
-          return moment - (sent - DetectorBounds.BEAT + stretch.way().latency());
+          return time - (sent - DetectorBounds.BEAT + stretch.way().latency());
         }
       }
     }
     return Long.MAX_VALUE;
   }
 
-  private long lossAfter(long moment) {
-    return losses.stream().filter(loss -> loss > moment).findFirst().orElse(Long.MAX_VALUE);
+  private long lossAfter(long time) {
+    return losses.stream().filter(loss -> loss > time).findFirst().orElse(Long.MAX_VALUE);
   }
 
   /** Returns how long the peer has certainly been silent at this time, or 0. */
-  long muteFor(long moment) {
-    long since = moment;
+  long muteFor(long time) {
+    long since = time;
     for (Stretch stretch : stretches.reversed()) {
-      if (stretch.from() < moment) {
+      if (stretch.from() < time) {
         if (stretch.speaks()) {
           break;
         }
         since = stretch.from();
       }
     }
-    return moment - since;
+    return time - since;
   }
 
   /** Returns whether the peer was running and no message was lost in this interval. */

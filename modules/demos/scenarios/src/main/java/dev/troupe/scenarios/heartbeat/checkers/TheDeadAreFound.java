@@ -38,7 +38,7 @@ public final class TheDeadAreFound extends NamedChecker {
         var levels = Levels.before(watched, death);
         for (String observer : watched.others(dead)) {
           if (levels.of(observer, dead, death).level() == Level.HEALTHY
-              && isJudged(watched, levels, dead, death, observer)) {
+              && isChecked(watched, levels, dead, death, observer)) {
             checked++;
             var detection = new Detection(watched, observer, dead, death);
             var suspected = detection.first(Level.SUSPECT);
@@ -65,11 +65,11 @@ public final class TheDeadAreFound extends NamedChecker {
     boolean diedThen = course.since(death) == death && course.at(death - 1) != Condition.DOWN;
     boolean stays =
         course.at(due) == Condition.DOWN
-            && course.moments().subSet(death, false, due, true).isEmpty();
+            && course.times().subSet(death, false, due, true).isEmpty();
     return diedThen && stays && due <= watched.faults().end();
   }
 
-  private static boolean isJudged(
+  private static boolean isChecked(
       WatchHistory watched, Levels levels, String dead, long death, String observer) {
     long from = death - DetectorBounds.CALM;
     long due = death + DetectorBounds.FAILED + watched.faults().slack();
@@ -89,19 +89,19 @@ public final class TheDeadAreFound extends NamedChecker {
   }
 
   /** Returns when the node's incarnation at this time started. */
-  private static long life(WatchHistory watched, String node, long moment) {
+  private static long life(WatchHistory watched, String node, long time) {
     return watched.faults().returns(node).stream()
-        .filter(start -> start <= moment)
+        .filter(start -> start <= time)
         .reduce(Long.MIN_VALUE, Math::max);
   }
 
   /** One observer's detection of one crash. */
   private record Detection(WatchHistory watched, String observer, String dead, long death) {
 
-    OptionalLong first(Level least) {
+    OptionalLong first(Level min) {
       return watched.changes().stream()
           .filter(change -> change.node().equals(observer) && change.peer().equals(dead))
-          .filter(change -> change.at() >= death && change.to().compareTo(least) >= 0)
+          .filter(change -> change.at() >= death && change.to().compareTo(min) >= 0)
           .mapToLong(Change::at)
           .findFirst();
     }

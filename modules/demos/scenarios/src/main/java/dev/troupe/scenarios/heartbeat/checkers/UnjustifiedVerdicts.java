@@ -37,9 +37,9 @@ abstract class UnjustifiedVerdicts extends NamedChecker {
    * Takes the maximum over the last moments, because a heartbeat may have arrived but not been
    * read.
    */
-  private static long silence(Silence hearing, long moment) {
+  private static long silence(Silence hearing, long time) {
     long longest = 0;
-    for (long at = moment - DetectorBounds.UNNOTICED; at <= moment; at += STEP) {
+    for (long at = time - DetectorBounds.UNNOTICED; at <= time; at += STEP) {
       longest = Math.max(longest, hearing.silentAtMost(at));
     }
     return longest;

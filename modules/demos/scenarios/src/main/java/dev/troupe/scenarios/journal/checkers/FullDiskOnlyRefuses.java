@@ -37,19 +37,19 @@ public final class FullDiskOnlyRefuses extends NamedChecker {
         : holds("a disk was full %d times, and its node kept running", times);
   }
 
-  private Optional<CheckResult> evaluate(History history, Call full, Call room) {
+  private Optional<CheckResult> evaluate(History history, Call full, Call freed) {
     String node = new NotesReport(full).node();
     long from = new NotesReport(full).at();
-    long to = new NotesReport(room).at();
+    long to = new NotesReport(freed).at();
     if (between(history, "node-exited", node, from, to + SOON)) {
-      return violation("%s exited because its disk was full", node, full, room);
+      return violation("%s exited because its disk was full", node, full, freed);
     }
     if (!between(history, "looked", node, Math.max(from, to - SOON), to)) {
-      return violation("%s served no reads while its disk was full", node, full, room);
+      return violation("%s served no reads while its disk was full", node, full, freed);
     }
     return between(history, "noted", node, to, to + SOON)
         ? Optional.empty()
-        : violation("%s persisted nothing after its disk was freed", node, full, room);
+        : violation("%s persisted nothing after its disk was freed", node, full, freed);
   }
 
   private static boolean between(
@@ -59,8 +59,8 @@ public final class FullDiskOnlyRefuses extends NamedChecker {
     return history.calls(function).stream().map(NotesReport::new).anyMatch(fits);
   }
 
-  private Optional<CheckResult> violation(String what, String node, Call full, Call room) {
+  private Optional<CheckResult> violation(String what, String node, Call full, Call freed) {
     String story = what.formatted(node);
-    return Optional.of(broken(story, new Sketch().context(full).culprit(room)));
+    return Optional.of(broken(story, new Sketch().context(full).culprit(freed)));
   }
 }

@@ -11,27 +11,27 @@ import dev.troupe.checkers.history.History;
  * recovered ten times as many notes.
  */
 public final class StartsStayShort extends NamedChecker {
-  private static final long MOST = 50;
-  private static final long LONG = 10 * MOST;
+  private static final long MAX_REPLAYED = 50;
+  private static final long LONG = 10 * MAX_REPLAYED;
 
   @Override
   public CheckResult check(History history) {
     long longest = 0;
-    long most = 0;
+    long max = 0;
     for (Call call : history.calls("recovered")) {
       var told = new NotesReport(call);
       long notes = told.last().orElse(0);
       long replayed = told.number("replayed");
-      if (replayed > MOST) {
+      if (replayed > MAX_REPLAYED) {
         String story =
             "%s replayed %d events to recover its %d notes".formatted(told.node(), replayed, notes);
         return broken(story, new Sketch().culprit(call));
       }
       longest = Math.max(longest, notes);
-      most = Math.max(most, replayed);
+      max = Math.max(max, replayed);
     }
     String detail =
-        "recovery replayed at most %d events, for up to %d notes".formatted(most, longest);
+        "recovery replayed at most %d events, for up to %d notes".formatted(max, longest);
     return longest < LONG ? unknown("%s; the check needs %d notes", detail, LONG) : holds(detail);
   }
 }

@@ -11,7 +11,7 @@ import java.util.List;
  */
 public final class DuelsEnd extends NamedChecker {
   /** The share of decrees that may stay undecided, because faults can remove the majority. */
-  private static final double MOST = 0.5;
+  private static final double MAX_UNDECIDED = 0.5;
 
   @Override
   public CheckResult check(History history) {
@@ -34,6 +34,8 @@ public final class DuelsEnd extends NamedChecker {
     String detail =
         "%d of %d decrees were decided; at least half must be"
             .formatted(decrees.size() - undecided.size(), decrees.size());
-    return undecided.size() > MOST * decrees.size() ? broken(detail, undecided) : holds(detail);
+    return undecided.size() > MAX_UNDECIDED * decrees.size()
+        ? broken(detail, undecided)
+        : holds(detail);
   }
 }

@@ -105,7 +105,7 @@ public final class WritesGoOn extends NamedChecker {
     }
 
     private boolean counts(Call write) {
-      long at = faults.moment(write.invocation());
+      long at = faults.time(write.invocation());
       if (faults.areWell(nodes, at) || !isSteady(at)) {
         return false;
       }
@@ -122,7 +122,7 @@ public final class WritesGoOn extends NamedChecker {
      */
     private boolean isSteady(long at) {
       long from = at - GRACE.toNanos() / 1000;
-      return faults.moments().subSet(from, false, at + boundNanos / 1000, true).isEmpty();
+      return faults.times().subSet(from, false, at + boundNanos / 1000, true).isEmpty();
     }
 
     /**

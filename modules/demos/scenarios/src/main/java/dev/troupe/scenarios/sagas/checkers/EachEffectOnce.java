@@ -76,15 +76,15 @@ public final class EachEffectOnce extends OrdersChecker {
 
   private static void conserved(ShopRead read, Shelf shelf, Findings findings) {
     long left = shelf.initial();
-    long least = Math.min(left, shelf.left());
+    long min = Math.min(left, shelf.left());
     for (Effect effect : read.inOrder()) {
       if (effect.item().equals(shelf.item())) {
         left += moved(effect);
-        least = Math.min(least, left);
+        min = Math.min(min, left);
       }
     }
-    if (least < 0) {
-      findings.add("%s: %d left of %d at one time", shelf.item(), least, shelf.initial());
+    if (min < 0) {
+      findings.add("%s: %d left of %d at one time", shelf.item(), min, shelf.initial());
     } else if (left != shelf.left()) {
       findings.add(
           "%s: %d there were, %d are left, and %d are reserved or shipped",

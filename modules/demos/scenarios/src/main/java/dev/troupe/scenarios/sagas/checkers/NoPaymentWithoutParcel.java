@@ -21,7 +21,7 @@ public final class NoPaymentWithoutParcel extends OrdersChecker {
         continue;
       }
       State state = read.orders().get(order);
-      if (state != null && state.withAPerson()) {
+      if (state != null && state.needsOperator()) {
         parked++;
       } else if (state != null && !state.ended()) {
         open++;

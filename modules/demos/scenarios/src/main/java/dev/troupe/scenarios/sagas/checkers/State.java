@@ -17,7 +17,7 @@ enum State {
   }
 
   /** Returns whether an operator has to resolve the order. */
-  boolean withAPerson() {
+  boolean needsOperator() {
     return this == PARKED || this == ABANDONED;
   }
 

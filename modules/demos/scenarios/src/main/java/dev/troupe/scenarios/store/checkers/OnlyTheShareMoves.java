@@ -12,7 +12,7 @@ import java.util.List;
  * <p>Unknown if nothing moved.
  */
 public final class OnlyTheShareMoves extends NamedChecker {
-  private static final int COPIES = 3;
+  private static final int REPLICATION_FACTOR = 3;
 
   @Override
   public CheckResult check(History history) {
@@ -22,7 +22,7 @@ public final class OnlyTheShareMoves extends NamedChecker {
     }
     var first = taken.getFirst();
     var fields = Fields.argument(first);
-    long all = COPIES * fields.number("of");
+    long all = REPLICATION_FACTOR * fields.number("of");
     String detail =
         "%d of %d partition replicas moved (%d %%); 25 %% are allowed"
             .formatted(taken.size(), all, 100 * taken.size() / all);

@@ -3,7 +3,7 @@ package dev.troupe.scenarios.gossip.checkers;
 import static dev.troupe.checkers.Verdict.BROKEN;
 import static dev.troupe.checkers.Verdict.HOLDS;
 import static dev.troupe.checkers.Verdict.UNKNOWN;
-import static dev.troupe.scenarios.gossip.checkers.Story.sight;
+import static dev.troupe.scenarios.gossip.checkers.Story.memberView;
 import static dev.troupe.scenarios.gossip.checkers.Story.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -201,24 +201,29 @@ class MembershipCheckersTest {
     itself(Story.calm().told(1, 1, 7).sees(2, 2, 1, "up", 1, 7), HOLDS);
     itself(Story.calm().told(1, 1, 7, Type.UNKNOWN).sees(2, 2, 1, "up", 1, 7), HOLDS);
     itself(Story.calm().told(1, 3, 7).sees(2, 2, 1, "up", 1, 7), BROKEN);
-    itself(Story.calm().sees(2, 2, sight(1, "up", 1, 2, "forged", 0)), BROKEN);
-    itself(Story.calm().sees(2, 2, sight(1, "leaving", 1, 2, "0.1.0", 0)), BROKEN);
-    itself(Story.calm().sees(2, 2, sight(1, "left", 1, 2, "0.1.0", 0)), BROKEN);
+    itself(Story.calm().sees(2, 2, memberView(1, "up", 1, 2, "forged", 0)), BROKEN);
+    itself(Story.calm().sees(2, 2, memberView(1, "leaving", 1, 2, "0.1.0", 0)), BROKEN);
+    itself(Story.calm().sees(2, 2, memberView(1, "left", 1, 2, "0.1.0", 0)), BROKEN);
   }
 
   @Test
   void equalVersionsMustHaveEqualContent() {
     var two = Story.calm().told(1, 1, 7).told(2, 1, 8);
-    two.sees(3, 2, sight(1, "up", 1, 5, "0.1.0", 7)).sees(3, 3, sight(1, "up", 1, 5, "0.1.0", 8));
+    two.sees(3, 2, memberView(1, "up", 1, 5, "0.1.0", 7))
+        .sees(3, 3, memberView(1, "up", 1, 5, "0.1.0", 8));
     itself(two, BROKEN);
     var newer = Story.calm().told(1, 1, 7).told(2, 1, 8);
-    newer.sees(3, 2, sight(1, "up", 1, 5, "0.1.0", 7)).sees(3, 3, sight(1, "up", 2, 5, "0.1.0", 8));
+    newer
+        .sees(3, 2, memberView(1, "up", 1, 5, "0.1.0", 7))
+        .sees(3, 3, memberView(1, "up", 2, 5, "0.1.0", 8));
     itself(newer, HOLDS);
   }
 
   @Test
   void failureVerdictIsNotAForgery() {
-    itself(Story.calm().sees(2, 2, 1, "up", 1, 0).sees(3, 2, sight(1, "down", 1, 0, "", 0)), HOLDS);
+    itself(
+        Story.calm().sees(2, 2, 1, "up", 1, 0).sees(3, 2, memberView(1, "down", 1, 0, "", 0)),
+        HOLDS);
     itself(Story.calm(), UNKNOWN);
   }
 
@@ -241,7 +246,7 @@ class MembershipCheckersTest {
   void runningNodesMustBeUpAndHaveALeader() {
     var story = new Story();
     for (int node = 1; node <= 3; node++) {
-      story.view(0, node, "node-1", up(1, 0), up(2, 0), sight(3, "joining", 1, 1, "0.1.0", 0));
+      story.view(0, node, "node-1", up(1, 0), up(2, 0), memberView(3, "joining", 1, 1, "0.1.0", 0));
     }
     agree(story, BROKEN);
     var nobody = new Story();

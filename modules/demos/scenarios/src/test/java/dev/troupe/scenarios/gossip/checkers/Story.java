@@ -50,11 +50,11 @@ final class Story {
   }
 
   Story sees(double at, int node, int member, String status, long incarnation, long rumour) {
-    return sees(at, node, sight(member, status, incarnation, 1 + rumour, "0.1.0", rumour));
+    return sees(at, node, memberView(member, status, incarnation, 1 + rumour, "0.1.0", rumour));
   }
 
-  Story sees(double at, int node, ObjectNode sight) {
-    ObjectNode change = sight.deepCopy();
+  Story sees(double at, int node, ObjectNode memberView) {
+    ObjectNode change = memberView.deepCopy();
     change.setAll(about(at, node));
     return note(at, "changed", change);
   }
@@ -67,7 +67,7 @@ final class Story {
     return this;
   }
 
-  static ObjectNode sight(
+  static ObjectNode memberView(
       int member, String status, long incarnation, long version, String release, long rumour) {
     return JSON.objectNode()
         .put("member", name(member))
@@ -87,7 +87,7 @@ final class Story {
   }
 
   static ObjectNode up(int member, long rumour) {
-    return sight(member, "up", 1, 1 + rumour, "0.1.0", rumour);
+    return memberView(member, "up", 1, 1 + rumour, "0.1.0", rumour);
   }
 
   Story view(double at, int node, String leader, ObjectNode... members) {

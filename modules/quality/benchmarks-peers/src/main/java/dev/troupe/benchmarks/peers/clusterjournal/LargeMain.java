@@ -116,7 +116,7 @@ public final class LargeMain {
       long first = entities * step / STEPS;
       long end = entities * (step + 1) / STEPS;
       double took =
-          most(
+          max(
               node ->
                   "%s %d %d %d"
                       .formatted(command, first + node * every, end, nodes.size() * every));
@@ -128,18 +128,18 @@ public final class LargeMain {
   }
 
   /** Sends a command to all nodes in parallel, and returns the largest reply. */
-  private double most(IntFunction<String> command) throws IOException {
+  private double max(IntFunction<String> command) throws IOException {
     for (int node = 0; node < nodes.size(); node++) {
       nodes.get(node).tell(command.apply(node));
     }
-    double most = 0;
+    double max = 0;
     for (ChildJvm node : nodes) {
-      most = Math.max(most, node.answer());
+      max = Math.max(max, node.answer());
     }
-    return most;
+    return max;
   }
 
   private void row(String what, double seconds, String rate) throws IOException {
-    table.line("| %s | %.0f | %s | %.0f MiB |", what, seconds, rate, most(node -> "memory"));
+    table.line("| %s | %.0f | %s | %.0f MiB |", what, seconds, rate, max(node -> "memory"));
   }
 }

@@ -16,15 +16,15 @@ public final class ViewNeverGoesBack extends NamedChecker {
   @Override
   public CheckResult check(History history) {
     List<Call> reads = Values.succeeded(history, "report");
-    var most =
+    var max =
         new TreeMap<Long, Call>(); // the reads that showed more than all earlier ones, by time
     for (Call read : Values.byCompletion(history, "report").toList()) {
-      if (most.isEmpty() || events(read) > events(most.lastEntry().getValue())) {
-        most.put(read.endIndex(), read);
+      if (max.isEmpty() || events(read) > events(max.lastEntry().getValue())) {
+        max.put(read.endIndex(), read);
       }
     }
     for (Call read : reads) {
-      var before = most.lowerEntry(read.invocation().index());
+      var before = max.lowerEntry(read.invocation().index());
       if (before != null && events(read) < events(before.getValue())) {
         String story =
             "a read showed %d events, but a later one only %d"
@@ -32,9 +32,9 @@ public final class ViewNeverGoesBack extends NamedChecker {
         return broken(story, new Sketch().context(before.getValue()).culprit(read));
       }
     }
-    return most.size() < 2
+    return max.size() < 2
         ? unknown("no read showed progress of the view")
-        : holds("%d reads, up to %d events", reads.size(), events(most.lastEntry().getValue()));
+        : holds("%d reads, up to %d events", reads.size(), events(max.lastEntry().getValue()));
   }
 
   private static long events(Call read) {
