@@ -15,18 +15,30 @@ record NetworkConditions(double loss, List<Ramp> ramps, List<Burst> bursts) {
   static final NetworkConditions CALM = new NetworkConditions(0, List.of(), List.of());
 
   /** The affected links. */
-  interface Reach {
-    Reach ALL = (from, to) -> true;
+  sealed interface Reach {
 
     boolean covers(int from, int to);
 
-    static Reach link(int source, int target) {
-      return (from, to) -> from == source && to == target;
+    record Link(int from, int to) implements Reach {
+      @Override
+      public boolean covers(int source, int target) {
+        return source == from && target == to;
+      }
     }
 
     /** All links to and from one node. */
-    static Reach node(int node) {
-      return (from, to) -> from == node || to == node;
+    record Node(int node) implements Reach {
+      @Override
+      public boolean covers(int from, int to) {
+        return from == node || to == node;
+      }
+    }
+
+    record All() implements Reach {
+      @Override
+      public boolean covers(int from, int to) {
+        return true;
+      }
     }
   }
 

@@ -108,7 +108,9 @@ enum Scenario {
     int one = draw.below(nodes);
     int other = (one + 1 + draw.below(nodes - 1)) % nodes;
     double share = draw.random().nextDouble();
-    return share < 0.6 ? Reach.link(one, other) : share < 0.85 ? Reach.node(one) : Reach.ALL;
+    return share < 0.6
+        ? new Reach.Link(one, other)
+        : share < 0.85 ? new Reach.Node(one) : new Reach.All();
   }
 
   @Override

@@ -72,7 +72,7 @@ class AgreementTest {
               0,
               List.of(),
               IntStream.of(0, 1, 2, 4)
-                  .mapToObj(to -> new Burst(MUTED, Reach.link(MUTE, to), 1))
+                  .mapToObj(to -> new Burst(MUTED, new Reach.Link(MUTE, to), 1))
                   .toList()));
 
   private static SortedMap<String, List<Said>> light(long seed) {

@@ -186,8 +186,10 @@ class DetectionTest {
         new NetworkConditions(
             0,
             List.of(
-                new NetworkConditions.Ramp(span(0, 20), NetworkConditions.Reach.link(0, 1), peak)),
-            List.of(new NetworkConditions.Burst(span(30, 40), NetworkConditions.Reach.node(2), 1)));
+                new NetworkConditions.Ramp(
+                    span(0, 20), new NetworkConditions.Reach.Link(0, 1), peak)),
+            List.of(
+                new NetworkConditions.Burst(span(30, 40), new NetworkConditions.Reach.Node(2), 1)));
     var random = new Distributions(1).random();
     assertThat(conditions.latency(0, 1, 10 * SECOND, random)).isBetween(peak / 2, 2 * peak);
     assertThat(conditions.latency(1, 0, 10 * SECOND, random)).isLessThan(peak / 50);
