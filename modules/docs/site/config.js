@@ -29,6 +29,17 @@ function extendMarkdown({ renderer: { rules } }) {
   };
 }
 
+/** Indexes the description of a class or package under each section that links to it. */
+function withLinkedJavadoc(source, env, markdown) {
+  const html = markdown.render(source, env);
+  if (env.frontmatter?.search === false) return '';
+  return html.replace(/<a href="(\/javadoc\/[^"#]+)/g, (link, address) => {
+    const page = fs.readFileSync(new URL(`../public${address}`, import.meta.url), 'utf8');
+    const description = page.match(/<section class="(?:class|package)-description"[^]*?<\/section>/)[0];
+    return description.replace(/<[^>]*>/g, ' ') + link;
+  });
+}
+
 export default {
   title: 'Troupe',
   description: 'Distributed systems patterns for Apache Pekko',
@@ -46,6 +57,9 @@ export default {
     nav: [{ text: 'Javadoc', link: '/javadoc/index.html', target: '_self' }],
     sidebar: sidebar(),
     outline: [2, 3],
-    search: { provider: 'local', options: { detailedView: true, miniSearch: { searchOptions: { combineWith: 'AND' } } } },
+    search: {
+      provider: 'local',
+      options: { detailedView: true, _render: withLinkedJavadoc, miniSearch: { searchOptions: { combineWith: 'AND' } } },
+    },
   },
 };
