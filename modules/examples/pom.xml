@@ -22,6 +22,12 @@
       <version>${troupe.version}</version>
     </dependency>
     <dependency>
+      <!-- The live page, the commands and health checks. -->
+      <groupId>dev.troupe</groupId>
+      <artifactId>troupe-management</artifactId>
+      <version>${troupe.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-http_2.13</artifactId>
       <version>1.4.2</version>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>troupe-management</artifactId>
   <name>Troupe :: management</name>
-  <description>Health checks and administrative routes for the cluster journal, on Pekko Management.</description>
+  <description>Health checks, the endpoint table and the live page of an application, on Pekko Management.</description>
 
   <properties>
     <tests.forks>${tests.forks.shared}</tests.forks>

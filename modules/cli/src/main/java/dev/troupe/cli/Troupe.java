@@ -6,6 +6,7 @@ import dev.troupe.cli.check.CheckCommand;
 import dev.troupe.cli.detector.DetectorCommand;
 import dev.troupe.cli.install.PackageCommand;
 import dev.troupe.cli.install.PrepareCommand;
+import dev.troupe.cli.journal.ForceNewClusterCommand;
 import dev.troupe.cli.journal.JournalCommand;
 import dev.troupe.cli.lock.LockCommand;
 import dev.troupe.cli.log.LogCommand;
@@ -20,6 +21,9 @@ import dev.troupe.cli.support.CommandGroup;
 import dev.troupe.cli.support.Installation;
 import dev.troupe.cli.support.Memory;
 import dev.troupe.cli.up.UpCommand;
+import dev.troupe.cli.work.JobsCommand;
+import dev.troupe.cli.work.OutboxCommand;
+import dev.troupe.cli.work.ViewCommand;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.harness.script.ScriptException;
 import dev.troupe.harness.world.WorldException;
@@ -53,10 +57,14 @@ import picocli.CommandLine.UnmatchedArgumentException;
       UpCommand.class,
       NodeCommand.class,
       SagaCommand.class,
+      JobsCommand.class,
+      OutboxCommand.class,
+      ViewCommand.class,
       StoreCommand.class,
       LockCommand.class,
       GroupCommand.class,
       JournalCommand.class,
+      ForceNewClusterCommand.class,
       LogCommand.class,
       ListCommand.class,
       EndpointsCommand.class,

@@ -1,5 +1,8 @@
 package com.example.shop;
 
+import dev.troupe.core.extension.RejectedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -17,6 +20,9 @@ public final class Main {
     var system = ActorSystem.create(Behaviors.empty(), "shop");
     Mailer mailer =
         (id, text) -> {
+          if (Files.exists(Path.of("mail-outage"))) { // for trying the live page
+            throw new RejectedException("the mail account is suspended");
+          }
           log.info("Mail: {}", text);
           return CompletableFuture.completedStage(id);
         };
@@ -27,7 +33,7 @@ public final class Main {
     int port = system.settings().config().getInt("shop.http-port");
     Http.get(system)
         .newServerAt(host, port)
-        .bind(new Routes(shop).all())
+        .bind(new Routes(shop, new Returns(system, mailer)).all())
         .whenComplete(
             (bound, failure) -> {
               if (failure == null) {

@@ -17,9 +17,11 @@ import org.apache.pekko.http.javadsl.server.Route;
 final class Routes extends AllDirectives {
 
   private final Shop shop;
+  private final Returns returns;
 
-  Routes(Shop shop) {
+  Routes(Shop shop, Returns returns) {
     this.shop = shop;
+    this.returns = returns;
   }
 
   Route all() {
@@ -35,6 +37,9 @@ final class Routes extends AllDirectives {
         () ->
             concat(
                 path(segment("orders").slash(segment()), id -> put(() -> order(id))),
+                path(
+                    segment("returns").slash(segment()),
+                    id -> put(() -> line(returns.request(id)))),
                 path(segment("stock").slash(segment()), it -> get(() -> line(shop.inStock(it)))),
                 path("revenue", () -> get(() -> line(shop.revenueCents())))));
   }

@@ -28,8 +28,12 @@ class ThreeJvmsTest {
   @Test
   void shopKeepsServingWhenANodeIsKilled(@TempDir Path data) throws Exception {
     port = freePort();
+    int management = freePort();
     var ports =
-        List.of("-Dshop.http-port=" + port, "-Dpekko.remote.artery.canonical.port=" + freePort());
+        List.of(
+            "-Dpekko.management.http.port=" + management,
+            "-Dshop.http-port=" + port,
+            "-Dpekko.remote.artery.canonical.port=" + freePort());
     try (var cluster = new LocalCluster(data, ports)) {
       assertEquals("COMPLETED", order(1, "o1", 3));
       assertEquals("COMPLETED", order(2, "o1", 3));
@@ -41,6 +45,10 @@ class ThreeJvmsTest {
       assertEquals("COMPLETED", order(2, "o3", 4));
       assertEquals("93", send(3, "GET", "/stock/anvil"));
       retry(() -> send(1, "GET", "/revenue"), "700"::equals); // restarted, with a rebuilt view
+
+      assertEquals("COMPLETED", send(2, "PUT", "/returns/o1"));
+      port = management;
+      retry(() -> send(3, "GET", "/troupe/sagas"), it -> it.contains("return:o1"));
     }
   }
 

@@ -40,21 +40,22 @@ public final class JournalCommand extends CommandGroup {
         NodeOption.BAD
       })
   int status(@Option(names = "--json", description = "print the node's response") boolean json) {
-    var reply = node.client().get(root());
+    var reply = node.client().get(node.client().journalPath());
     int code = node.told(reply, json ? it -> it.toPrettyString() + "\n" : JournalText::status);
     return code == ExitCode.OK && !JournalText.isHealthy(reply.body()) ? ExitCode.SOFTWARE : code;
   }
 
   @Command(name = "members", description = "Lists the nodes with their replicas and disk use.")
   int members() {
-    return node.told(node.client().get(root()), JournalText::members);
+    return node.told(node.client().get(node.client().journalPath()), JournalText::members);
   }
 
   @Command(
       name = "operations",
       description = "Lists the running and recent operations of one node.")
   int operations() {
-    return node.told(node.client().get(root() + "/operations"), JournalText::operations);
+    return node.told(
+        node.client().get(node.client().journalPath() + "/operations"), JournalText::operations);
   }
 
   @Command(
@@ -151,26 +152,10 @@ public final class JournalCommand extends CommandGroup {
 
   @Command(
       name = "force-new-cluster",
-      description = {
-        "Continues the groups that have permanently lost their quorum on their surviving replicas.",
-        "Acknowledged writes may be lost. Never start a node on one of the lost disks afterwards."
-      })
-  int forceNewCluster(
-      @Option(
-              names = "--gone",
-              paramLabel = "NODE",
-              split = ",",
-              required = true,
-              description = "the nodes whose disks are lost")
-          List<String> gone,
-      @Option(
-              names = "--yes",
-              description = "make the change; without it, only report what would be lost")
-          boolean yes)
-      throws InterruptedException {
-    var request = request("force-new-cluster").put("dry_run", !yes);
-    gone.forEach(request.putArray("lost_nodes")::add);
-    return run(request, JournalText::recovery);
+      hidden = true,
+      description = "The same as 'troupe force-new-cluster'.")
+  int forceNewCluster(@Mixin Recovery recovery) throws InterruptedException {
+    return recovery.ofJournal(node.client());
   }
 
   private static ObjectNode request(String type) {
@@ -178,15 +163,6 @@ public final class JournalCommand extends CommandGroup {
   }
 
   private int run(JsonNode request, Function<JsonNode, String> text) throws InterruptedException {
-    var operation = new RemoteOperation(node.client(), root(), spec.commandLine().getErr());
-    var result = operation.run(request);
-    result.map(text).ifPresent(spec.commandLine().getOut()::print);
-    spec.commandLine().getOut().flush();
-    return result.isPresent() ? ExitCode.OK : ExitCode.SOFTWARE;
-  }
-
-  /** The URL's path is Pekko Management's {@code base-path}. */
-  private String root() {
-    return node.path() + "/troupe/journal";
+    return RemoteOperation.print(spec, node.client(), request, text);
   }
 }

@@ -1,5 +1,7 @@
 package dev.troupe.cli.journal;
 
+import static dev.troupe.cli.support.TextFormat.table;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.cli.support.TextFormat;
 import java.util.ArrayList;
@@ -190,17 +192,5 @@ final class JournalText {
     int power = (63 - Long.numberOfLeadingZeros(bytes)) / 10;
     return String.format(
         Locale.ROOT, "%.1f %ciB", (double) bytes / (1L << 10 * power), "KMGTPE".charAt(power - 1));
-  }
-
-  private static String table(List<List<String>> rows) {
-    var format = new StringBuilder();
-    for (int i = 0; i < rows.getFirst().size(); i++) {
-      int column = i;
-      int width = rows.stream().mapToInt(row -> row.get(column).length()).max().orElseThrow();
-      format.append("%-").append(width + 2).append('s');
-    }
-    return rows.stream()
-        .map(row -> format.toString().formatted(row.toArray()).stripTrailing() + "\n")
-        .collect(Collectors.joining());
   }
 }

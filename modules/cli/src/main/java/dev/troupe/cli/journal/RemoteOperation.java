@@ -8,6 +8,9 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Starts an operation on a node and polls it, so that no request lasts as long as it does. */
 final class RemoteOperation {
@@ -30,6 +33,17 @@ final class RemoteOperation {
     this.node = node;
     this.root = root;
     this.err = err;
+  }
+
+  /** Runs an operation, prints its result, and returns the exit code. */
+  static int print(
+      CommandSpec spec, NodeClient node, JsonNode request, Function<JsonNode, String> text)
+      throws InterruptedException {
+    var result =
+        new RemoteOperation(node, node.journalPath(), spec.commandLine().getErr()).run(request);
+    result.map(text).ifPresent(spec.commandLine().getOut()::print);
+    spec.commandLine().getOut().flush();
+    return result.isPresent() ? ExitCode.OK : ExitCode.SOFTWARE;
   }
 
   /**

@@ -1,13 +1,15 @@
 package dev.troupe.cli.lock;
 
+import static dev.troupe.cli.remote.NodeClient.encoded;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.cli.remote.Credentials;
+import dev.troupe.cli.remote.JsonOption;
 import dev.troupe.cli.remote.NodeOption;
 import dev.troupe.cli.support.CommandGroup;
 import dev.troupe.cli.support.DurationConverter;
+import dev.troupe.cli.support.TextFormat;
 import java.net.URI;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -21,7 +23,7 @@ import picocli.CommandLine.ScopeType;
 @Command(
     name = "lock",
     description =
-        "Runs a command while holding a distributed lock, or shows the holders of a lock.",
+        "Runs a command while holding a distributed lock, or lists, shows and frees locks.",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {NodeOption.DONE, NodeOption.REFUSED, NodeOption.BAD})
 public final class LockCommand extends CommandGroup {
@@ -37,6 +39,8 @@ public final class LockCommand extends CommandGroup {
   List<URI> nodes;
 
   @Mixin Credentials credentials;
+
+  @Mixin JsonOption json;
 
   @Command(
       name = "acquire",
@@ -80,7 +84,36 @@ public final class LockCommand extends CommandGroup {
 
   @Command(name = "show", description = "Shows the holders of a lock and its waiters.")
   int show(@Parameters(paramLabel = "NAME") String name) {
-    return NodeOption.told(spec, nodes().send(node -> node.get(path(name))), LockCommand::shown);
+    return NodeOption.told(
+        spec, nodes().send(node -> node.get(path(name))), json.or(LockCommand::shown));
+  }
+
+  @Command(name = "list", description = "Lists the locks that are in use.")
+  int list(
+      @Option(
+              names = "--after",
+              paramLabel = "NAME",
+              defaultValue = "",
+              description = "those after this one")
+          String after) {
+    return NodeOption.told(
+        spec,
+        nodes().send(node -> node.get("/locks?after=" + encoded(after))),
+        json.or(
+            it ->
+                TextFormat.table(it.path("locks"), "name", "holders", "waiting")
+                    + TextFormat.nextPage(it, "locks", "name")));
+  }
+
+  @Command(
+      name = "revoke",
+      description =
+          "Ends a holder's lease, which frees all its locks, keys and claimed jobs. The holder continues until its next renewal, so only fencing tokens stop its writes.")
+  int revoke(@Parameters(paramLabel = "LEASE", description = "as 'show' prints it") long lease) {
+    return NodeOption.told(
+        spec,
+        nodes().send(node -> node.delete("/leases/" + lease)),
+        json.or(it -> it.path("lived").asBoolean() ? "revoked\n" : "there is no such lease now\n"));
   }
 
   private NodeFailover nodes() {
@@ -96,7 +129,7 @@ public final class LockCommand extends CommandGroup {
       text.append(
           "holder: %s (lease %s, token %s)%n"
               .formatted(
-                  holder.path("note").asText(),
+                  TextFormat.clean(holder.path("note").asText()),
                   holder.path("lease").asText(),
                   holder.path("token").asText()));
     }
@@ -105,12 +138,13 @@ public final class LockCommand extends CommandGroup {
     for (JsonNode waiter : view.path("queue")) {
       text.append(
           "  %s (lease %s)%n"
-              .formatted(waiter.path("note").asText(), waiter.path("lease").asText()));
+              .formatted(
+                  TextFormat.clean(waiter.path("note").asText()), waiter.path("lease").asText()));
     }
     return text.toString();
   }
 
   private static String path(String name) {
-    return "/locks/" + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+    return "/locks/" + encoded(name);
   }
 }

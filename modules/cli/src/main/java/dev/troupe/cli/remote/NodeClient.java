@@ -4,16 +4,19 @@ import static dev.troupe.harness.support.Tooling.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.cli.support.TextFormat;
 import dev.troupe.harness.support.Tooling;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
@@ -35,7 +38,7 @@ public final class NodeClient {
       return "%d: %s%s"
           .formatted(
               status,
-              body.path("error").asText(),
+              TextFormat.clean(body.path("error").asText()),
               status == 401 ? ". Pass a token with --token-file, or in TROUPE_API_TOKEN" : "");
     }
   }
@@ -66,7 +69,7 @@ public final class NodeClient {
   }
 
   public Reply get(String path) {
-    return send(HttpRequest.newBuilder(node.resolve(path)).GET());
+    return send(path, HttpRequest.newBuilder().GET());
   }
 
   /**
@@ -74,25 +77,48 @@ public final class NodeClient {
    */
   public Reply post(String path, JsonNode body) {
     return send(
-        HttpRequest.newBuilder(node.resolve(path))
+        path,
+        HttpRequest.newBuilder()
             .POST(
                 body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body.toString())));
   }
 
   public Reply put(String path, JsonNode body) {
-    return send(
-        HttpRequest.newBuilder(node.resolve(path)).PUT(BodyPublishers.ofString(body.toString())));
+    return send(path, HttpRequest.newBuilder().PUT(BodyPublishers.ofString(body.toString())));
   }
 
   public Reply delete(String path) {
-    return send(HttpRequest.newBuilder(node.resolve(path)).DELETE());
+    return send(path, HttpRequest.newBuilder().DELETE());
   }
 
-  private Reply send(HttpRequest.Builder request) {
+  /** Returns the path of the journal's routes. */
+  public String journalPath() {
+    return managementPath() + "/journal";
+  }
+
+  /** The URL's path is Pekko Management's {@code base-path}, or that of the live page. */
+  private String managementPath() {
+    return node.getRawPath().replaceFirst("(/troupe(/live)?)?/*$", "/troupe");
+  }
+
+  /** Percent-encodes a path segment or a query parameter. */
+  public static String encoded(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+  }
+
+  private Reply send(String path, HttpRequest.Builder request) {
     token.ifPresent(it -> request.header("Authorization", "Bearer " + it));
     try {
       HttpResponse<String> response =
-          client.send(request.timeout(timeout).build(), BodyHandlers.ofString());
+          client.send(
+              request.uri(node.resolve(path)).timeout(timeout).build(), BodyHandlers.ofString());
+      if (response.statusCode() == 404 && !response.body().startsWith("{")) {
+        // Pekko Management has the same routes under its base path and /troupe.
+        response =
+            client.send(
+                request.uri(node.resolve(managementPath() + path)).build(),
+                BodyHandlers.ofString());
+      }
       return new Reply(response.statusCode(), JSON.readTree(response.body()));
     } catch (JsonProcessingException e) {
       throw unusable("is not a Troupe node: its response is not JSON", e);

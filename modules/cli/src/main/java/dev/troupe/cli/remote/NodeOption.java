@@ -31,7 +31,7 @@ public final class NodeOption {
       defaultValue = "${env:TROUPE_NODE}",
       scope = ScopeType.INHERIT,
       description =
-          "the URL of any node, such as http://127.0.0.1:8080; default the variable TROUPE_NODE")
+          "the URL of any node, or of an application's Pekko Management, such as http://127.0.0.1:7626; default the variable TROUPE_NODE")
   URI node;
 
   @Mixin Credentials credentials;
@@ -41,13 +41,6 @@ public final class NodeOption {
    */
   public NodeClient client() {
     return credentials.client(spec, "--node", node);
-  }
-
-  /** Returns the path of the node's URL, without a final slash. */
-  public String path() {
-    return node == null || node.getRawPath() == null
-        ? ""
-        : node.getRawPath().replaceFirst("/+$", "");
   }
 
   /**

@@ -1,6 +1,9 @@
 package dev.troupe.cli.saga;
 
+import static dev.troupe.cli.remote.NodeClient.encoded;
+
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.troupe.cli.remote.JsonOption;
 import dev.troupe.cli.remote.NodeOption;
 import dev.troupe.cli.support.CommandGroup;
 import java.util.Map;
@@ -19,9 +22,11 @@ import picocli.CommandLine.Parameters;
     exitCodeList = {NodeOption.DONE, NodeOption.REFUSED, NodeOption.BAD})
 public final class SagaCommand extends CommandGroup {
 
-  private static final String ID = "CLIENT/SEQUENCE";
+  private static final String ID = "ID";
 
   @Mixin NodeOption node;
+
+  @Mixin JsonOption json;
 
   /** Lists all sagas, or those with one status. */
   @Command(name = "list", description = "Lists them, by their ids.")
@@ -45,17 +50,26 @@ public final class SagaCommand extends CommandGroup {
             + limit
             + (state == null ? "" : "&state=" + word("--state", state, "[a-z]+"))
             + (after == null ? "" : "&after=" + id(after));
-    return node.told(node.client().get(path), SagaTable::list);
+    return node.told(node.client().get(path), json.or(SagaTable::list));
   }
 
   /** Shows one saga with its steps. */
   @Command(name = "show", description = "Shows one, step by step.")
   int show(@Parameters(paramLabel = ID) String saga) {
-    return node.told(node.client().get("/sagas/" + id(saga)), SagaTable::show);
+    return node.told(node.client().get("/sagas/" + id(saga)), json.or(SagaTable::show));
+  }
+
+  @Command(name = "history", description = "Lists the events of one.")
+  int history(@Parameters(paramLabel = ID) String saga) {
+    return node.told(
+        node.client().get("/sagas/" + id(saga) + "/history"), json.or(SagaTable::history));
   }
 
   /** Resumes a parked saga. */
-  @Command(name = "resume", description = "Lets a parked one try again, the way it was going.")
+  @Command(
+      name = "resume",
+      aliases = "retry",
+      description = "Lets a parked one try again, the way it was going.")
   int resume(
       @Parameters(paramLabel = ID) String saga,
       @Option(names = "--by", paramLabel = "NAME", defaultValue = "${user.name}") String by) {
@@ -65,6 +79,7 @@ public final class SagaCommand extends CommandGroup {
   /** Abandons a parked saga. */
   @Command(
       name = "abandon",
+      aliases = "drop",
       description = "Finishes a parked saga as it is, after you have repaired its effects by hand.")
   int abandon(
       @Parameters(paramLabel = ID) String saga,
@@ -83,10 +98,14 @@ public final class SagaCommand extends CommandGroup {
     said.forEach(body::put);
     return node.told(
         node.client().post("/sagas/%s/%s".formatted(id(saga), what), body),
-        answer -> "%s %s%n".formatted(answer.path("saga").asText(), done));
+        json.or(answer -> "%s %s%n".formatted(answer.path("saga").asText(), done)));
   }
 
+  /** The extension's ids are DEFINITION:KEY/1, with any key. */
   private String id(String saga) {
+    if (saga.contains(":")) {
+      return encoded(saga.replaceFirst("/1\\z", "")) + "/1";
+    }
     return word(ID, saga, "[A-Za-z0-9._-]{1,64}/[0-9]{1,18}");
   }
 
@@ -94,7 +113,7 @@ public final class SagaCommand extends CommandGroup {
     if (!value.matches(form)) {
       throw new ParameterException(
           spec.commandLine(),
-          "%s: '%s' is invalid. A saga id looks like shop/17, and a state like parked"
+          "%s: '%s' is invalid. A saga id looks like order:key or shop/17, and a state like parked"
               .formatted(name, value));
     }
     return value;

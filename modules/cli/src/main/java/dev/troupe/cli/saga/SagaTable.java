@@ -1,6 +1,7 @@
 package dev.troupe.cli.saga;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.cli.support.TextFormat;
 import dev.troupe.text.Texts;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,10 +35,7 @@ final class SagaTable {
               (late ? "past its deadline; " : "") + saga.path("note").asText()));
     }
     text.append(counts(page.path("counts"))).append('\n');
-    if (page.path("more").asBoolean()) {
-      String last = sagas.path(sagas.size() - 1).path("id").asText();
-      text.append("there are more: --after ").append(last).append('\n');
-    }
+    text.append(TextFormat.nextPage(page, "sagas", "id"));
     return text.toString();
   }
 
@@ -97,8 +95,16 @@ final class SagaTable {
     return text.toString();
   }
 
+  static String history(JsonNode history) {
+    return TextFormat.table(history.path("events"), "at", "step", "event", "detail")
+        + (history.path("complete").asBoolean()
+            ? ""
+            : "Not all of its events are available. This is the last change of each step.\n");
+  }
+
   private static String line(String name, String value) {
-    return String.format(Locale.ROOT, "%-12s%s%n", name + ":", value);
+    return String.format(
+        Locale.ROOT, "%-12s%s%n", TextFormat.clean(name) + ":", TextFormat.clean(value));
   }
 
   private static String row(
@@ -111,7 +117,8 @@ final class SagaTable {
             state,
             since,
             rest);
-    return Texts.cut(row.stripTrailing(), WIDTH) + "\n";
+    return Texts.cut(TextFormat.clean(row.stripTrailing()), Math.max(WIDTH, first + WIDTH / 2))
+        + "\n";
   }
 
   private static int width(JsonNode rows, String field) {

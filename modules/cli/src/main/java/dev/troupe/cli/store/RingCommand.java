@@ -25,7 +25,7 @@ final class RingCommand implements Runnable {
 
   @Override
   public void run() {
-    store.node.told(store.node.client().get("/ring"), RingCommand::show);
+    store.node.told(store.node.client().get("/ring"), store.json.or(RingCommand::show));
   }
 
   /** Does nothing if the node is already in the ring. */
@@ -33,7 +33,8 @@ final class RingCommand implements Runnable {
       name = "join",
       description = "Adds a node, which then takes its share of the partitions.")
   int join(@Parameters(paramLabel = "NODE", description = "its id") String id) {
-    return store.node.told(store.node.client().post(path(id), null), RingCommand::show);
+    return store.node.told(
+        store.node.client().post(path(id), null), store.json.or(RingCommand::show));
   }
 
   /** The node keeps serving each partition until it has moved. */
@@ -49,7 +50,8 @@ final class RingCommand implements Runnable {
                   "the node and its disk are permanently lost; do not wait to copy from it")
           boolean gone) {
     NodeClient client = store.node.client();
-    return store.node.told(client.delete(path(id) + "?gone=" + gone), RingCommand::show);
+    return store.node.told(
+        client.delete(path(id) + "?gone=" + gone), store.json.or(RingCommand::show));
   }
 
   private static String path(String id) {

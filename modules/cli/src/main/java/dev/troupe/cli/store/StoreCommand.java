@@ -1,11 +1,12 @@
 package dev.troupe.cli.store;
 
+import static dev.troupe.cli.remote.NodeClient.encoded;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.troupe.cli.remote.JsonOption;
 import dev.troupe.cli.remote.NodeOption;
 import dev.troupe.cli.support.CommandGroup;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,6 +29,8 @@ public final class StoreCommand extends CommandGroup {
 
   @Mixin NodeOption node;
 
+  @Mixin JsonOption json;
+
   @Command(name = "get", description = "Shows a key's values and their context.")
   int get(
       @Parameters(paramLabel = "KEY") String key,
@@ -46,7 +49,7 @@ public final class StoreCommand extends CommandGroup {
                   .formatted(key, shown(reply.body().path("context").asText())));
       return 1;
     }
-    return node.told(reply, StoreCommand::values);
+    return node.told(reply, json.or(StoreCommand::values));
   }
 
   @Command(name = "put", description = "Writes a value.")
@@ -63,7 +66,7 @@ public final class StoreCommand extends CommandGroup {
                   "consistency level: one, zone, sloppy, quorum or all; default ${DEFAULT-VALUE}")
           String level) {
     var body = JsonNodeFactory.instance.objectNode().put("value", value).put("context", context);
-    return node.told(node.client().put(path(key, level), body), StoreCommand::written);
+    return node.told(node.client().put(path(key, level), body), json.or(StoreCommand::written));
   }
 
   @Command(name = "delete", description = "Deletes the values that the context covers.")
@@ -83,12 +86,12 @@ public final class StoreCommand extends CommandGroup {
                   "consistency level: one, zone, sloppy, quorum or all; default ${DEFAULT-VALUE}")
           String level) {
     String path = path(key, level) + "&context=" + encoded(context);
-    return node.told(node.client().delete(path), StoreCommand::written);
+    return node.told(node.client().delete(path), json.or(StoreCommand::written));
   }
 
   @Command(name = "hints", description = "Shows the hints that this node holds for other replicas.")
   int hints() {
-    return node.told(node.client().get("/hints"), HintsTable::show);
+    return node.told(node.client().get("/hints"), json.or(HintsTable::show));
   }
 
   /** The repair continues on the node if this command is interrupted. */
@@ -107,7 +110,7 @@ public final class StoreCommand extends CommandGroup {
       Thread.sleep(500);
       reply = node.client().get("/repair");
     }
-    int code = node.told(reply, StoreCommand::repaired);
+    int code = node.told(reply, json.or(StoreCommand::repaired));
     return all(reply.body()) > 0 && reply.body().path("silent").isEmpty() ? code : 1;
   }
 
@@ -174,9 +177,5 @@ public final class StoreCommand extends CommandGroup {
       throw new ParameterException(spec.commandLine(), "KEY: must not be empty");
     }
     return "/store/%s?level=%s".formatted(encoded(key), level);
-  }
-
-  private static String encoded(String text) {
-    return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 }

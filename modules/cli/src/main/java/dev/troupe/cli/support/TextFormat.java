@@ -1,5 +1,12 @@
 package dev.troupe.cli.support;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** Formats text for a terminal. */
 public final class TextFormat {
 
@@ -26,5 +33,42 @@ public final class TextFormat {
   /** Replaces control characters in untrusted text, which could otherwise control the terminal. */
   public static String clean(String text) {
     return text.replaceAll("[\\p{Cc}\\p{Cs}]", "\uFFFD");
+  }
+
+  /** Aligns the columns of rows of equal length. */
+  public static String table(List<List<String>> rows) {
+    var format = new StringBuilder();
+    for (int i = 0; i < rows.getFirst().size(); i++) {
+      int column = i;
+      int width = rows.stream().mapToInt(row -> row.get(column).length()).max().orElseThrow();
+      format.append("%-").append(width + 2).append('s');
+    }
+    return rows.stream()
+        .map(row -> format.toString().formatted(row.toArray()).stripTrailing() + "\n")
+        .collect(Collectors.joining());
+  }
+
+  /** Returns a table of these fields of JSON objects. */
+  public static String table(Iterable<JsonNode> objects, String... fields) {
+    var rows = new ArrayList<List<String>>();
+    rows.add(
+        Stream.of(fields)
+            .map(it -> it.replaceAll("_|(?=[A-Z])", " ").toUpperCase(Locale.ROOT))
+            .toList());
+    for (JsonNode object : objects) {
+      rows.add(
+          Stream.of(fields)
+              .map(it -> clean(object.path(it).asText().replaceAll("\\R", " ")))
+              .toList());
+    }
+    return table(rows);
+  }
+
+  /** Returns how to get the next page, if a response says that there is one. */
+  public static String nextPage(JsonNode page, String list, String key) {
+    JsonNode last = page.path(list).path(page.path(list).size() - 1);
+    return page.path("more").asBoolean()
+        ? "there are more: --after " + clean(last.path(key).asText()) + "\n"
+        : "";
   }
 }

@@ -352,6 +352,8 @@ public record CoordinationState(
       case Claims.Await it -> jobs.answer(it);
       case Claims.GetUsage it -> jobs.answer(it);
       case Limit.Look it -> limits.answer(it);
+      case Requests.ListQueues it -> Optional.of(Listings.queues(jobs, it));
+      case Requests.ListLocks it -> Optional.of(Listings.locks(locks, it));
       case Requests.FindJob(long job) ->
           Optional.of(
               new Requests.JobQueue(Optional.ofNullable(jobs.items().get(job)).map(Item::queue)));

@@ -7,6 +7,7 @@ import dev.troupe.consensus.state.QueueClass;
 import dev.troupe.coordination.lease.Lease;
 import dev.troupe.coordination.lock.Lock;
 import dev.troupe.core.Bytes;
+import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
@@ -82,4 +83,19 @@ public final class Requests {
    * @param queue empty if there is no such job
    */
   public record JobQueue(Optional<String> queue) {}
+
+  /** Lists the queues that have jobs, in the order of their names. */
+  public record ListQueues(String after, int limit) implements Ask<QueuePage> {}
+
+  public record QueuePage(List<QueueSummary> queues, boolean more) {}
+
+  /** The size of a queue. Dead letters count as jobs too. */
+  public record QueueSummary(String name, long jobs, long bytes, long deadLetters) {}
+
+  /** Lists the locks that are in use, in the order of their names. */
+  public record ListLocks(String after, int limit) implements Ask<LockPage> {}
+
+  public record LockPage(List<LockSummary> locks, boolean more) {}
+
+  public record LockSummary(String name, int holders, int waiting) {}
 }

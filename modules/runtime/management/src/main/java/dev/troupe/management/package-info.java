@@ -1,7 +1,6 @@
 /**
- * Health checks and HTTP routes for the cluster journal, on Pekko Management. They register
- * themselves through {@code reference.conf}; the application only starts Pekko Management. The
- * command {@code troupe journal} is their client.
+ * Health checks, the endpoint table and the live page of an application, on Pekko Management. They
+ * register themselves through {@code reference.conf}. The command {@code troupe} is their client.
  *
  * <p><b>Guarantees.</b> Liveness depends on no other node, and nothing here delays the start of
  * Pekko Management or the routes of Cluster Bootstrap. An operation needs an admin token, unless

@@ -5,7 +5,10 @@ import static dev.troupe.core.access.AccessRole.READ;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.core.access.AccessRole;
+import dev.troupe.management.http.RouteAccess;
 import java.net.InetAddress;
+import java.util.List;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
@@ -19,7 +22,7 @@ class RouteAccessTest {
 
   private static RouteAccess access(String bind, boolean readOnly) {
     String http = "pekko.management.http { hostname = 127.0.0.1, bind-hostname = \"%s\" }";
-    return RouteAccess.from(
+    return TroupeRoutes.access(
         ConfigFactory.parseString(http.formatted(bind))
             .withFallback(ConfigFactory.defaultReference()),
         readOnly);
@@ -44,13 +47,33 @@ class RouteAccessTest {
   void operationsAreOpenOnlyOnLoopback(String bind, boolean readOnly, String caller, boolean open)
       throws Exception {
     var access = access(bind, readOnly);
-    assertThat(access.check(from(caller), ADMIN).isEmpty()).isEqualTo(open);
-    assertThat(access.check(from(caller), READ)).isEmpty();
+    assertThat(access.check(from(caller), "/journal", ADMIN).isEmpty()).isEqualTo(open);
+    assertThat(access.check(from(caller), "/journal", READ)).isEmpty();
   }
 
   @Test
   void webPageOnTheSameMachineIsDenied() throws Exception {
     var request = from("127.0.0.1").addHeader(RawHeader.create("Origin", "http://other.example"));
-    assertThat(access("", false).check(request, ADMIN)).isPresent();
+    assertThat(access("", false).check(request, "/journal", ADMIN)).isPresent();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', 127.0.0.1, 127.0.0.1:7626, true",
+    "'', 127.0.0.1, localhost, true",
+    "'', 127.0.0.1, 127.0.0.1.example, false",
+    "'', 192.0.2.1, localhost, false",
+    "0.0.0.0, 127.0.0.1, localhost, false"
+  })
+  void dataAndThePagesActionsAreOpenOnlyOnLoopback(
+      String bind, String caller, String host, boolean open) throws Exception {
+    var access = access(bind, false);
+    var request = from(caller).addHeader(RawHeader.create("Host", host));
+    assertThat(access.check(request, "/sagas", READ).isEmpty()).isEqualTo(open);
+    var ofPage = request.addHeader(RawHeader.create("Origin", "http://" + host));
+    for (var role : List.of(AccessRole.WRITE, ADMIN)) {
+      assertThat(access.check(ofPage, "/keys", role).isEmpty()).isEqualTo(open);
+      assertThat(access(bind, true).check(ofPage, "/keys", role)).isPresent();
+    }
   }
 }

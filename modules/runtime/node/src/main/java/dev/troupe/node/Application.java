@@ -3,11 +3,13 @@ package dev.troupe.node;
 import com.typesafe.config.Config;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.management.application.Orchestrators;
 import dev.troupe.node.endpoints.EndpointGroup;
 import dev.troupe.node.endpoints.EndpointSettings;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 
 /**
@@ -53,5 +55,12 @@ public interface Application {
   /** Returns what the application still needs before {@code GET /ready} may succeed. */
   default List<String> waitingFor(NodeContext node, EndpointSettings settings) {
     return List.of();
+  }
+
+  /**
+   * Returns the nodes that own its sagas, if it starts their orchestrators without the extension.
+   */
+  default Optional<Orchestrators.Owners> sagaOwners(Config config) {
+    return Optional.empty();
   }
 }

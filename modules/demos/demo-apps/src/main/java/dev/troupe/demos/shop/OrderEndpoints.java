@@ -4,6 +4,7 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.management.api.BadRequest;
 import dev.troupe.management.api.Endpoint;
 import dev.troupe.management.api.Response;
+import dev.troupe.management.application.SagaEndpoints;
 import dev.troupe.management.endpoints.ActorClient;
 import dev.troupe.node.orders.Catalog;
 import dev.troupe.node.orders.OrderSaga;
@@ -61,7 +62,9 @@ public final class OrderEndpoints {
    * @throws BadRequest if a field is invalid
    */
   public CompletionStage<Response> place(OrderRequest form) {
-    SagaEndpoints.refuseWithoutHomes(settings);
+    if (settings.homes().isEmpty()) {
+      throw new BadRequest("this cluster takes no orders: troupe.orders.owners names no node");
+    }
     var id = form.id();
     Facts facts = form.order(catalog).facts();
     CompletionStage<StartReply> reply =

@@ -3,6 +3,8 @@ package dev.troupe.demos.shop;
 import com.typesafe.config.Config;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.management.application.Orchestrators;
+import dev.troupe.management.application.SagaEndpoints;
 import dev.troupe.node.Application;
 import dev.troupe.node.Roles;
 import dev.troupe.node.Roles.Starter;
@@ -36,9 +38,8 @@ public final class ShopApplication implements Application {
                 new OrderEndpoints(
                     system, node, OrdersSettings.from(it.config()), Catalog.from(it.config()))),
         EndpointGroup.small(
-            SagaEndpoints.ENDPOINTS,
-            (system, node, it) ->
-                new SagaEndpoints(system, node, OrdersSettings.from(it.config()))),
+            SagaEndpoints.queries("/orders"),
+            (system, node, it) -> new SagaEndpoints(system, node, sagaOwners(it.config()))),
         EndpointGroup.small(
             ServiceEndpoints.ENDPOINTS,
             (system, node, it) ->
@@ -74,5 +75,12 @@ public final class ShopApplication implements Application {
           .forEach(it -> missing.add("the " + it.getKey()));
     }
     return missing;
+  }
+
+  @Override
+  public Optional<Orchestrators.Owners> sagaOwners(Config config) {
+    return Optional.of(OrdersSettings.from(config))
+        .filter(it -> !it.homes().isEmpty())
+        .map(it -> new Orchestrators.Owners(it.homes(), it::home));
   }
 }

@@ -54,19 +54,22 @@ final class Web {
   }
 
   static String page() {
-    return read("live/live.html");
+    return read("live.html");
   }
 
   static String style() {
-    return Html.css() + read("live/live.css");
+    return Html.css() + read("live.css");
   }
 
   static String script(String name) {
-    return read("live/" + name);
+    return read(name);
   }
 
+  /** The files that the page of an application also uses are in the management module. */
   private static String read(String name) {
-    try (InputStream in = Web.class.getResourceAsStream("/dev/troupe/reports/" + name)) {
+    String path =
+        Web.class.getResource("/dev/troupe/web/" + name) == null ? name : "/dev/troupe/web/" + name;
+    try (InputStream in = Web.class.getResourceAsStream(path)) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -159,7 +159,7 @@ public final class StatusReport {
               ? group.name()
                   + " is electing a leader. If this lasts, check the network between "
                   + up
-              : "%s has no quorum, so its requests fail: of its voters %s, only %s can vote. Start the others on their disks. If those are lost, force a new cluster"
+              : "%s has no quorum, so its requests fail: of its voters %s, only %s can vote. Start the others on their disks. If those are lost, force a new cluster: troupe force-new-cluster"
                   .formatted(group.name(), voting, up));
     }
     return new Group(
@@ -260,7 +260,7 @@ public final class StatusReport {
               Optional.of(
                   isStarting
                       ? "%s is starting, and still unreachable as a voter of %s. Stop no other node yet"
-                      : "%s is unreachable, and a voter of %s. Start it, or replace it");
+                      : "%s is unreachable, and a voter of %s. Start it, or replace it: troupe journal replace");
         };
     return text.map(it -> it.formatted(node, groups));
   }

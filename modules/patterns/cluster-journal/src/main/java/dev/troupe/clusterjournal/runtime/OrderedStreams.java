@@ -214,7 +214,7 @@ public final class OrderedStreams {
   private static Part part(Share share, long after, OrderedPage page) {
     if (after > page.newest()) { // continuing would skip future events
       throw new IllegalArgumentException(
-          "offset %d is past the end of the journal (%d), so it belongs to another journal or to other slices. Rebuild the view from the start"
+          "offset %d is past the end of the journal (%d), so it belongs to another journal or to other slices. Rebuild the view from the start: troupe view rebuild NAME --reset"
               .formatted(after, page.newest()));
     }
     return new Part(share, page.found(), page.seenTo(), page.newest());

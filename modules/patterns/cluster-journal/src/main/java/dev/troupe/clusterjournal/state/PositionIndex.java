@@ -223,7 +223,7 @@ final class PositionIndex {
     boolean hasOffsets = question.kind() == Kind.EVENTS || question.kind() == Kind.STATES;
     if (hasOffsets && gaps().stream().anyMatch(gap -> gap.contains(question.after()))) {
       throw new IllegalArgumentException(
-          "offset %d is unknown to this journal. It belongs to another journal, or is newer than the backup that this one was restored from, so continuing could skip events. Rebuild the view from the start"
+          "offset %d is unknown to this journal. It belongs to another journal, or is newer than the backup that this one was restored from, so continuing could skip events. Rebuild the view from the start: troupe view rebuild NAME --reset"
               .formatted(question.after()));
     }
   }

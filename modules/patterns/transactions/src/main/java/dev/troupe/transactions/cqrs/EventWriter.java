@@ -344,7 +344,7 @@ final class EventWriter {
             });
     if (missing != null) {
       throw new IllegalStateException(
-          "Generation %d does not take over: it fails for the event with id %s, and the serving one does not. Fix the projection, or drop that id"
+          "Generation %d does not take over: it fails for the event with id %s, and the serving one does not. Fix the projection, or drop that id with 'troupe view drop'"
               .formatted(generation.number(), FailedEvents.id(generation, missing.ordinal())));
     }
   }

@@ -3,6 +3,7 @@ package dev.troupe.transactions.cqrs;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.DeadLetters;
+import dev.troupe.core.extension.Handles;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.Troupe;
@@ -63,6 +64,7 @@ public final class ReadModel {
   private ReadModel(View view, Function<Boolean, CompletionStage<Done>> rebuilder) {
     this.view = view;
     this.rebuilder = rebuilder;
+    Handles.register(view.system(), view.name(), this);
   }
 
   /**

@@ -61,7 +61,7 @@ record Schemas(Connection connection, String views) {
     var others = otherOwners(it);
     if (!others.isEmpty()) {
       throw new SQLException(
-          "the schema %s is claimed by %s, so the view in %s does not update it, and may return another application's rows. Call ReadModel.reset to rebuild it in a schema of its own"
+          "the schema %s is claimed by %s, so the view in %s does not update it, and may return another application's rows. Run 'troupe view rebuild --reset' or call ReadModel.reset to rebuild it in a schema of its own"
               .formatted(it.schema(), others, views));
     }
   }

@@ -134,7 +134,8 @@ final class JournalReader {
     }
     Throwable cause = Guard.cause(failure);
     return cause instanceof IllegalArgumentException
-        ? cause + ". If the journal rejects the outbox's offset, call Outbox.resetOffset"
+        ? cause
+            + ". If the journal rejects the outbox's offset, run 'troupe outbox reset' or call Outbox.resetOffset"
         : cause.toString();
   }
 

@@ -2,6 +2,7 @@ package dev.troupe.transactions.outbox;
 
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.DeadLetters;
+import dev.troupe.core.extension.Handles;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.TroupeException;
@@ -19,20 +20,15 @@ import dev.troupe.transactions.placement.Placement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentNavigableMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Extension;
-import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.serialization.SerializationExtension;
@@ -86,18 +82,6 @@ public final class Outbox {
     public String reason() {
       return why;
     }
-  }
-
-  /** The outboxes of an actor system. */
-  private record Registry(ConcurrentNavigableMap<String, Outbox> byName) implements Extension {
-
-    static final ExtensionId<Registry> ID =
-        new ExtensionId<>() {
-          @Override
-          public Registry createExtension(ActorSystem<?> system) {
-            return new Registry(new ConcurrentSkipListMap<>());
-          }
-        };
   }
 
   private final ActorSystem<?> system;
@@ -224,8 +208,7 @@ public final class Outbox {
   }
 
   private Outbox register() {
-    system.registerExtension(Registry.ID).byName().put(name, this);
-    return this;
+    return Handles.register(system, name, this);
   }
 
   private <R> CompletionStage<R> ask(
@@ -236,7 +219,7 @@ public final class Outbox {
 
   /** Returns the outboxes that were started in an actor system, by name. */
   public static SortedMap<String, Outbox> all(ActorSystem<?> system) {
-    return Collections.unmodifiableSortedMap(system.registerExtension(Registry.ID).byName());
+    return Handles.all(system, Outbox.class);
   }
 
   /** Returns the current state. */

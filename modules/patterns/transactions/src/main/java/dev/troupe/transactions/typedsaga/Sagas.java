@@ -3,6 +3,7 @@ package dev.troupe.transactions.typedsaga;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.DeadLetters;
+import dev.troupe.core.extension.Handles;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
@@ -16,6 +17,7 @@ import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Participant;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaDefinition;
+import dev.troupe.transactions.saga.SagaEvents;
 import dev.troupe.transactions.saga.SagaOrchestrator;
 import dev.troupe.transactions.saga.SagaSettings;
 import dev.troupe.transactions.saga.SagaStatus;
@@ -53,6 +55,7 @@ public final class Sagas<T> {
     this.json = json;
     this.placement = placement;
     this.orchestrator = orchestrator;
+    Handles.register(placement.system(), name, this);
   }
 
   @API(status = API.Status.INTERNAL)
@@ -206,6 +209,19 @@ public final class Sagas<T> {
   /** Returns the orchestrator's actor, with which an operator lists, resumes and abandons sagas. */
   public ActorRef<Saga.Command> orchestrator() {
     return orchestrator;
+  }
+
+  /** Returns a saga's events, if the journal still has them: see {@link SagaEvents#read}. */
+  @API(status = API.Status.INTERNAL)
+  public CompletionStage<List<Saga.Event>> history(RequestKey id) {
+    String key = "troupe.outbox.read-journal";
+    return call(
+        any ->
+            SagaEvents.read(
+                placement.system(),
+                placement.configWithReadJournal(key).getString(key),
+                "saga-" + name,
+                id));
   }
 
   /** Includes the definition, so that participants can tell sagas of different kinds apart. */

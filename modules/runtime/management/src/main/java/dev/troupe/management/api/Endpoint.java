@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * One HTTP endpoint of a node.
@@ -45,12 +46,14 @@ public final class Endpoint<D> {
   private final String method;
   private final PathTemplate path;
   private final Optional<Class<?>> body;
+  private final Class<?> reply;
   private final Reader<D> reader;
   private final IdempotencyKey key;
   private final AccessRole role;
   private final RenamedRoutes renames;
 
   private Endpoint(
+      Class<?> reply,
       String method,
       PathTemplate path,
       Optional<Class<?>> body,
@@ -60,14 +63,17 @@ public final class Endpoint<D> {
     this.method = method;
     this.path = path;
     this.body = body;
+    this.reply = reply;
     this.reader = reader;
     this.key = key;
     this.role = role;
     this.renames = new RenamedRoutes(method + " " + path.toString().replaceFirst("\\?.*", ""));
   }
 
-  private Endpoint(String method, String path, Optional<Class<?>> body, Reader<D> reader) {
+  private Endpoint(
+      Class<?> reply, String method, String path, Optional<Class<?>> body, Reader<D> reader) {
     this(
+        reply,
         method,
         PathTemplate.parse(path),
         body,
@@ -85,7 +91,7 @@ public final class Endpoint<D> {
     return endpoint.with(AccessRole.ADMIN);
   }
 
-  /** Declares a health probe, which needs no token. */
+  /** Declares a health probe or a static file, which needs no token. */
   public static <D> Endpoint<D> probe(Endpoint<D> endpoint) {
     return endpoint.with(AccessRole.NONE);
   }
@@ -130,37 +136,38 @@ public final class Endpoint<D> {
   }
 
   private Endpoint<D> with(IdempotencyKey other) {
-    return new Endpoint<>(method, path, body, reader, other, role);
+    return new Endpoint<>(reply, method, path, body, reader, other, role);
   }
 
   private Endpoint<D> with(AccessRole other) {
-    return new Endpoint<>(method, path, body, reader, key, other);
+    return new Endpoint<>(reply, method, path, body, reader, key, other);
   }
 
   /**
    * Declares a GET endpoint.
    *
+   * @param reply the type of a successful response's body, from which its schema is derived
    * @param path a template with {@code {name}} for path parameters, and an example of each query
    *     parameter: {@code /registers/{key}?read=local}. A {@code !} after an example documents that
    *     the handler requires the parameter
    */
-  public static <D> Endpoint<D> get(String path, Handler<D> handler) {
-    return of("GET", path, handler);
+  public static <D> Endpoint<D> get(Class<?> reply, String path, Handler<D> handler) {
+    return of(reply, "GET", path, handler);
   }
 
   /** Declares a DELETE endpoint; see {@link #get}. */
-  public static <D> Endpoint<D> delete(String path, Handler<D> handler) {
-    return of("DELETE", path, handler);
+  public static <D> Endpoint<D> delete(Class<?> reply, String path, Handler<D> handler) {
+    return of(reply, "DELETE", path, handler);
   }
 
   /** Declares a POST endpoint without a body; see {@link #get}. */
-  public static <D> Endpoint<D> post(String path, Handler<D> handler) {
-    return of("POST", path, handler);
+  public static <D> Endpoint<D> post(Class<?> reply, String path, Handler<D> handler) {
+    return of(reply, "POST", path, handler);
   }
 
   /** Declares a PUT endpoint without a body; see {@link #get}. */
-  public static <D> Endpoint<D> put(String path, Handler<D> handler) {
-    return of("PUT", path, handler);
+  public static <D> Endpoint<D> put(Class<?> reply, String path, Handler<D> handler) {
+    return of(reply, "PUT", path, handler);
   }
 
   /**
@@ -171,21 +178,23 @@ public final class Endpoint<D> {
    *     {@code @JsonSetter(nulls = SET)} documents that a field may be null
    */
   public static <D, B extends Record> Endpoint<D> post(
-      String path, Class<B> body, BodyHandler<D, B> handler) {
-    return of("POST", path, body, handler);
+      Class<?> reply, String path, Class<B> body, BodyHandler<D, B> handler) {
+    return of(reply, "POST", path, body, handler);
   }
 
   /**
-   * Declares a PUT endpoint that takes a JSON object; see {@link #post(String, Class,
+   * Declares a PUT endpoint that takes a JSON object; see {@link #post(Class, String, Class,
    * BodyHandler)}.
    */
   public static <D, B extends Record> Endpoint<D> put(
-      String path, Class<B> body, BodyHandler<D, B> handler) {
-    return of("PUT", path, body, handler);
+      Class<?> reply, String path, Class<B> body, BodyHandler<D, B> handler) {
+    return of(reply, "PUT", path, body, handler);
   }
 
-  private static <D> Endpoint<D> of(String method, String path, Handler<D> handler) {
+  private static <D> Endpoint<D> of(
+      Class<?> reply, String method, String path, Handler<D> handler) {
     return new Endpoint<>(
+        reply,
         method,
         path,
         Optional.empty(),
@@ -193,12 +202,58 @@ public final class Endpoint<D> {
   }
 
   private static <D, B extends Record> Endpoint<D> of(
-      String method, String path, Class<B> body, BodyHandler<D, B> handler) {
+      Class<?> reply, String method, String path, Class<B> body, BodyHandler<D, B> handler) {
     return new Endpoint<>(
+        reply,
         method,
         path,
         Optional.of(body),
         (endpoints, params, json) -> handler.answer(endpoints, params, Json.read(json, body)));
+  }
+
+  /** Declares a PUT endpoint whose body has one of several types, and a parser of its own. */
+  public static <D, B> Endpoint<D> put(
+      Class<?> reply,
+      String path,
+      Class<B> body,
+      Function<byte[], B> parser,
+      BodyHandler<D, B> handler) {
+    return new Endpoint<>(
+        reply,
+        "PUT",
+        path,
+        Optional.of(body),
+        (endpoints, params, json) -> handler.answer(endpoints, params, parser.apply(json)));
+  }
+
+  public static <D> Endpoint<D> get(String path, Handler<D> handler) {
+    return of(Object.class, "GET", path, handler);
+  }
+
+  public static <D> Endpoint<D> delete(String path, Handler<D> handler) {
+    return of(Object.class, "DELETE", path, handler);
+  }
+
+  public static <D> Endpoint<D> post(String path, Handler<D> handler) {
+    return of(Object.class, "POST", path, handler);
+  }
+
+  public static <D> Endpoint<D> put(String path, Handler<D> handler) {
+    return of(Object.class, "PUT", path, handler);
+  }
+
+  public static <D, B extends Record> Endpoint<D> post(
+      String path, Class<B> body, BodyHandler<D, B> handler) {
+    return of(Object.class, "POST", path, body, handler);
+  }
+
+  public static <D, B extends Record> Endpoint<D> put(
+      String path, Class<B> body, BodyHandler<D, B> handler) {
+    return of(Object.class, "PUT", path, body, handler);
+  }
+
+  Class<?> reply() {
+    return reply;
   }
 
   String method() {

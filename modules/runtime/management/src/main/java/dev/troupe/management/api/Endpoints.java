@@ -155,6 +155,11 @@ public final class Endpoints {
         : new BadRequest(405, "use %s here".formatted(String.join(" or ", methods)));
   }
 
+  /** Returns the declarations of its endpoints. */
+  public List<Endpoint<?>> declared() {
+    return rows.stream().<Endpoint<?>>map(Row::endpoint).toList();
+  }
+
   /** Returns the methods that a path supports; empty if the path is unknown. */
   public List<String> methods(String target) {
     return methods(Target.parse(target));

@@ -2,24 +2,14 @@ package dev.troupe.management.api;
 
 import static dev.troupe.management.api.Response.object;
 
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.core.access.AccessRole;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 
-/**
- * Describes endpoints as an OpenAPI 3.0 document. The table declares requests but not responses, so
- * only error responses have a schema.
- */
+/** Describes endpoints as an OpenAPI 3.0 document. */
 public final class OpenApi {
 
   private static final String BEARER = "bearer";
@@ -42,7 +32,13 @@ public final class OpenApi {
   }
 
   private static Map<String, Object> components() {
-    var error = json(object("type", "object", "properties", object("error", schema(String.class))));
+    var error =
+        json(
+            object(
+                "type",
+                "object",
+                "properties",
+                object("error", JsonSchema.REQUEST.of(String.class))));
     var responses = object();
     responses.put("Rejected", response("Rejected. Nothing was changed.", error));
     responses.put("Unavailable", response("Nothing was done. Retry.", error));
@@ -74,10 +70,22 @@ public final class OpenApi {
         endpoint.key() instanceof IdempotencyKey.InBody(var fields) ? fields : List.of();
     endpoint
         .body()
-        .map(type -> object("required", true, "content", json(record(type, replaced))))
+        .map(
+            type ->
+                object(
+                    "required",
+                    true,
+                    "content",
+                    json(
+                        type.isRecord()
+                            ? JsonSchema.REQUEST.record(type, replaced)
+                            : JsonSchema.REQUEST.of(type))))
         .ifPresent(body -> operation.put("requestBody", body));
-    var any = object("*/*", object("schema", object()));
-    var responses = object("2XX", response("Done, or accepted and on disk (202).", any));
+    var reply =
+        endpoint.reply() == Response.Page.class
+            ? object("text/*", object("schema", JsonSchema.RESPONSE.of(String.class)))
+            : json(JsonSchema.RESPONSE.of(endpoint.reply()));
+    var responses = object("2XX", response("Done, or accepted and on disk (202).", reply));
     responses.put("4XX", object("$ref", "#/components/responses/Rejected"));
     responses.put("503", object("$ref", "#/components/responses/Unavailable"));
     responses.put("504", object("$ref", "#/components/responses/Unknown"));
@@ -100,7 +108,9 @@ public final class OpenApi {
     PathTemplate path = endpoint.path();
     var parameters = new ArrayList<Map<String, Object>>();
     path.names()
-        .forEach(name -> parameters.add(parameter(name, "path", true, schema(String.class))));
+        .forEach(
+            name ->
+                parameters.add(parameter(name, "path", true, JsonSchema.REQUEST.of(String.class))));
     path.query()
         .forEach(
             (name, example) ->
@@ -124,7 +134,7 @@ public final class OpenApi {
     if (example.matches("\\d+")) {
       return object("type", "integer", "format", "int64", "example", Long.parseLong(example));
     } else if (example.matches("true|false")) {
-      return schema(boolean.class);
+      return JsonSchema.REQUEST.of(boolean.class);
     } else if (example.matches("[a-z]+(\\|[a-z]+)+")) {
       return object("type", "string", "enum", List.of(example.split("\\|")));
     } else if (RequestParams.TIME.matcher(example).matches()) {
@@ -132,57 +142,5 @@ public final class OpenApi {
           "type", "string", "pattern", "^" + RequestParams.TIME + "$", "example", example);
     }
     return object("type", "string", "example", example.split("\\|")[0]);
-  }
-
-  private static Map<String, Object> schema(Type type) {
-    if (type instanceof ParameterizedType generic) {
-      var element = schema(List.of(generic.getActualTypeArguments()).getLast());
-      if (generic.getRawType() == Optional.class) {
-        element.put("nullable", true);
-        return element;
-      }
-      return Map.class.isAssignableFrom((Class<?>) generic.getRawType())
-          ? object("type", "object", "additionalProperties", element)
-          : object("type", "array", "items", element);
-    } else if (type == String.class) {
-      return object("type", "string");
-    } else if (type == long.class || type == Long.class) {
-      return object("type", "integer", "format", "int64");
-    } else if (type == int.class || type == Integer.class) {
-      return object("type", "integer", "format", "int32");
-    } else if (type == boolean.class || type == Boolean.class) {
-      return object("type", "boolean");
-    } else if (type instanceof Class<?> nested && nested.isRecord()) {
-      return record(nested, List.of());
-    }
-    // An application's own type must not keep a node from describing its other endpoints.
-    return type == JsonNode.class ? object("type", "object") : object();
-  }
-
-  /**
-   * @param replaced the fields that the header {@code Idempotency-Key} can replace
-   */
-  private static Map<String, Object> record(Class<?> type, List<String> replaced) {
-    var properties = object();
-    var required = new ArrayList<String>();
-    for (RecordComponent component : type.getRecordComponents()) {
-      String name = Json.name(component);
-      var property = schema(component.getGenericType());
-      JsonSetter setter = component.getAccessor().getAnnotation(JsonSetter.class);
-      if (setter != null && setter.nulls() == Nulls.SET) {
-        property.put("nullable", true);
-      }
-      if (replaced.contains(name)) {
-        property.put("description", "Required without the header " + Endpoints.IDEMPOTENCY_KEY);
-      } else if (component.getType() != Optional.class) {
-        required.add(name);
-      }
-      properties.put(name, property);
-    }
-    var schema = object("type", "object", "properties", properties, "additionalProperties", false);
-    if (!required.isEmpty()) {
-      schema.put("required", required);
-    }
-    return schema;
   }
 }

@@ -1,6 +1,7 @@
 package dev.troupe.management.api;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -22,6 +23,19 @@ public record Response(int status, Object body) {
   /** Creates a response from alternating names and values. */
   public static Response of(int status, Object... namesAndValues) {
     return new Response(status, object(namesAndValues));
+  }
+
+  /** Creates a response with a record's fields, in snake case. */
+  public static Response of(int status, Record body) {
+    return new Response(status, Json.object(body));
+  }
+
+  public static Response ok(Record body) {
+    return of(200, body);
+  }
+
+  public static Response ok(List<? extends Record> body) {
+    return new Response(200, body.stream().map(Json::object).toList());
   }
 
   public static Response error(int status, String message) {

@@ -1,6 +1,9 @@
 package dev.troupe.management.endpoints;
 
 import dev.troupe.core.ask.Asks;
+import dev.troupe.core.extension.OutcomeUnknownException;
+import dev.troupe.core.extension.RejectedException;
+import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.ProtocolKey;
@@ -90,7 +93,13 @@ public record ActorClient(ActorSystem<?> system, NodeContext node, Duration time
     if (found.isEmpty()) {
       return CompletableFuture.failedFuture(notFound(what, host));
     }
-    CompletionStage<R> reply = Asks.get(system).ask(found.get(), request, timeout);
+    return ask(found.get(), what, request, onTimeout);
+  }
+
+  /** Sends a request to an actor that needs no discovery. */
+  public <Q, R> CompletionStage<R> ask(
+      ActorRef<Q> actor, String what, Function<ActorRef<R>, Q> request, Response onTimeout) {
+    CompletionStage<R> reply = Asks.get(system).ask(actor, request, timeout);
     return reply.handle(
         (response, failure) -> {
           if (failure != null) {
@@ -124,10 +133,14 @@ public record ActorClient(ActorSystem<?> system, NodeContext node, Duration time
           if (failure == null) {
             return response.apply(found);
           }
-          if (Guard.cause(failure) instanceof RequestFailed none) {
-            return none.response;
-          }
-          throw new CompletionException(failure);
+          return switch (Guard.cause(failure)) {
+            case RequestFailed it -> it.response;
+            case RejectedException it -> Response.error(409, it.getMessage());
+            case UnavailableException it -> Response.error(503, it.getMessage());
+            case OutcomeUnknownException it ->
+                Response.of(504, "outcome", "unknown", "error", it.getMessage());
+            default -> throw new CompletionException(failure);
+          };
         });
   }
 }

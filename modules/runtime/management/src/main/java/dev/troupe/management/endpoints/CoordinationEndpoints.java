@@ -40,6 +40,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
  */
 public final class CoordinationEndpoints {
 
+  record Permit(String limit) {}
+
   /** The prefix of the keys that hold the ring of the store. */
   public static final String RING = "troupe/store/";
 
@@ -50,43 +52,57 @@ public final class CoordinationEndpoints {
       List.of(
           Endpoint.deduplicated(
               Endpoint.post(
+                  Lease.Granted.class,
                   "/leases",
                   NewLease.class,
                   (endpoints, params, form) ->
                       endpoints.group.change(params, new Lease.Grant(form.owner(), form.ttl())))),
           Endpoint.get(
+              Lease.Page.class,
               "/leases?after=0&limit=100",
               (endpoints, params) ->
                   endpoints.group.ask(new Lease.Browse(after(params), limit(params)))),
           Endpoint.idempotent(
               Endpoint.post(
+                  Lease.Renewed.class,
                   "/leases/{lease}/renewal",
                   (endpoints, params) ->
                       endpoints.group.ask(new Lease.Renew(List.of(params.number("lease")))))),
           Endpoint.deduplicated(
               Endpoint.delete(
+                  Lease.Revoked.class,
                   "/leases/{lease}",
                   (endpoints, params) ->
                       endpoints.group.change(params, new Lease.Revoke(params.number("lease"))))),
           Endpoint.get(
+              Requests.LockPage.class,
+              "/locks?after=name&limit=100",
+              (endpoints, params) ->
+                  endpoints.group.ask(
+                      new Requests.ListLocks(params.query("after").orElse(""), limit(params)))),
+          Endpoint.get(
+              Lock.Page.class,
               "/locks/{name}?after=0&limit=100",
               (endpoints, params) ->
                   endpoints.look(
                       new Lock.Browse(params.part("name"), after(params), limit(params)))),
           Endpoint.deduplicated(
               Endpoint.put(
+                  Lock.Acquired.class,
                   "/locks/{name}?wait=5s&permits=1&delay=0s&stay=false&ticket=7&reentrant=true",
                   Claim.class,
                   (endpoints, params, form) ->
                       new LockAcquisition(endpoints.group, params, form).run())),
           Endpoint.deduplicated(
               Endpoint.delete(
+                  Lock.Released.class,
                   "/locks/{name}?lease=1!",
                   (endpoints, params) ->
                       endpoints.group.change(
                           params,
                           new Lock.Release(params.part("name"), positive(params, "lease"))))),
           Endpoint.get(
+              Key.Page.class,
               "/keys?prefix=app/&after=app/b&limit=100",
               (endpoints, params) ->
                   endpoints.group.ask(
@@ -95,14 +111,17 @@ public final class CoordinationEndpoints {
                           params.query("after").orElse(""),
                           limit(params)))),
           Endpoint.get(
+              Key.Entry.class,
               "/keys/{key}",
               (endpoints, params) -> endpoints.group.ask(new Key.Get(params.part("key")))),
           Endpoint.deduplicated(
               Endpoint.post(
+                  Key.Written.class,
                   "/keys",
                   Writes.class,
                   (endpoints, params, form) -> endpoints.write(params, form))),
           Endpoint.get(
+              Key.Events.class,
               "/changes?prefix=app/&after=0&limit=100",
               (endpoints, params) ->
                   endpoints.changes(
@@ -110,6 +129,7 @@ public final class CoordinationEndpoints {
                           params.query("prefix").orElse(""), after(params), limit(params)))),
           Endpoint.deduplicated(
               Endpoint.post(
+                  Job.Enqueued.class,
                   "/jobs/{queue}?priority=5&delay=0s&attempts=3",
                   Payload.class,
                   (endpoints, params, form) ->
@@ -122,6 +142,13 @@ public final class CoordinationEndpoints {
                               params.duration("delay", Duration.ZERO).toMillis(),
                               (int) params.number("attempts", 1, 1_000, 3))))),
           Endpoint.get(
+              Requests.QueuePage.class,
+              "/jobs?after=name&limit=100",
+              (endpoints, params) ->
+                  endpoints.group.ask(
+                      new Requests.ListQueues(params.query("after").orElse(""), limit(params)))),
+          Endpoint.get(
+              Job.Page.class,
               "/jobs/{queue}?dead=false&after=0&limit=100",
               (endpoints, params) ->
                   endpoints.group.ask(
@@ -132,6 +159,7 @@ public final class CoordinationEndpoints {
                           limit(params)))),
           Endpoint.deduplicated(
               Endpoint.post(
+                  Job.Taken.class,
                   "/jobs/{queue}/attempts?lease=1!&timeout=30s",
                   (endpoints, params) ->
                       endpoints.group.change(
@@ -142,6 +170,7 @@ public final class CoordinationEndpoints {
                               claimMillis(params))))),
           Endpoint.idempotent(
               Endpoint.put(
+                  Job.Done.class,
                   "/attempts/{token}?job=1!&timeout=30s",
                   (endpoints, params) ->
                       endpoints.group.ask(
@@ -151,6 +180,7 @@ public final class CoordinationEndpoints {
                               claimMillis(params))))),
           Endpoint.deduplicated(
               Endpoint.delete(
+                  Job.Done.class,
                   "/attempts/{token}?job=1!",
                   (endpoints, params) ->
                       endpoints.group.change(
@@ -158,6 +188,7 @@ public final class CoordinationEndpoints {
                           new Job.Complete(positive(params, "job"), params.number("token"))))),
           Endpoint.deduplicated(
               Endpoint.post(
+                  Job.Done.class,
                   "/attempts/{token}/failure?job=1!&delay=1s",
                   Failure.class,
                   (endpoints, params, form) ->
@@ -170,22 +201,26 @@ public final class CoordinationEndpoints {
                               params.duration("delay", Duration.ofSeconds(1)).toMillis())))),
           Endpoint.deduplicated(
               Endpoint.delete(
+                  Job.Done.class,
                   "/jobs/{queue}/{job}",
                   (endpoints, params) ->
                       endpoints.changeJob(params, new Job.Discard(params.number("job"))))),
           Endpoint.deduplicated(
               Endpoint.post(
+                  Job.Done.class,
                   "/jobs/{queue}/{job}/redrive",
                   (endpoints, params) ->
                       endpoints.changeJob(params, new Job.Revive(params.number("job"))))),
           Endpoint.notIdempotent(
               Endpoint.post(
+                  Permit.class,
                   "/limits/{name}/permits?per_second=100!",
                   (endpoints, params) ->
                       endpoints.permit(
                           params.part("name"), required(params, "per_second", 1_000_000))),
               "Omit the header: every request takes a permit"),
           Endpoint.get(
+              Limit.View.class,
               "/limits/{name}",
               (endpoints, params) -> endpoints.group.ask(new Limit.Look(params.part("name")))));
 
@@ -331,7 +366,7 @@ public final class CoordinationEndpoints {
         .thenApply(
             admitted ->
                 admitted
-                    ? Response.of(200, "limit", name)
+                    ? Response.ok(new Permit(name))
                     : Response.error(
                         429, "rate limit %s is exceeded: retry later".formatted(name)));
   }

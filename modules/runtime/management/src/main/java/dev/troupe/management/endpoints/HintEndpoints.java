@@ -11,7 +11,6 @@ import dev.troupe.replication.hints.Hints.LeftOver;
 import dev.troupe.replication.hints.Hints.TargetFigures;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -20,10 +19,26 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /** The HTTP endpoints that show this node's hints. */
 public final class HintEndpoints {
 
+  record HintsBody(String node, List<TargetBody> targets) {}
+
+  record TargetBody(
+      String target,
+      long waiting,
+      long bytes,
+      long stored,
+      long replayed,
+      long expired,
+      long leftOver) {}
+
+  record LeftOverBody(String target, List<String> keys, List<Integer> partitions) {}
+
   public static final List<Endpoint<HintEndpoints>> ENDPOINTS =
       List.of(
-          Endpoint.get("/hints", (hints, params) -> hints.figures()),
-          Endpoint.get("/hints/{node}", (hints, params) -> hints.leftOver(params.part("node"))));
+          Endpoint.get(HintsBody.class, "/hints", (hints, params) -> hints.figures()),
+          Endpoint.get(
+              LeftOverBody.class,
+              "/hints/{node}",
+              (hints, params) -> hints.leftOver(params.part("node"))));
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final String WHO = "hinted handoff";
@@ -58,29 +73,20 @@ public final class HintEndpoints {
             WHO,
             (ActorRef<Figures> to) -> (Hints.Command) new Hints.GetFigures(to)),
         found ->
-            Response.of(
-                200,
-                "node",
-                found.node().name(),
-                "targets",
-                found.targets().stream().map(HintEndpoints::target).toList()));
+            Response.ok(
+                new HintsBody(
+                    found.node().name(),
+                    found.targets().stream().map(HintEndpoints::target).toList())));
   }
 
-  private static Map<String, Object> target(TargetFigures it) {
-    return Response.object(
-        "target",
+  private static TargetBody target(TargetFigures it) {
+    return new TargetBody(
         it.target().name(),
-        "waiting",
         it.waiting(),
-        "bytes",
         it.bytes(),
-        "stored",
         it.stored(),
-        "replayed",
         it.replayed(),
-        "expired",
         it.expired(),
-        "left_over",
         it.marked());
   }
 
@@ -106,14 +112,8 @@ public final class HintEndpoints {
             WHO,
             (ActorRef<LeftOver> to) -> (Hints.Command) new Hints.GetLeftOver(home, to)),
         missed ->
-            Response.of(
-                200,
-                "target",
-                missed.target().name(),
-                "keys",
-                missed.keys(),
-                "partitions",
-                missed.partitions()));
+            Response.ok(
+                new LeftOverBody(missed.target().name(), missed.keys(), missed.partitions())));
   }
 
   private void refuseWithoutStore() {

@@ -1,5 +1,6 @@
 package dev.troupe.management.endpoints;
 
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import dev.troupe.management.api.BadRequest;
 import dev.troupe.management.api.Endpoint;
 import dev.troupe.management.api.RequestParams;
@@ -8,7 +9,7 @@ import dev.troupe.transactions.outbox.Outbox;
 import dev.troupe.transactions.outbox.Outbox.DeadLetter;
 import dev.troupe.transactions.outbox.Outbox.Status;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -16,30 +17,64 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /** The endpoints that report on this node's outboxes, and manage their dead letters. */
 public record OutboxEndpoints(ActorSystem<?> system) {
 
+  record DeadLetterBody(
+      String key, long sequence, String payload, String why, int attempts, String at, int behind) {}
+
+  record Names(List<String> outboxes) {}
+
+  @JsonNaming
+  record StatusBody(
+      long lagMillis,
+      int waiting,
+      int inFlight,
+      long sent,
+      int deadLetters,
+      Optional<String> problem) {}
+
+  @JsonNaming
+  record DeadLetterPage(List<DeadLetterBody> deadLetters) {}
+
+  record Redriven(int redriven) {}
+
+  record Reset(boolean reset) {}
+
+  record Resolved(String key, String done) {}
+
   private static final String LETTERS = "/outboxes/{name}/dead-letters";
 
   public static final List<Endpoint<OutboxEndpoints>> ENDPOINTS =
       List.of(
-          Endpoint.get("/outboxes", (endpoints, params) -> endpoints.list()),
-          Endpoint.get("/outboxes/{name}", (endpoints, params) -> endpoints.standing(params)),
-          Endpoint.get(LETTERS, (endpoints, params) -> endpoints.deadLetters(params)),
+          Endpoint.get(Names.class, "/outboxes", (endpoints, params) -> endpoints.list()),
+          Endpoint.get(
+              StatusBody.class,
+              "/outboxes/{name}",
+              (endpoints, params) -> endpoints.status(params)),
+          Endpoint.get(
+              DeadLetterPage.class, LETTERS, (endpoints, params) -> endpoints.deadLetters(params)),
           Endpoint.admin(
               Endpoint.post(
-                  LETTERS + "/{key}/redrive", (endpoints, params) -> endpoints.revive(params))),
+                  Resolved.class,
+                  LETTERS + "/{key}/redrive",
+                  (endpoints, params) -> endpoints.redrive(params))),
           Endpoint.admin(
               Endpoint.post(
-                  "/outboxes/{name}/redrive", (endpoints, params) -> endpoints.redriveAll(params))),
+                  Redriven.class,
+                  "/outboxes/{name}/redrive",
+                  (endpoints, params) -> endpoints.redriveAll(params))),
           Endpoint.admin(
               Endpoint.post(
-                  "/outboxes/{name}/reset", (endpoints, params) -> endpoints.resetOffset(params))),
+                  Reset.class,
+                  "/outboxes/{name}/reset",
+                  (endpoints, params) -> endpoints.resetOffset(params))),
           Endpoint.admin(
               Endpoint.delete(
+                  Resolved.class,
                   LETTERS + "/{key}?reason=refunded",
                   (endpoints, params) -> endpoints.drop(params))));
 
   private CompletionStage<Response> list() {
     return CompletableFuture.completedFuture(
-        Response.of(200, "outboxes", List.copyOf(Outbox.all(system).keySet())));
+        Response.ok(new Names(List.copyOf(Outbox.all(system).keySet()))));
   }
 
   private Outbox outbox(RequestParams params) {
@@ -52,65 +87,51 @@ public record OutboxEndpoints(ActorSystem<?> system) {
     return outbox;
   }
 
-  private CompletionStage<Response> standing(RequestParams params) {
-    return ActorClient.respond(outbox(params).status(), OutboxEndpoints::standing);
+  private CompletionStage<Response> status(RequestParams params) {
+    return ActorClient.respond(outbox(params).status(), OutboxEndpoints::status);
   }
 
-  private static Response standing(Status now) {
-    return Response.of(
-        200,
-        "lagMillis",
-        now.lag().toMillis(),
-        "waiting",
-        now.waiting(),
-        "inFlight",
-        now.inFlight(),
-        "sent",
-        now.sent(),
-        "deadLetters",
-        now.deadLetters(),
-        "problem",
-        now.problem().orElse(null));
+  private static Response status(Status now) {
+    return Response.ok(
+        new StatusBody(
+            now.lag().toMillis(),
+            now.waiting(),
+            now.inFlight(),
+            now.sent(),
+            now.deadLetters(),
+            now.problem()));
   }
 
   private CompletionStage<Response> deadLetters(RequestParams params) {
     return ActorClient.respond(
         outbox(params).deadLetters(),
         letters ->
-            Response.of(
-                200, "deadLetters", letters.stream().map(OutboxEndpoints::letter).toList()));
+            Response.ok(
+                new DeadLetterPage(letters.stream().map(OutboxEndpoints::letter).toList())));
   }
 
-  private static Map<String, Object> letter(DeadLetter letter) {
-    return Response.object(
-        "key",
+  private static DeadLetterBody letter(DeadLetter letter) {
+    return new DeadLetterBody(
         letter.message().key(),
-        "sequence",
         letter.message().sequence(),
-        "payload",
         letter.message().payload(),
-        "why",
         letter.why(),
-        "attempts",
         letter.attempts(),
-        "at",
         letter.at().toString(),
-        "behind",
         letter.behind());
   }
 
-  private CompletionStage<Response> revive(RequestParams params) {
+  private CompletionStage<Response> redrive(RequestParams params) {
     return decided(params, outbox(params).retry(params.part("key")), "it is sent again");
   }
 
   private CompletionStage<Response> redriveAll(RequestParams params) {
     return ActorClient.respond(
-        outbox(params).retryAll(), count -> Response.of(200, "redriven", count));
+        outbox(params).retryAll(), count -> Response.ok(new Redriven(count)));
   }
 
   private CompletionStage<Response> resetOffset(RequestParams params) {
-    return ActorClient.respond(
-        outbox(params).resetOffset(), done -> Response.of(200, "reset", true));
+    return ActorClient.respond(outbox(params).resetOffset(), done -> Response.ok(new Reset(true)));
   }
 
   private CompletionStage<Response> drop(RequestParams params) {
@@ -130,7 +151,7 @@ public record OutboxEndpoints(ActorSystem<?> system) {
         decision,
         found ->
             found
-                ? Response.of(200, "key", key, "done", done)
+                ? Response.ok(new Resolved(key, done))
                 : Response.error(404, "there is no dead letter of " + key));
   }
 }

@@ -19,12 +19,19 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /** The HTTP endpoints that start anti-entropy on this node and show its progress. */
 public final class RepairEndpoints {
 
+  record RepairBody(
+      String node, long comparisons, long done, long brought, long sent, List<String> silent) {}
+
   public static final List<Endpoint<RepairEndpoints>> ENDPOINTS =
       List.of(
           Endpoint.admin(
               Endpoint.idempotent(
-                  Endpoint.post("/repair", (endpoints, params) -> endpoints.ask(Repair::new)))),
-          Endpoint.get("/repair", (endpoints, params) -> endpoints.ask(GetProgress::new)));
+                  Endpoint.post(
+                      RepairBody.class,
+                      "/repair",
+                      (endpoints, params) -> endpoints.ask(Repair::new)))),
+          Endpoint.get(
+              RepairBody.class, "/repair", (endpoints, params) -> endpoints.ask(GetProgress::new)));
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
@@ -53,19 +60,13 @@ public final class RepairEndpoints {
     return ActorClient.respond(
         actors.ask(AntiEntropy.KEY, self, "anti-entropy", question),
         progress ->
-            Response.of(
-                200,
-                "node",
-                self.name(),
-                "comparisons",
-                progress.comparisons(),
-                "done",
-                progress.done(),
-                "brought",
-                progress.brought(),
-                "sent",
-                progress.sent(),
-                "silent",
-                progress.silent().stream().map(NodeId::name).toList()));
+            Response.ok(
+                new RepairBody(
+                    self.name(),
+                    progress.comparisons(),
+                    progress.done(),
+                    progress.brought(),
+                    progress.sent(),
+                    progress.silent().stream().map(NodeId::name).toList())));
   }
 }

@@ -39,10 +39,22 @@ import org.apache.pekko.actor.typed.ActorSystem;
  */
 public final class StoreEndpoints {
 
+  record ReplicaBody(String node, int partitions, int copying, List<String> from) {}
+
+  record ReadBody(
+      String key,
+      List<String> values,
+      String context,
+      List<String> answered,
+      Optional<String> session) {}
+
+  record WriteBody(String key, String write, List<String> acknowledged, Optional<String> session) {}
+
   public static final List<Endpoint<StoreEndpoints>> ENDPOINTS =
       List.of(
-          Endpoint.get("/store", (endpoints, params) -> endpoints.home()),
+          Endpoint.get(ReplicaBody.class, "/store", (endpoints, params) -> endpoints.home()),
           Endpoint.get(
+              ReadBody.class,
               "/store/{key}?level=one|zone|sloppy|quorum|all&session=SESSION",
               (endpoints, params) ->
                   params.query("session").isPresent()
@@ -50,12 +62,14 @@ public final class StoreEndpoints {
                       : endpoints.get(params.part("key"), params.query("level"))),
           Endpoint.notIdempotent(
               Endpoint.put(
+                  WriteBody.class,
                   "/store/{key}?level=one|zone|sloppy|quorum|all&token=1&session=SESSION",
                   StoreBody.class,
                   StoreEndpoints::put),
               "Omit the header. A retry may add a sibling with the same value, which a write with the context of a later read replaces"),
           Endpoint.idempotent(
               Endpoint.delete(
+                  WriteBody.class,
                   "/store/{key}?context=CONTEXT&level=one|zone|sloppy|quorum|all&token=1&session=SESSION",
                   StoreEndpoints::delete)));
 
@@ -126,16 +140,9 @@ public final class StoreEndpoints {
     return ActorClient.respond(
         store().query(Store.KEY, node.id(), "the store", Store.GetHome::new),
         home ->
-            Response.of(
-                200,
-                "node",
-                node.id().name(),
-                "partitions",
-                home.partitions(),
-                "copying",
-                home.copying(),
-                "from",
-                names(home.from())));
+            Response.ok(
+                new ReplicaBody(
+                    node.id().name(), home.partitions(), home.copying(), names(home.from()))));
   }
 
   /**
@@ -268,14 +275,12 @@ public final class StoreEndpoints {
                 .toList();
         yield Response.of(
             values.isEmpty() ? 404 : 200,
-            "key",
-            key,
-            "values",
-            values,
-            "context",
-            StoreContext.text(key, siblings.context()),
-            "answered",
-            names(homes));
+            new ReadBody(
+                key,
+                values,
+                StoreContext.text(key, siblings.context()),
+                names(homes),
+                Optional.empty()));
       }
       case NotEnough(var key, var homes, var needed, var copying) ->
           Response.of(
@@ -300,7 +305,7 @@ public final class StoreEndpoints {
   static Response written(PutReply reply) {
     return switch (reply) {
       case Written(var key, var dot, var homes) ->
-          Response.of(200, "key", key, "write", dot.toString(), "acknowledged", names(homes));
+          Response.ok(new WriteBody(key, dot.toString(), names(homes), Optional.empty()));
       case NotEnough(var key, var homes, var needed, var none) ->
           Response.of(
               504,

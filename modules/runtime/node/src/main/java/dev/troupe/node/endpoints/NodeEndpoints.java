@@ -6,6 +6,7 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.management.api.Endpoint;
 import dev.troupe.management.api.Endpoints;
 import dev.troupe.management.api.Endpoints.BodyLimit;
+import dev.troupe.management.application.SagaEndpoints;
 import dev.troupe.management.endpoints.CoordinationEndpoints;
 import dev.troupe.management.endpoints.HintEndpoints;
 import dev.troupe.management.endpoints.OutboxEndpoints;
@@ -58,6 +59,7 @@ public final class NodeEndpoints {
               (system, node, it) ->
                   new CoordinationEndpoints(
                       system, node, it.coordination().patience(), it.ringChanges())),
+          small(SagaEndpoints.ENDPOINTS, NodeEndpoints::sagas),
           small(OutboxEndpoints.ENDPOINTS, (system, node, it) -> new OutboxEndpoints(system)),
           small(
               GroupEndpoints.ENDPOINTS,
@@ -96,5 +98,12 @@ public final class NodeEndpoints {
   private static BodyLimit limit(int bytes, int values, String key) {
     return BodyLimit.ofTexts(
         (long) values * bytes, "a value has at most %d bytes in UTF-8 (%s)".formatted(bytes, key));
+  }
+
+  private static SagaEndpoints sagas(
+      ActorSystem<?> system, NodeContext node, EndpointSettings settings) {
+    var owners =
+        Application.installed().stream().flatMap(it -> it.sagaOwners(settings.config()).stream());
+    return new SagaEndpoints(system, node, owners.findFirst());
   }
 }

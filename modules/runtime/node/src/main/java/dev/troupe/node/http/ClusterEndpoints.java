@@ -10,7 +10,7 @@ import dev.troupe.node.metrics.Metrics;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** The endpoints for monitoring: liveness, readiness, cluster members and metrics. */
+/** The endpoints for monitoring: liveness, readiness and metrics. */
 final class ClusterEndpoints {
 
   static final List<Endpoint<ClusterEndpoints>> ENDPOINTS =
@@ -21,9 +21,6 @@ final class ClusterEndpoints {
               Endpoint.get(
                   "/ready",
                   (endpoints, params) -> endpoints.view.waitingFor().thenApply(endpoints::ready))),
-          Endpoint.get(
-              "/members",
-              (endpoints, params) -> completedFuture(new Response(200, endpoints.view.members()))),
           Endpoint.get("/metrics", (endpoints, params) -> completedFuture(endpoints.metrics())));
 
   private final NodeContext node;

@@ -3,7 +3,6 @@ package dev.troupe.node.http;
 import dev.troupe.coordination.Coordination;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.management.api.Response;
 import dev.troupe.node.Application;
 import dev.troupe.node.endpoints.EndpointSettings;
 import dev.troupe.node.endpoints.GroupProbe;
@@ -11,7 +10,6 @@ import dev.troupe.replication.store.Level;
 import dev.troupe.replication.store.Store;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,11 +17,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
 
-/** This node's readiness, and its view of the cluster's members. */
+/** This node's readiness. */
 final class ClusterView {
 
   private final ActorSystem<?> system;
@@ -109,37 +106,5 @@ final class ClusterView {
   private static List<String> with(List<String> missing, Optional<String> more) {
     more.ifPresent(missing::add);
     return missing;
-  }
-
-  /** Returns all known members, including unreachable ones. */
-  List<Map<String, Object>> members() {
-    var unreachable = cluster.state().getUnreachable();
-    var members = new ArrayList<Map<String, Object>>();
-    for (Member member : cluster.state().getMembers()) {
-      members.add(
-          Response.object(
-              "node",
-              idOf(member),
-              "address",
-              member.address().toString(),
-              "status",
-              member.status().toString(),
-              "reachable",
-              !unreachable.contains(member),
-              "roles",
-              member.getRoles().stream()
-                  .filter(r -> !r.startsWith("id-") && !r.startsWith("dc-"))
-                  .sorted()
-                  .toList()));
-    }
-    return members;
-  }
-
-  private static String idOf(Member member) {
-    return member.getRoles().stream()
-        .filter(role -> role.startsWith("id-"))
-        .map(role -> role.substring("id-".length()))
-        .findFirst()
-        .orElse("?");
   }
 }

@@ -1,6 +1,7 @@
 package dev.troupe.node.http;
 
 import dev.troupe.management.api.Response;
+import dev.troupe.management.http.EndpointServer;
 import org.apache.pekko.event.LoggingAdapter;
 import org.apache.pekko.http.ParsingErrorHandler;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -26,6 +27,6 @@ public final class UnreadableRequest extends ParsingErrorHandler {
             ? "the address: at most %d characters are allowed in a URL. A non-ASCII character takes six or more when percent-encoded"
                 .formatted(settings.parserSettings().maxUriLength())
             : error.summary();
-    return Api.response(Response.error(status.intValue(), reason));
+    return EndpointServer.response(Response.error(status.intValue(), reason));
   }
 }

@@ -101,7 +101,7 @@ public final class Html {
   }
 
   public static String css(String name) {
-    try (InputStream css = Html.class.getResourceAsStream(name)) {
+    try (InputStream css = Html.class.getResourceAsStream("/dev/troupe/web/" + name)) {
       return new String(css.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

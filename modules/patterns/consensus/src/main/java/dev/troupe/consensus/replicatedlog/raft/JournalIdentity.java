@@ -75,7 +75,7 @@ public final class JournalIdentity {
     boolean lost = known.isVoter(server.self) && !known.isVoter(server.self, value);
     if (lost && !hasLostVote) {
       server.warn(
-          "This member of group %s has no vote, because its disk is empty or has lost data. The leader re-admits it once it has caught up. If there is no leader because too many disks were lost, force a new cluster with 'troupe journal force-new-cluster' or, without the cluster journal, on a member that has the data (FoundAnew)."
+          "This member of group %s has no vote, because its disk is empty or has lost data. The leader re-admits it once it has caught up. If there is no leader because too many disks were lost, force a new cluster with 'troupe force-new-cluster' or, without the cluster journal, on a member that has the data (FoundAnew)."
               .formatted(server.group));
     }
     hasLostVote = lost;

@@ -9,7 +9,8 @@ const STATES = {
 const TONES = { running: 'open', compensating: 'open', parked: 'bad', completed: 'good', compensated: 'back', abandoned: 'back' };
 const ENDED = ['completed', 'compensated', 'abandoned'];
 
-const time = moment => new Date(moment).toLocaleTimeString([], { hour12: false });
+/** The Swedish format is that of ISO 8601, in local time. */
+export const time = at => new Date(at).toLocaleString('sv');
 
 function stepOf({ step, at, state, attempts, note }, isOver) {
   const [sign, tone] = STATES[state] ?? ['', ''];
@@ -18,17 +19,21 @@ function stepOf({ step, at, state, attempts, note }, isOver) {
   return part(tone, step, sign, stands, more);
 }
 
-function sagaOf({ id, definition, state, note, since, past_deadline: late, steps = [] }) {
+export function sagaOf({ id, definition, state, note, since, past_deadline: late, steps = [] }) {
   return el('li', { class: TONES[state] ?? '' },
     el('p', {}, el('b', {}, id), ' ', el('span', { class: 'state' }, state), ` ${definition}, since ${time(since)}${late ? ', past its deadline' : ''}${note ? `: ${note}` : ''}`),
     el('ol', { class: 'parts' }, ...steps.map(step => stepOf(step, ENDED.includes(state)))));
 }
 
+export function totals(counts) {
+  const all = Object.entries(counts).filter(([, count]) => count).map(([state, count]) => `${count} ${state}`).join(', ');
+  return all ? `In all: ${all}.` : 'No saga was started yet.';
+}
+
 /** Draws the status of each saga, step by step. All nodes report the same state. */
 export function drawSagas({ counts, more, sagas }) {
-  const all = Object.entries(counts).filter(([, count]) => count).map(([state, count]) => `${count} ${state}`).join(', ');
   return [
-    el('p', { class: 'note' }, all ? `In all: ${all}.${more ? ' Here are those that have not ended, and some that have.' : ''}` : 'No saga was started yet.'),
+    el('p', { class: 'note' }, totals(counts) + (more ? ' Here are those that have not ended, and some that have.' : '')),
     el('ul', { class: 'sagas' }, ...sagas.map(sagaOf)),
   ];
 }

@@ -1,4 +1,4 @@
-package dev.troupe.node.http;
+package dev.troupe.management.http;
 
 import com.typesafe.config.Config;
 import dev.troupe.management.api.Response;
@@ -59,6 +59,7 @@ final class LongPolls {
     String reason =
         "%d requests are already waiting on this node. Nothing was done. Retry later, use another node, or raise %s"
             .formatted(limit, MAX_CONNECTIONS);
-    return Api.response(Response.error(429, reason)).addHeader(Connection.create("close"));
+    return EndpointServer.response(Response.error(429, reason))
+        .addHeader(Connection.create("close"));
   }
 }

@@ -1,4 +1,4 @@
-package dev.troupe.node.http;
+package dev.troupe.management.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -102,7 +102,7 @@ final class ChangeStream {
             early ->
                 early
                     .filter(answer -> answer.status() / 100 == 4)
-                    .map(Api::response)
+                    .map(EndpointServer::response)
                     .orElseGet(() -> stream(new Position(from, Optional.of(first)), longPolls)));
   }
 

@@ -66,7 +66,10 @@ class OpenApiTest {
 
   @Test
   void bodyThatFollowsItsSchemaIsAccepted() {
-    var withBody = Api.declared().stream().filter(it -> it.body().isPresent()).toList();
+    var withBody =
+        Api.declared().stream()
+            .filter(it -> it.body().filter(Class::isRecord).isPresent())
+            .toList();
     assertThat(withBody)
         .isNotEmpty()
         .allSatisfy(
@@ -125,10 +128,10 @@ class OpenApiTest {
   }
 
   @Test
-  void onlyHealthProbesNeedNoToken() {
+  void onlyHealthProbesAndStaticFilesNeedNoToken() {
     assertThat(Api.declared().stream().filter(it -> operation(it).getSecurity() == null))
         .map(Object::toString)
-        .containsExactly("GET /health", "GET /ready");
+        .containsExactly("GET /health", "GET /ready", "GET /live", "GET /live/FILE");
   }
 
   /** A new endpoint has the role write by default, so it must be classified here. */

@@ -1,0 +1,41 @@
+package com.example.shop;
+
+import dev.troupe.coordination.extension.CoordinationService;
+import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.saga.Saga;
+import dev.troupe.transactions.saga.SagaDefinition;
+import dev.troupe.transactions.saga.SagaStatus;
+import dev.troupe.transactions.saga.Step;
+import dev.troupe.transactions.typedsaga.Sagas;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** Returns of orders. A mail that is rejected parks the saga, or dead-letters the job. */
+final class Returns {
+
+  private static final SagaDefinition RETURN =
+      SagaDefinition.named("return", 1)
+          .pivot(Step.of("carrier", "book"))
+          .step(Step.of("mail", "confirm"))
+          .build();
+
+  private final Sagas<String> returns;
+
+  Returns(ActorSystem<?> system, Mailer mailer) {
+    var pickups = CoordinationService.get(system).jobQueue("pickups", String.class);
+    pickups.process(job -> mailer.send("pickup-" + job.payload(), "Pick up " + job.payload()));
+
+    var transactions = Transactions.get(system);
+    transactions.service("carrier", String.class, (call, order) -> pickups.enqueue(order, order));
+    transactions.service(
+        "mail",
+        String.class,
+        (call, order) -> mailer.send("return-" + order, "We will pick up " + order));
+    returns = transactions.sagas(String.class, RETURN);
+  }
+
+  CompletionStage<SagaStatus> request(String order) {
+    return returns.run(order, order, Duration.ofSeconds(15)).thenApply(Saga.Standing::status);
+  }
+}

@@ -1,0 +1,45 @@
+package dev.troupe.core.extension;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.ExtensionId;
+import org.apiguardian.api.API;
+
+/** The sagas, outboxes and views that this node has started, for operators. Thread-safe. */
+@API(status = API.Status.INTERNAL)
+public final class Handles implements Extension {
+
+  private static final ExtensionId<Handles> ID =
+      new ExtensionId<>() {
+        @Override
+        public Handles createExtension(ActorSystem<?> system) {
+          return new Handles();
+        }
+      };
+
+  private final Map<String, SortedMap<String, Object>> byType = new ConcurrentSkipListMap<>();
+
+  private Handles() {}
+
+  /** Registers a handle in place of any other of its class and name, and returns it. */
+  public static <T> T register(ActorSystem<?> system, String name, T handle) {
+    of(system, handle.getClass()).put(name, handle);
+    return handle;
+  }
+
+  /** Returns a live view of the handles of a class, by name. */
+  @SuppressWarnings("unchecked") // register files each handle under its class
+  public static <T> SortedMap<String, T> all(ActorSystem<?> system, Class<? super T> type) {
+    return Collections.unmodifiableSortedMap((SortedMap<String, T>) of(system, type));
+  }
+
+  private static SortedMap<String, Object> of(ActorSystem<?> system, Class<?> type) {
+    return ID.apply(system)
+        .byType
+        .computeIfAbsent(type.getName(), any -> new ConcurrentSkipListMap<>());
+  }
+}

@@ -1,0 +1,53 @@
+package dev.troupe.transactions.saga;
+
+import dev.troupe.core.idempotent.RequestKey;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.persistence.query.EventEnvelope;
+import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apiguardian.api.API;
+
+/** Reads the events of one saga from the journal of its shard. */
+@API(status = API.Status.INTERNAL)
+public final class SagaEvents {
+
+  private static final int MAX_EVENTS = 500;
+  private static final int MAX_LISTED_ATTEMPTS = 10;
+  private static final Duration TIMEOUT = Duration.ofSeconds(4);
+
+  private SagaEvents() {}
+
+  /**
+   * Returns a saga's events from its start, without the retries after a step's tenth attempt. The
+   * list is empty if a snapshot has replaced the first event, if the saga has more than 500, or if
+   * it started under another number of shards.
+   */
+  public static CompletionStage<List<Saga.Event>> read(
+      ActorSystem<?> system, String readJournal, String owner, RequestKey saga) {
+    int shard =
+        SagaOrchestrator.shard(saga, system.settings().config().getInt("troupe.saga.shards"));
+    return PersistenceQuery.get(system)
+        .getReadJournalFor(CurrentEventsByPersistenceIdQuery.class, readJournal)
+        .currentEventsByPersistenceId(
+            PersistenceId.of("saga", owner + "-" + shard).id(), 0, Long.MAX_VALUE)
+        .map(EventEnvelope::event)
+        .collectType(Saga.Event.class)
+        .filter(it -> it.saga().equals(saga))
+        .filterNot(
+            it -> it instanceof Saga.StepRetried retry && retry.attempt() > MAX_LISTED_ATTEMPTS)
+        .completionTimeout(TIMEOUT)
+        .runWith(Sink.takeLast(MAX_EVENTS), system)
+        .thenApply(SagaEvents::fromLastStart);
+  }
+
+  /** A key can be used again after its saga has expired. */
+  private static List<Saga.Event> fromLastStart(List<Saga.Event> events) {
+    int start = events.stream().map(Saga.SagaStarted.class::isInstance).toList().lastIndexOf(true);
+    return start < 0 ? List.of() : List.copyOf(events).subList(start, events.size());
+  }
+}

@@ -1,0 +1,103 @@
+package dev.troupe.management.application;
+
+import static java.util.concurrent.CompletableFuture.failedStage;
+
+import dev.troupe.core.extension.Handles;
+import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
+import dev.troupe.management.api.Response;
+import dev.troupe.management.endpoints.ActorClient;
+import dev.troupe.transactions.saga.Saga;
+import dev.troupe.transactions.saga.Saga.Page;
+import dev.troupe.transactions.saga.Saga.Summary;
+import dev.troupe.transactions.saga.SagaStatus;
+import dev.troupe.transactions.typedsaga.Sagas;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** Reaches the orchestrators that this node has started, and those on fixed owner nodes. */
+public final class Orchestrators {
+
+  /** The nodes that run the orchestrator of the low-level API, and the owner of each saga. */
+  public record Owners(List<NodeId> nodes, Function<RequestKey, NodeId> ofSaga) {}
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final String WHO = "the orchestrator";
+  private static final Response NO_REPLY =
+      Response.of(
+          504,
+          "outcome",
+          "unknown",
+          "error",
+          "the orchestrator did not reply in time: show the saga before you repeat a change");
+  private static final Comparator<Summary> BY_ID =
+      Comparator.comparing((Summary saga) -> saga.id().client())
+          .thenComparing(saga -> saga.id().sequence());
+
+  private final ActorClient actors;
+  private final Optional<Owners> owners;
+  private final SortedMap<String, Sagas<?>> started;
+
+  Orchestrators(ActorSystem<?> system, NodeContext node, Optional<Owners> owners) {
+    this.actors = new ActorClient(system, node, TIMEOUT);
+    this.owners = owners;
+    this.started = Handles.all(system, Sagas.class);
+    owners.ifPresent(it -> it.nodes().forEach(owner -> actors.discover(Saga.KEY, owner)));
+  }
+
+  /** The extension's ids start with the definition's name and a colon. */
+  Optional<Sagas<?>> handle(RequestKey id) {
+    String[] parts = id.client().split(":", 2);
+    return Optional.ofNullable(parts.length == 2 ? started.get(parts[0]) : null);
+  }
+
+  <R> CompletionStage<R> ask(RequestKey id, Function<ActorRef<R>, Saga.Command> request) {
+    return handle(id)
+        .map(it -> actors.ask(it.orchestrator(), WHO, request, NO_REPLY))
+        .or(() -> owners.map(it -> actors.ask(Saga.KEY, it.ofSaga().apply(id), WHO, request)))
+        .orElseGet(
+            () ->
+                failedStage(
+                    new ActorClient.RequestFailed(
+                        Response.error(
+                            404,
+                            "there is no saga %s: this node has the definitions %s"
+                                .formatted(id, started.keySet())))));
+  }
+
+  /** Returns a page of the sagas of all orchestrators, in the order of their ids. */
+  CompletionStage<Page> page(Optional<SagaStatus> status, Optional<RequestKey> after, int limit) {
+    Function<ActorRef<Page>, Saga.Command> list =
+        to -> new Saga.ListSagas(status, after, limit, to);
+    var pages = new ArrayList<CompletionStage<Page>>();
+    started.values().forEach(it -> pages.add(actors.ask(it.orchestrator(), WHO, list, NO_REPLY)));
+    owners.ifPresent(
+        it -> it.nodes().forEach(owner -> pages.add(actors.ask(Saga.KEY, owner, WHO, list))));
+    return all(pages).thenApply(all -> merged(all, limit));
+  }
+
+  static <T> CompletionStage<List<T>> all(List<CompletionStage<T>> stages) {
+    var futures = stages.stream().map(CompletionStage::toCompletableFuture).toList();
+    return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
+        .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
+  }
+
+  private static Page merged(List<Page> pages, int limit) {
+    var counts = new TreeMap<SagaStatus, Long>();
+    pages.forEach(page -> page.counts().forEach((status, n) -> counts.merge(status, n, Long::sum)));
+    List<Summary> all = pages.stream().flatMap(p -> p.sagas().stream()).sorted(BY_ID).toList();
+    boolean more = all.size() > limit || pages.stream().anyMatch(Page::more);
+    return new Page(all.stream().limit(limit).toList(), more, counts);
+  }
+}

@@ -1,0 +1,98 @@
+package dev.troupe.management.application;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.troupe.transactions.saga.Saga.Page;
+import dev.troupe.transactions.saga.Saga.Standing;
+import dev.troupe.transactions.saga.Saga.StepStanding;
+import dev.troupe.transactions.saga.Saga.Summary;
+import dev.troupe.transactions.saga.SagaStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Sagas as HTTP clients see them. */
+final class SagaBodies {
+
+  private SagaBodies() {}
+
+  record SummaryBody(
+      String id,
+      String definition,
+      int version,
+      SagaStatus state,
+      String note,
+      Instant started,
+      Instant since,
+      boolean pastDeadline) {
+
+    static SummaryBody of(Summary it) {
+      return new SummaryBody(
+          it.id().toString(),
+          it.definition(),
+          it.version(),
+          it.status(),
+          it.note(),
+          it.started(),
+          it.since(),
+          it.pastDeadline());
+    }
+  }
+
+  record SagaBody(
+      @JsonUnwrapped SummaryBody summary,
+      Optional<Instant> deadline,
+      Map<String, String> facts,
+      List<StepBody> steps) {
+
+    static SagaBody of(Standing it) {
+      var summary =
+          new SummaryBody(
+              it.id().toString(),
+              it.definition(),
+              it.version(),
+              it.status(),
+              it.note(),
+              it.started(),
+              it.since(),
+              it.pastDeadline());
+      return new SagaBody(
+          summary,
+          it.deadline(),
+          it.facts().entries(),
+          it.steps().stream().map(StepBody::of).toList());
+    }
+  }
+
+  /**
+   * @param at the participant
+   */
+  record StepBody(String step, String at, String state, int attempts, Instant since, String note) {
+
+    static StepBody of(StepStanding it) {
+      return new StepBody(
+          it.name(), it.participant(), name(it.status()), it.attempts(), it.since(), it.note());
+    }
+  }
+
+  record PageBody(Map<SagaStatus, Long> counts, boolean more, List<SummaryBody> sagas) {
+
+    static PageBody of(Page it) {
+      return new PageBody(
+          it.counts(), it.more(), it.sagas().stream().map(SummaryBody::of).toList());
+    }
+  }
+
+  record Overview(Map<SagaStatus, Long> counts, boolean more, List<SagaBody> sagas) {}
+
+  record Changed(String saga, String state, String see) {}
+
+  record ByOperator(String by) {}
+
+  record WithReason(String by, String reason) {}
+
+  static String name(Enum<?> status) {
+    return status.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

@@ -1,0 +1,249 @@
+package dev.troupe.management.application;
+
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.core.node.NodeContext;
+import dev.troupe.management.api.BadRequest;
+import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.RequestParams;
+import dev.troupe.management.api.Response;
+import dev.troupe.management.application.SagaBodies.ByOperator;
+import dev.troupe.management.application.SagaBodies.Changed;
+import dev.troupe.management.application.SagaBodies.Overview;
+import dev.troupe.management.application.SagaBodies.PageBody;
+import dev.troupe.management.application.SagaBodies.SagaBody;
+import dev.troupe.management.application.SagaBodies.SummaryBody;
+import dev.troupe.management.application.SagaBodies.WithReason;
+import dev.troupe.management.endpoints.ActorClient;
+import dev.troupe.transactions.saga.Saga;
+import dev.troupe.transactions.saga.Saga.Accepted;
+import dev.troupe.transactions.saga.Saga.GetReply;
+import dev.troupe.transactions.saga.Saga.NoSuchSaga;
+import dev.troupe.transactions.saga.Saga.NotParked;
+import dev.troupe.transactions.saga.Saga.NotRegistered;
+import dev.troupe.transactions.saga.Saga.OperatorReply;
+import dev.troupe.transactions.saga.Saga.Page;
+import dev.troupe.transactions.saga.Saga.Standing;
+import dev.troupe.transactions.saga.Saga.Summary;
+import dev.troupe.transactions.saga.SagaStatus;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** The endpoints that show sagas, and that resume or abandon parked ones. */
+public final class SagaEndpoints {
+
+  private static final String ONE = "/sagas/{client}/{sequence}";
+
+  private static final List<Endpoint<SagaEndpoints>> FOR_OPERATORS =
+      List.of(
+          Endpoint.get(Overview.class, "/sagas/overview?limit=20", SagaEndpoints::overview),
+          Endpoint.get(SagaHistory.class, ONE + "/history", SagaEndpoints::history),
+          Endpoint.admin(
+              Endpoint.post(
+                  Changed.class, ONE + "/resume", ByOperator.class, SagaEndpoints::resume)),
+          Endpoint.admin(
+              Endpoint.idempotent(
+                  Endpoint.post(
+                      Changed.class, ONE + "/abandon", WithReason.class, SagaEndpoints::abandon))));
+
+  public static final List<Endpoint<SagaEndpoints>> ENDPOINTS =
+      Stream.concat(queries("/sagas").stream(), FOR_OPERATORS.stream()).toList();
+
+  /** The unfinished statuses, most urgent first. */
+  private static final List<SagaStatus> OPEN =
+      List.of(SagaStatus.PARKED, SagaStatus.COMPENSATING, SagaStatus.RUNNING);
+
+  private final Orchestrators sagas;
+
+  public SagaEndpoints(
+      ActorSystem<?> system, NodeContext node, Optional<Orchestrators.Owners> owners) {
+    this.sagas = new Orchestrators(system, node, owners);
+  }
+
+  /** Returns the endpoints that list and show sagas under a path. */
+  public static List<Endpoint<SagaEndpoints>> queries(String path) {
+    return List.of(
+        Endpoint.get(
+            PageBody.class,
+            path + "?state=parked&limit=100&after=CLIENT/SEQUENCE",
+            SagaEndpoints::list),
+        Endpoint.get(SagaBody.class, path + "/{client}/{sequence}?await=end", SagaEndpoints::find));
+  }
+
+  private CompletionStage<Response> list(RequestParams params) {
+    var page =
+        sagas.page(
+            params.query("state").map(SagaEndpoints::status),
+            params.query("after").map(it -> id("after", it)),
+            (int) params.number("limit", 1, Saga.MOST_PER_PAGE, 100));
+    return ActorClient.respond(page.thenApply(PageBody::of), Response::ok);
+  }
+
+  /** An awaited saga is returned when it has finished or is parked, or as it is after a timeout. */
+  private CompletionStage<Response> find(RequestParams params) {
+    RequestKey id = id(params);
+    var until = params.query("await");
+    if (until.isPresent() && !until.get().equals("end")) {
+      throw new BadRequest("await: end, or leave it out, not '" + until.get() + "'");
+    }
+    var reply =
+        until.isEmpty()
+            ? get(id)
+            : sagas
+                .<GetReply>ask(id, to -> new Saga.AwaitEnd(id, to))
+                .exceptionallyCompose(timeout -> get(id));
+    return ActorClient.respond(
+        reply, it -> it instanceof Standing saga ? Response.ok(SagaBody.of(saga)) : unknown(id));
+  }
+
+  private CompletionStage<Response> history(RequestParams params) {
+    RequestKey id = id(params);
+    CompletionStage<List<Saga.Event>> events =
+        sagas
+            .handle(id)
+            .map(it -> it.history(id).exceptionally(unreadable -> List.of()))
+            .orElse(completedStage(List.of()));
+    var response =
+        get(id)
+            .thenCombine(
+                events,
+                (reply, all) ->
+                    reply instanceof Standing it
+                        ? Response.ok(SagaHistory.of(it, all))
+                        : unknown(id));
+    return ActorClient.respond(response, it -> it);
+  }
+
+  private CompletionStage<GetReply> get(RequestKey id) {
+    return sagas.ask(id, to -> new Saga.Get(id, to));
+  }
+
+  /**
+   * Returns sagas with their steps for a dashboard: first the unfinished ones, then the most
+   * recently finished among the first {@link Saga#MOST_PER_PAGE}.
+   */
+  private CompletionStage<Response> overview(RequestParams params) {
+    int limit = (int) params.number("limit", 1, Saga.MOST_PER_PAGE, 20);
+    var pages = new ArrayList<CompletionStage<Page>>();
+    OPEN.forEach(status -> pages.add(sagas.page(Optional.of(status), Optional.empty(), limit)));
+    pages.add(sagas.page(Optional.empty(), Optional.empty(), Saga.MOST_PER_PAGE));
+    return ActorClient.respond(
+        Orchestrators.all(pages).thenCompose(all -> overview(all, limit)), Response::ok);
+  }
+
+  private CompletionStage<Overview> overview(List<Page> pages, int limit) {
+    Page any = pages.getLast();
+    var open = pages.stream().limit(OPEN.size()).flatMap(page -> page.sagas().stream());
+    var finished =
+        any.sagas().stream()
+            .filter(saga -> saga.status().ended())
+            .sorted(Comparator.comparing(Summary::since).reversed());
+    // A saga can appear on two pages, if its status changed between the queries.
+    var shown = new LinkedHashMap<RequestKey, Summary>();
+    Stream.concat(open, finished).forEach(saga -> shown.putIfAbsent(saga.id(), saga));
+    var first = shown.values().stream().limit(limit).map(this::withSteps).toList();
+    boolean more = any.counts().values().stream().mapToLong(n -> n).sum() > first.size();
+    return Orchestrators.all(first).thenApply(all -> new Overview(any.counts(), more, all));
+  }
+
+  private CompletionStage<SagaBody> withSteps(Summary saga) {
+    return get(saga.id())
+        .handle(
+            (reply, failure) ->
+                reply instanceof Standing it
+                    ? SagaBody.of(it)
+                    : new SagaBody(SummaryBody.of(saga), Optional.empty(), Map.of(), List.of()));
+  }
+
+  private CompletionStage<Response> resume(RequestParams params, ByOperator body) {
+    RequestKey id = id(params);
+    String by = operator(body.by());
+    return change(id, "resumed", to -> new Saga.Resume(id, by, to));
+  }
+
+  private CompletionStage<Response> abandon(RequestParams params, WithReason body) {
+    RequestKey id = id(params);
+    String by = operator(body.by());
+    String reason = text("reason", body.reason(), 500, "describe what was repaired by hand");
+    return change(id, "abandoned", to -> new Saga.Abandon(id, by, reason, to));
+  }
+
+  private CompletionStage<Response> change(
+      RequestKey id, String done, Function<ActorRef<OperatorReply>, Saga.Command> command) {
+    return ActorClient.respond(
+        sagas.ask(id, command),
+        reply ->
+            switch (reply) {
+              case Accepted it -> accepted(id, done);
+              case NoSuchSaga it -> unknown(id);
+              case NotParked it ->
+                  Response.error(
+                      409,
+                      "%s is %s: only a parked saga can be %s"
+                          .formatted(id, SagaBodies.name(it.status()), done));
+              case NotRegistered it ->
+                  Response.error(
+                      409,
+                      "%s is a saga '%s' of version %d, which its owner node does not have: restart that node with this version"
+                          .formatted(id, it.definition(), it.version()));
+            });
+  }
+
+  private static Response accepted(RequestKey id, String done) {
+    String client = URLEncoder.encode(id.client(), StandardCharsets.UTF_8).replace("+", "%20");
+    return Response.of(
+        202, new Changed(id.toString(), done, "/sagas/" + client + "/" + id.sequence()));
+  }
+
+  private static Response unknown(RequestKey id) {
+    return Response.error(404, id + " was never started, or has finished and was evicted");
+  }
+
+  private static String operator(String name) {
+    return text("by", name, 64, "give the operator's name");
+  }
+
+  private static String text(String name, String value, int maxLength, String remedy) {
+    if (value == null || value.isBlank() || value.length() > maxLength) {
+      throw new BadRequest("%s: %s, in 1 to %d characters".formatted(name, remedy, maxLength));
+    }
+    return value;
+  }
+
+  private static SagaStatus status(String state) {
+    for (SagaStatus status : SagaStatus.values()) {
+      if (SagaBodies.name(status).equals(state)) {
+        return status;
+      }
+    }
+    throw new BadRequest(
+        "state: one of running, compensating, parked, completed, compensated, abandoned, not "
+            + state.toLowerCase(Locale.ROOT));
+  }
+
+  private static RequestKey id(RequestParams params) {
+    return id("the path", params.part("client") + "/" + params.number("sequence"));
+  }
+
+  private static RequestKey id(String name, String text) {
+    int slash = text.lastIndexOf('/');
+    try {
+      return new RequestKey(text.substring(0, slash), Long.parseLong(text.substring(slash + 1)));
+    } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
+      throw new BadRequest("%s: CLIENT/SEQUENCE, such as shop/17, not %s".formatted(name, text));
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package dev.troupe.management.application;
+
+import dev.troupe.transactions.saga.Saga;
+import dev.troupe.transactions.saga.StepStatus;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The history of a saga, oldest first.
+ *
+ * @param complete false if its events are not available, so that it has only each step's last
+ *     change
+ */
+record SagaHistory(boolean complete, List<Line> events) {
+
+  record Line(Instant at, String step, String event, String detail) {}
+
+  static SagaHistory of(Saga.Standing saga, List<Saga.Event> events) {
+    if (!events.isEmpty()) {
+      return new SagaHistory(true, events.stream().map(SagaHistory::line).toList());
+    }
+    var lines = new ArrayList<Line>();
+    lines.add(new Line(saga.started(), "", "started", "version " + saga.version()));
+    for (var step : saga.steps()) {
+      if (step.status() != StepStatus.PENDING) {
+        lines.add(new Line(step.since(), step.name(), SagaBodies.name(step.status()), step.note()));
+      }
+    }
+    lines.add(new Line(saga.since(), "", SagaBodies.name(saga.status()), saga.note()));
+    lines.sort(Comparator.comparing(Line::at));
+    return new SagaHistory(false, lines);
+  }
+
+  private static Line line(Saga.Event event) {
+    return switch (event) {
+      case Saga.SagaStarted it -> line(it, "started", "version " + it.version());
+      case Saga.StepDecided it -> line(it, "requested", it.request().participant());
+      case Saga.StepRetried it -> line(it, "retried", "attempt " + it.attempt());
+      case Saga.StepDone it -> line(it, "done", "");
+      case Saga.StepRefused it -> line(it, "refused", it.reason());
+      case Saga.StepUnknown it -> line(it, "unknown", it.reason());
+      case Saga.SagaTurned it -> line(it, "compensating", it.reason());
+      case Saga.CompensationDecided it -> line(it, "compensating", it.request().participant());
+      case Saga.CompensationDone it -> line(it, "compensated", "");
+      case Saga.CompensationFailed it -> line(it, "compensation-failed", it.reason());
+      case Saga.DeadlinePassed it -> line(it, "deadline-passed", "");
+      case Saga.SagaParked it -> line(it, "parked", it.reason());
+      case Saga.SagaResumed it -> line(it, "resumed", "by " + it.by());
+      case Saga.SagaAbandoned it -> line(it, "abandoned", "by " + it.by() + ": " + it.reason());
+      case Saga.SagaEnded it -> line(it, SagaBodies.name(it.outcome()), "");
+    };
+  }
+
+  private static Line line(Saga.Event event, String name, String detail) {
+    return new Line(event.at(), event instanceof Saga.StepEvent it ? it.step() : "", name, detail);
+  }
+}

@@ -1,0 +1,51 @@
+import { $, el } from './dom.js';
+
+const TIMEOUT_MS = 30000;
+
+/** A template tag for paths, which percent-encodes the values. */
+export const path = (texts, ...values) => String.raw({ raw: texts }, ...values.map(encodeURIComponent));
+
+/** Returns the body of a successful response, or throws the node's error with its status. */
+export async function request(target, method = 'GET', body) {
+  const token = sessionStorage.getItem('token');
+  const headers = token ? { Authorization: `Bearer ${token}` } : {};
+  const options = { method, headers, body: JSON.stringify(body), cache: 'no-store', signal: AbortSignal.timeout(TIMEOUT_MS) };
+  let response, reply;
+  try {
+    response = await fetch(target, options);
+    reply = await response.json();
+  } catch {
+    throw new Error(`The node does not respond.${method === 'GET' ? '' : ' The change may have been applied.'}`);
+  }
+  if (response.ok) return reply;
+  const message = response.status === 401 ? 'Enter a valid token at the top of the page.' : reply.error;
+  throw Object.assign(new Error(message), { status: response.status });
+}
+
+/** A button that asks for confirmation. If `send` takes an argument, it gets the operator's reason. */
+export function action(verb, subject, effect, send) {
+  const label = `${verb} ${subject}`;
+  async function submit(event) {
+    event.preventDefault();
+    $('proceed').disabled = true;
+    try {
+      await send($('reason').value);
+      if ($('confirm').onsubmit === submit) $('dialog').close();
+    } catch (error) {
+      $('failure').textContent = `${label}: ${error.message}`;
+      $('dialog').showModal();
+    }
+    $('proceed').disabled = false;
+    dispatchEvent(new Event('refresh'));
+  }
+  function open() {
+    $('action').textContent = `${label}?`;
+    $('effect').textContent = effect;
+    $('failure').textContent = '';
+    Object.assign($('reason'), { value: '', hidden: !send.length, required: send.length > 0 });
+    $('confirm').onsubmit = submit;
+    $('close').onclick = () => $('dialog').close();
+    $('dialog').showModal();
+  }
+  return el('button', { 'aria-label': label, 'data-act': encodeURIComponent(label), onclick: open }, verb);
+}
