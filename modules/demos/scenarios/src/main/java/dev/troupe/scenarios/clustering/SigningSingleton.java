@@ -58,14 +58,10 @@ final class SigningSingleton {
    */
   static void start(
       ActorContext<?> context, NodeContext node, SignatureTable register, Supplier<Right> right) {
-    ActorRef<Object> writer =
-        context
-            .getSystem()
-            .systemActorOf(
-                Behaviors.supervise(writing(node, register))
-                    .onFailure(SupervisorStrategy.restart()),
-                "signatures",
-                DispatcherSelector.blocking());
+    var writing = Behaviors.withTimers(timers -> writing(node, register, timers));
+    var supervised = Behaviors.supervise(writing).onFailure(SupervisorStrategy.restart());
+    var writer =
+        context.getSystem().systemActorOf(supervised, "signatures", DispatcherSelector.blocking());
     Behavior<Message> clerk =
         Behaviors.setup(
             own ->
@@ -124,32 +120,22 @@ final class SigningSingleton {
     writer.tell(new Sign(tenure, context.getSelf()));
   }
 
-  private static Behavior<Object> writing(NodeContext node, SignatureTable register) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    Behaviors.receive(Object.class)
-                        .onMessage(
-                            Sign.class,
-                            sign -> {
-                              timers.startSingleTimer(new Write(sign), WRITES);
-                              return Behaviors.same();
-                            })
-                        .onMessage(
-                            Write.class,
-                            write -> {
-                              try {
-                                sign(node, register, write.sign().token());
-                              } catch (SQLException e) {
-                                context
-                                    .getLog()
-                                    .warn("The signature was not written: {}", e.getMessage());
-                              }
-                              write.sign().then().tell(new Begin());
-                              return Behaviors.same();
-                            })
-                        .build()));
+  private static Behavior<Object> writing(
+      NodeContext node, SignatureTable register, TimerScheduler<Object> timers) {
+    return Behaviors.receive(
+        (context, message) -> {
+          if (message instanceof Write(Sign sign)) {
+            try {
+              sign(node, register, sign.token());
+            } catch (SQLException e) {
+              context.getLog().warn("The signature was not written: {}", e.getMessage());
+            }
+            sign.then().tell(new Begin());
+          } else {
+            timers.startSingleTimer(new Write((Sign) message), WRITES);
+          }
+          return Behaviors.same();
+        });
   }
 
   private static void sign(NodeContext node, SignatureTable register, long token)

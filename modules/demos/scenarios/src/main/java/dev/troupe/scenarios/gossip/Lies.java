@@ -12,6 +12,7 @@ import dev.troupe.membership.gossip.Status;
 import dev.troupe.membership.gossip.View;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -34,16 +35,12 @@ final class Lies {
   private static final NodeId WHISPER = new NodeId("whisper");
 
   private enum Kind {
-    PROFILE("profile"),
-    LEAVE("leave"),
-    FAILURE("failure"),
-    ACCUSATIONS("accusations");
+    PROFILE,
+    LEAVE,
+    FAILURE,
+    ACCUSATIONS;
 
-    private final String shown;
-
-    Kind(String shown) {
-      this.shown = shown;
-    }
+    private final String shown = name().toLowerCase(Locale.ROOT);
   }
 
   /**

@@ -42,7 +42,7 @@ final class View {
 
   private enum Next {
     READ,
-    BEGIN_ANEW
+    RESTART
   }
 
   private final NodeContext node;
@@ -75,8 +75,8 @@ final class View {
                       next -> {
                         switch (next) {
                           case READ ->
-                              context.pipeToSelf(view.read(), (done, failure) -> Next.BEGIN_ANEW);
-                          case BEGIN_ANEW -> timers.startSingleTimer(Next.READ, TIMEOUT);
+                              context.pipeToSelf(view.read(), (done, failure) -> Next.RESTART);
+                          case RESTART -> timers.startSingleTimer(Next.READ, TIMEOUT);
                         }
                         return Behaviors.same();
                       }));

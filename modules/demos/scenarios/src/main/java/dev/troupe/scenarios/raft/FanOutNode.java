@@ -24,14 +24,16 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * Registers without a log: a node applies a write and broadcasts it. Each node applies writes in
  * the order of their arrival.
  */
-final class FanOutNode {
+record FanOutNode(
+    ActorRef<Command> member,
+    List<NodeId> others,
+    Peers<FanOutNode.Write> peers,
+    StateMachine cache) {
 
   private static final ProtocolKey<Write> KEY = new ProtocolKey<>("fan-out", Write.class);
 
   /** A write forwarded by another node. */
-  private record Write(Bytes command) implements Wire {}
-
-  private FanOutNode() {}
+  record Write(Bytes command) implements Wire {}
 
   static Behavior<Request> create(
       NodeContext node, ActorRef<Command> member, List<NodeId> nodes, StateMachine cache) {
@@ -41,38 +43,27 @@ final class FanOutNode {
               nodes.forEach(peers::find);
               node.discovery().announce(KEY, context.getSelf().narrow());
               node.discovery().announce(Forwarder.key(Registers.GROUP), context.getSelf().narrow());
-              return Behaviors.receive(Object.class)
-                  .onMessage(
-                      Write.class,
-                      write -> {
-                        cache.apply(0, write.command().array());
-                        return Behaviors.same();
-                      })
-                  .onMessage(
-                      Propose.class,
-                      propose -> {
-                        byte[] answer = cache.apply(0, propose.command().array());
-                        nodes.stream()
-                            .filter(other -> !other.equals(node.id()))
-                            .forEach(other -> peers.tell(other, new Write(propose.command())));
-                        propose.replyTo().tell(new Applied(propose.id(), 0, new Bytes(answer)));
-                        return Behaviors.same();
-                      })
-                  .onMessage(
-                      Read.class,
-                      read -> {
-                        byte[] value = cache.query(read.query().array());
-                        read.replyTo().tell(new Value(read.id(), 0, new Bytes(value)));
-                        return Behaviors.same();
-                      })
-                  .onMessage(
-                      Request.class,
-                      other -> {
-                        member.tell((Command) other);
-                        return Behaviors.same();
-                      })
-                  .build();
+              var others = nodes.stream().filter(other -> !other.equals(node.id())).toList();
+              return Behaviors.receiveMessage(
+                  new FanOutNode(member, others, peers, cache)::receive);
             })
         .narrow();
+  }
+
+  private Behavior<Object> receive(Object message) {
+    switch (message) {
+      case Write write -> cache.apply(0, write.command().array());
+      case Propose propose -> {
+        byte[] answer = cache.apply(0, propose.command().array());
+        others.forEach(other -> peers.tell(other, new Write(propose.command())));
+        propose.replyTo().tell(new Applied(propose.id(), 0, new Bytes(answer)));
+      }
+      case Read read -> {
+        byte[] value = cache.query(read.query().array());
+        read.replyTo().tell(new Value(read.id(), 0, new Bytes(value)));
+      }
+      default -> member.tell((Command) message);
+    }
+    return Behaviors.same();
   }
 }

@@ -8,7 +8,7 @@ import dev.troupe.resilience.ResilienceSettings;
 import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.resilience.deadline.TimeLimiter;
 import dev.troupe.resilience.retry.Retry;
-import dev.troupe.scenarios.resilience.Service.Room;
+import dev.troupe.scenarios.resilience.Service.Capacity;
 import dev.troupe.scenarios.resilience.Users.Wants;
 import dev.troupe.scenarios.resilience.checkers.RetriesStayFew;
 import dev.troupe.scenarios.resilience.checkers.Served;
@@ -45,7 +45,7 @@ public final class Calling {
     Guard of(ActorSystem<?> system, NodeContext node, ResilienceSettings settings);
   }
 
-  private static Roles roles(Wants wants, Guarding guarding, Room capacity) {
+  private static Roles roles(Wants wants, Guarding guarding, Capacity capacity) {
     return Services.chain(
         wants,
         capacity,
@@ -89,7 +89,7 @@ public final class Calling {
   /** Half of the calls need only the first service. */
   public static Job depending() {
     var wants = new Wants(80, 2);
-    var capacity = new Room(20, 20);
+    var capacity = new Capacity(20, 20);
     return job("depending", roles(wants, Calling::guarded, capacity))
         .nodeSetting("troupe.resilience.next.bulkhead.max-concurrent-calls", 10)
         .nodeSetting("troupe.resilience.next.bulkhead.queue-capacity", 0)
@@ -103,7 +103,7 @@ public final class Calling {
   /** The load exceeds the capacity. */
   public static Job overloading() {
     var wants = new Wants(200, 0);
-    return job("overloading", roles(wants, Calling::guarded, new Room(20, Services.LONG)))
+    return job("overloading", roles(wants, Calling::guarded, new Capacity(20, Services.LONG)))
         .twin(
             "waitinglist", "every request is queued", roles(wants, Calling::guarded, Services.WIDE))
         .checkedBy(new WorkIsOfUse());

@@ -86,10 +86,10 @@ final class Service extends AbstractBehavior<Service.Message> {
    * @param waiting the size of the queue; further requests are rejected
    * @param inHand the number of requests in progress, including those that wait for other services
    */
-  record Room(int waiting, int inHand) {}
+  record Capacity(int waiting, int inHand) {}
 
   private final NodeContext node;
-  private final Room capacity;
+  private final Capacity capacity;
   private final TimerScheduler<Message> timers;
   private final Optional<Others> others;
   private final Peers<Message> services;
@@ -101,7 +101,7 @@ final class Service extends AbstractBehavior<Service.Message> {
   private int inHand;
 
   static Behavior<Message> create(
-      NodeContext node, List<NodeId> next, Others others, Room capacity) {
+      NodeContext node, List<NodeId> next, Others others, Capacity capacity) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
@@ -114,7 +114,7 @@ final class Service extends AbstractBehavior<Service.Message> {
       NodeContext node,
       List<NodeId> next,
       Others others,
-      Room capacity) {
+      Capacity capacity) {
     super(context);
     this.node = node;
     this.capacity = capacity;

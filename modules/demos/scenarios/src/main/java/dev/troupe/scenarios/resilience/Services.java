@@ -8,8 +8,8 @@ import dev.troupe.harness.recording.Marks.Colour;
 import dev.troupe.harness.recording.Marks.Symbol;
 import dev.troupe.node.Roles;
 import dev.troupe.node.Roles.Starter;
+import dev.troupe.scenarios.resilience.Service.Capacity;
 import dev.troupe.scenarios.resilience.Service.Others;
-import dev.troupe.scenarios.resilience.Service.Room;
 import dev.troupe.scenarios.resilience.Users.Wants;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.scenarios.stage.Listener;
@@ -27,7 +27,7 @@ final class Services {
   static final int LONG = 10_000;
 
   /** A practically unlimited capacity. */
-  static final Room WIDE = new Room(LONG, LONG);
+  static final Capacity WIDE = new Capacity(LONG, LONG);
 
   /** Creates a service's strategy for calling the given services. */
   interface Asking {
@@ -59,7 +59,7 @@ final class Services {
   }
 
   /** Each service calls the next. */
-  static Roles chain(Wants wants, Room capacity, Asking asking) {
+  static Roles chain(Wants wants, Capacity capacity, Asking asking) {
     return roles(
         wants,
         capacity,
@@ -78,7 +78,7 @@ final class Services {
 
   private static Roles roles(
       Wants wants,
-      Room capacity,
+      Capacity capacity,
       Asking asking,
       BiFunction<List<NodeId>, Integer, List<NodeId>> next) {
     return Roles.standard()
@@ -95,7 +95,7 @@ final class Services {
   private static Starter starter(
       Config config,
       Wants wants,
-      Room capacity,
+      Capacity capacity,
       Asking asking,
       List<NodeId> others,
       boolean isFirst) {

@@ -7,6 +7,7 @@ import dev.troupe.core.node.NodeId;
 import dev.troupe.node.Roles;
 import dev.troupe.node.orders.OrdersSettings;
 import dev.troupe.scenarios.sagas.SequentialCalls.Ended;
+import dev.troupe.scenarios.sagas.SequentialCalls.Services;
 import dev.troupe.scenarios.stage.Children;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.Saga.Abandon;
@@ -24,7 +25,6 @@ import dev.troupe.transactions.saga.Saga.Started;
 import dev.troupe.transactions.saga.Saga.Summary;
 import dev.troupe.transactions.saga.SagaSettings;
 import dev.troupe.transactions.saga.SagaStatus;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -54,8 +54,7 @@ final class NaiveOrchestrator extends AbstractBehavior<Object> {
   }
 
   private final NodeContext node;
-  private final SortedMap<String, NodeId> owners;
-  private final Duration timeout;
+  private final Services services;
   private final String life;
   private final SortedMap<RequestKey, Order> orders = new TreeMap<>(BY_ID);
 
@@ -63,32 +62,19 @@ final class NaiveOrchestrator extends AbstractBehavior<Object> {
   static Roles.Starter role(NodeId id, Config config) {
     var timeout = OrdersSettings.from(config).timeout();
     var owners = SagaSettings.from(config).homes();
-    return (node, spawner) -> spawner.spawn(create(node, owners, timeout), "sagas");
+    return (node, spawner) -> spawner.spawn(create(new Services(node, owners, timeout)), "sagas");
   }
 
-  /**
-   * @param owners the owner node of each service
-   * @param timeout the timeout of a call
-   */
-  private static Behavior<Saga.Command> create(
-      NodeContext node, SortedMap<String, NodeId> owners, Duration timeout) {
-    return Behaviors.setup(
-            (ActorContext<Object> context) -> {
-              node.discovery().announce(Saga.KEY, context.getSelf().narrow());
-              return new NaiveOrchestrator(node, owners, timeout, context);
-            })
-        .narrow();
+  /** Returns an orchestrator that calls these services. */
+  private static Behavior<Object> create(Services services) {
+    return Behaviors.setup(context -> new NaiveOrchestrator(services, context));
   }
 
-  private NaiveOrchestrator(
-      NodeContext node,
-      SortedMap<String, NodeId> owners,
-      Duration timeout,
-      ActorContext<Object> context) {
+  private NaiveOrchestrator(Services services, ActorContext<Object> context) {
     super(context);
-    this.node = node;
-    this.owners = owners;
-    this.timeout = timeout;
+    this.node = services.node();
+    this.services = services;
+    node.discovery().announce(Saga.KEY, context.getSelf().narrow());
     this.life = "naive-%s-%d".formatted(node.id(), node.wall().now().toEpochMilli());
   }
 
@@ -123,8 +109,7 @@ final class NaiveOrchestrator extends AbstractBehavior<Object> {
     node.trace().emit("saga-started", "saga", id.toString(), "definition", "order");
     var calls = new SequentialCalls.Work(id, command.facts(), life, orders.size());
     Children.forOneRequest(
-        getContext(),
-        SequentialCalls.create(node, owners, timeout, calls, getContext().getSelf().narrow()));
+        getContext(), SequentialCalls.create(services, calls, getContext().getSelf().narrow()));
     command.replyTo().tell(new Started(id, 1));
   }
 

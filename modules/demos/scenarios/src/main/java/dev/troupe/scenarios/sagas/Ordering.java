@@ -179,10 +179,10 @@ public final class Ordering {
     return shop.hosting("orders")
         .others(SERVICES.stream().map(service -> new NodeSpec(service, List.of(service))).toList())
         .keepingMembers()
-        .nodeSetting("troupe.orders.owners", Ordering::homes);
+        .nodeSetting("troupe.orders.owners", Ordering::owners);
   }
 
-  private static List<String> homes(List<String> nodes) {
+  private static List<String> owners(List<String> nodes) {
     return nodes.stream().filter(node -> !SERVICES.contains(node)).toList();
   }
 }

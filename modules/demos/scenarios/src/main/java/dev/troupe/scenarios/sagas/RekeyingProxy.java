@@ -67,16 +67,11 @@ final class RekeyingProxy {
   }
 
   private static Behavior<Object> create(NodeContext node) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.receive(Object.class)
-                .onMessage(
-                    Behind.class,
-                    found -> {
-                      node.discovery().announce(PAYMENTS, context.getSelf().narrow());
-                      return before(node, found.payments());
-                    })
-                .build());
+    return Behaviors.receive(
+        (context, behind) -> {
+          node.discovery().announce(PAYMENTS, context.getSelf().narrow());
+          return before(node, ((Behind) behind).payments());
+        });
   }
 
   private static Behavior<Object> before(NodeContext node, ActorRef<Perform> payments) {

@@ -39,15 +39,21 @@ final class SequentialCalls extends AbstractBehavior<Object> {
    */
   record Work(RequestKey order, Facts facts, String life, long number) {}
 
+  /**
+   * How a node reaches the services.
+   *
+   * @param owners the owner node of each service
+   * @param timeout the timeout of a call
+   */
+  record Services(NodeContext node, SortedMap<String, NodeId> owners, Duration timeout) {}
+
   private enum Silence {
     TOO_LONG
   }
 
   private record Call(String step, String service, String what, String undo, Facts facts) {}
 
-  private final NodeContext node;
-  private final SortedMap<String, NodeId> owners;
-  private final Duration timeout;
+  private final Services services;
   private final Work work;
   private final ActorRef<Ended> parent;
   private final TimerScheduler<Object> timers;
@@ -56,18 +62,12 @@ final class SequentialCalls extends AbstractBehavior<Object> {
   private RequestKey asked;
   private int requests;
 
-  static Behavior<Object> create(
-      NodeContext node,
-      SortedMap<String, NodeId> owners,
-      Duration timeout,
-      Work work,
-      ActorRef<Ended> parent) {
+  static Behavior<Object> create(Services services, Work work, ActorRef<Ended> parent) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers -> {
-                  var calls =
-                      new SequentialCalls(context, node, owners, timeout, work, parent, timers);
+                  var calls = new SequentialCalls(context, services, work, parent, timers);
                   calls.next();
                   return calls;
                 }));
@@ -75,16 +75,12 @@ final class SequentialCalls extends AbstractBehavior<Object> {
 
   private SequentialCalls(
       ActorContext<Object> context,
-      NodeContext node,
-      SortedMap<String, NodeId> owners,
-      Duration timeout,
+      Services services,
       Work work,
       ActorRef<Ended> parent,
       TimerScheduler<Object> timers) {
     super(context);
-    this.node = node;
-    this.owners = owners;
-    this.timeout = timeout;
+    this.services = services;
     this.work = work;
     this.parent = parent;
     this.timers = timers;
@@ -108,23 +104,16 @@ final class SequentialCalls extends AbstractBehavior<Object> {
   private void next() {
     Call call = calls.get(done.size());
     asked = send(call, call.what());
-    timers.startSingleTimer(Silence.TOO_LONG, timeout);
+    timers.startSingleTimer(Silence.TOO_LONG, services.timeout());
   }
 
   private RequestKey send(Call call, String what) {
     requests++;
     var key = new RequestKey(work.life(), work.number() * 2L * calls.size() + requests);
-    node.discovery()
-        .peers(Participant.key(call.service()))
-        .tell(
-            owners.get(call.service()),
-            new Perform(
-                key,
-                work.order().toString(),
-                call.step(),
-                what,
-                call.facts(),
-                getContext().getSelf().narrow()));
+    ActorRef<Reply> self = getContext().getSelf().narrow();
+    var request = new Perform(key, work.order().toString(), call.step(), what, call.facts(), self);
+    var peers = services.node().discovery().peers(Participant.key(call.service()));
+    peers.tell(services.owners().get(call.service()), request);
     return key;
   }
 

@@ -21,18 +21,10 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * A last-write-wins proxy for the real store: it adds the node's wall-clock time to each value, and
  * returns only the latest sibling.
  */
-final class LastWriteWins {
+record LastWriteWins(NodeContext node, ActorContext<Store.Command> context) {
 
   private static final Comparator<Version<Content>> BY_TIME =
       Comparator.comparing(version -> version.value().value().map(Bytes::text).orElse(""));
-
-  private final NodeContext node;
-  private final ActorContext<Store.Command> context;
-
-  private LastWriteWins(NodeContext node, ActorContext<Store.Command> context) {
-    this.node = node;
-    this.context = context;
-  }
 
   static Behavior<Store.Command> create(Parts parts) {
     return StoreProxies.before(parts, context -> new LastWriteWins(parts.node(), context)::changed);

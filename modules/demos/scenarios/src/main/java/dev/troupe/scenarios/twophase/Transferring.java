@@ -25,7 +25,7 @@ public final class Transferring {
         .hosting("accounts")
         .keepingMembers()
         .nodeSetting("troupe.replicated-log.groups.transactions.voters", nodes -> nodes)
-        .nodeSetting("troupe.accounts.owners", Transferring::homes)
+        .nodeSetting("troupe.accounts.owners", Transferring::owners)
         .nodeSetting("troupe.two-phase.timeout", "1s")
         .nodeSetting("troupe.two-phase.in-doubt-after", "1s")
         .twin(
@@ -47,7 +47,7 @@ public final class Transferring {
   }
 
   /** Assigns the accounts to the nodes round-robin. */
-  private static Map<String, String> homes(List<String> nodes) {
+  private static Map<String, String> owners(List<String> nodes) {
     var owners = new TreeMap<String, String>();
     for (int i = 0; i < ACCOUNTS; i++) {
       owners.put(account(i), nodes.get(i % nodes.size()));

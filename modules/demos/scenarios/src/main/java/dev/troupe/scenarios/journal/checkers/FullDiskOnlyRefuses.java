@@ -24,9 +24,9 @@ public final class FullDiskOnlyRefuses extends NamedChecker {
       if (new NotesReport(disk).isFull()) {
         full = Optional.of(disk);
       } else if (full.isPresent()) {
-        var checked = evaluate(history, full.get(), disk);
-        if (checked.isPresent()) {
-          return checked.get();
+        var violation = violation(history, full.get(), disk);
+        if (violation.isPresent()) {
+          return broken(violation.get(), new Sketch().context(full.get()).culprit(disk));
         }
         full = Optional.empty();
         times++;
@@ -37,19 +37,19 @@ public final class FullDiskOnlyRefuses extends NamedChecker {
         : holds("a disk was full %d times, and its node kept running", times);
   }
 
-  private Optional<CheckResult> evaluate(History history, Call full, Call freed) {
+  private static Optional<String> violation(History history, Call full, Call freed) {
     String node = new NotesReport(full).node();
     long from = new NotesReport(full).at();
     long to = new NotesReport(freed).at();
     if (between(history, "node-exited", node, from, to + SOON)) {
-      return violation("%s exited because its disk was full", node, full, freed);
+      return Optional.of(node + " exited because its disk was full");
     }
     if (!between(history, "looked", node, Math.max(from, to - SOON), to)) {
-      return violation("%s served no reads while its disk was full", node, full, freed);
+      return Optional.of(node + " served no reads while its disk was full");
     }
     return between(history, "noted", node, to, to + SOON)
         ? Optional.empty()
-        : violation("%s persisted nothing after its disk was freed", node, full, freed);
+        : Optional.of(node + " persisted nothing after its disk was freed");
   }
 
   private static boolean between(
@@ -57,10 +57,5 @@ public final class FullDiskOnlyRefuses extends NamedChecker {
     Predicate<NotesReport> fits =
         told -> told.node().equals(node) && told.at() >= from && told.at() <= to;
     return history.calls(function).stream().map(NotesReport::new).anyMatch(fits);
-  }
-
-  private Optional<CheckResult> violation(String what, String node, Call full, Call freed) {
-    String story = what.formatted(node);
-    return Optional.of(broken(story, new Sketch().context(full).culprit(freed)));
   }
 }
