@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +34,8 @@ class AnyRequestTest {
       troupe.shipping { min-duration = 1ms, max-duration = 2ms }
       """;
 
+  private static final JsonMapper JSON = new JsonMapper();
+
   @TempDir Path folder;
 
   @Test
@@ -45,20 +49,55 @@ class AnyRequestTest {
           "contender, ledger, mailer, registers, coordination, accounts, decrees, store, orders, stock, payments, shipping");
       cluster.await("node-1", "/ready", 200, "\"ready\":true");
       cluster.await("node-1", "/leader", 200, "node-1");
-      JsonNode index = new JsonMapper().readTree(cluster.get("node-1", "/").body());
+      JsonNode index = JSON.readTree(cluster.get("node-1", "/").body());
+      var schemas = new TreeMap<String, JsonNode>();
+      for (JsonNode it :
+          JSON.readTree(cluster.get("node-1", "/openapi.json").body()).findParents("operationId")) {
+        schemas.put(
+            it.get("summary").asText(), it.at("/responses/2XX/content/application~1json/schema"));
+      }
+      var checked = new TreeSet<String>();
       var wrong = new TreeMap<String, String>();
       for (JsonNode line : index.get("paths")) {
         for (int i = 0; i < REQUESTS_PER_ROUTE && cluster.ended().isEmpty(); i++) {
           var request = AnyRequest.of(line.asText(), random);
-          int status = cluster.send(request.method(), "node-1", request.path(), request.body());
+          var response = cluster.send(request.method(), "node-1", request.path(), request.body());
+          int status = response.map(HttpResponse::statusCode).orElse(0);
+          JsonNode schema = schemas.get(line.asText());
+          if (status / 100 == 2 && !schema.isMissingNode()) {
+            assertMatches(line.asText(), JSON.readTree(response.orElseThrow().body()), schema);
+            checked.add(line.asText());
+          }
           if (status < 200 || status > 499) {
             wrong.putIfAbsent(line.asText(), status + " to " + request);
           }
         }
       }
       assertThat(cluster.ended()).as("seed %d, %s", seed, wrong).isEmpty();
+      assertThat(checked).as("routes whose responses match their schemas").hasSizeGreaterThan(40);
       assertThat(wrong).as("seed %d", seed).isEmpty();
       cluster.await("node-1", "/ready", 200, "\"ready\":true");
+    }
+  }
+
+  private static void assertMatches(String path, JsonNode value, JsonNode schema) {
+    if (schema.has("type")) {
+      String type = value.isIntegralNumber() ? "integer" : value.getNodeType().name();
+      assertThat(type).as(path).isEqualToIgnoringCase(schema.get("type").asText());
+    }
+    schema
+        .path("required")
+        .forEach(name -> assertThat(value.has(name.asText())).as(path + name).isTrue());
+    for (var field : value.properties()) {
+      JsonNode inner =
+          schema.has("properties")
+              ? schema.get("properties").get(field.getKey())
+              : schema.path("additionalProperties");
+      assertThat(inner).as("the schema of %s %s", path, field.getKey()).isNotNull();
+      assertMatches(path + " " + field.getKey(), field.getValue(), inner);
+    }
+    if (value.isArray()) {
+      value.forEach(item -> assertMatches(path, item, schema.path("items")));
     }
   }
 }

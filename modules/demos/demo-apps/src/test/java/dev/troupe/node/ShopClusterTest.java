@@ -108,6 +108,8 @@ class ShopClusterTest {
         .as("who awaits the end is told when it stands still")
         .contains("\"state\":\"parked\"");
     assertThat(cluster.get("node-1", "/sagas?state=parked").body()).contains("\"id\":\"a/2\"");
+    assertThat(cluster.get("node-1", "/sagas/a/2/history").body())
+        .containsSubsequence("\"complete\":false", "started", "done", "parked");
     var overview = cluster.get("node-1", "/sagas/overview?limit=2").body();
     assertThat(overview.replaceAll("\"since\":\"[^\"]*\"", ""))
         .as("what waits for somebody is first, and the step is named on which it hangs")

@@ -1,7 +1,7 @@
 import { part, parts, note, warning, heading, counted } from './parts.js';
 import { request } from './requests.js';
 
-const size = bytes => `${(bytes / 2 ** 20).toLocaleString('en', { maximumFractionDigits: 1 })} MiB`;
+const size = bytes => bytes < 2 ** 30 ? `${(bytes / 2 ** 20).toFixed(1)} MiB` : `${(bytes / 2 ** 30).toFixed(1)} GiB`;
 const node = (isUp, name, state, details) => part(isUp ? 'good' : 'bad', name, isUp ? '✓' : '✕', state, details);
 const isUp = member => member.reachable && member.status === 'Up';
 

@@ -66,6 +66,7 @@ record AnyRequest(String method, String path, byte[] body) {
           Map.entry("priority", List.of("5")),
           Map.entry("attempts", List.of("1", "2", "3")),
           Map.entry("job", List.of("1", "2")),
+          Map.entry("kind", List.of("\"jobs\"", "\"views\"", "\"outboxes\"")),
           Map.entry("jobs", List.of("\"mails\"")),
           Map.entry("token", List.of("1", "2", "3")),
           Map.entry("per_second", List.of("100")),

@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -113,14 +114,15 @@ final class LocalCluster implements AutoCloseable {
     return client.send(request, BodyHandlers.ofString());
   }
 
-  /** The status that any request at all is answered with; 0: none. */
-  int send(String method, String id, String path, byte[] body) throws InterruptedException {
+  /** Returns the response, or nothing if the connection fails. */
+  Optional<HttpResponse<String>> send(String method, String id, String path, byte[] body)
+      throws InterruptedException {
     var request =
         HttpRequest.newBuilder(uri(id, path)).method(method, BodyPublishers.ofByteArray(body));
     try {
-      return client.send(request.build(), BodyHandlers.discarding()).statusCode();
+      return Optional.of(client.send(request.build(), BodyHandlers.ofString()));
     } catch (IOException e) {
-      return 0;
+      return Optional.empty();
     }
   }
 

@@ -16,6 +16,8 @@ import dev.troupe.transactions.twophase.TwoPhase.End;
 import dev.troupe.transactions.twophase.TwoPhase.Unknown;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +27,14 @@ import org.apache.pekko.actor.typed.ActorSystem;
 
 /** The endpoints for transfers and balances. */
 public final class AccountEndpoints {
+
+  record TransferBody(String transfer, String state, Optional<String> why) {}
+
+  record TicketBody(long ticket) {}
+
+  record Balances(Map<String, Long> balances) {}
+
+  record InDoubt(Map<String, List<String>> transactions) {}
 
   /**
    * @param id the same in every retry
@@ -36,14 +46,20 @@ public final class AccountEndpoints {
       List.of(
           Endpoint.keyed(
               Endpoint.post(
+                  TransferBody.class,
                   "/transfers?ticket=7",
                   Transfer.class,
                   (endpoints, params, form) -> endpoints.transfer(params, form)),
               "id"),
-          Endpoint.get("/transfers/{id}", (endpoints, params) -> endpoints.find(params.part("id"))),
-          Endpoint.get("/transactions/ticket", (endpoints, params) -> endpoints.ticket()),
-          Endpoint.get("/accounts", (endpoints, params) -> endpoints.read()),
-          Endpoint.get("/transactions/in-doubt", (endpoints, params) -> endpoints.inDoubt()));
+          Endpoint.get(
+              TransferBody.class,
+              "/transfers/{id}",
+              (endpoints, params) -> endpoints.find(params.part("id"))),
+          Endpoint.get(
+              TicketBody.class, "/transactions/ticket", (endpoints, params) -> endpoints.ticket()),
+          Endpoint.get(Balances.class, "/accounts", (endpoints, params) -> endpoints.read()),
+          Endpoint.get(
+              InDoubt.class, "/transactions/in-doubt", (endpoints, params) -> endpoints.inDoubt()));
 
   private final ActorSystem<?> system;
   private final Accounts accounts;
@@ -91,7 +107,7 @@ public final class AccountEndpoints {
                 .handle(
                     (ticket, failure) ->
                         failure == null
-                            ? Response.of(200, "ticket", ticket.value())
+                            ? Response.ok(new TicketBody(ticket.value()))
                             : Response.error(
                                 503,
                                 "no ticket was issued, because the group transactions has no quorum or is full: retry later")));
@@ -139,7 +155,7 @@ public final class AccountEndpoints {
   }
 
   private static Response done(String id) {
-    return Response.of(200, "transfer", id, "state", "done");
+    return Response.ok(new TransferBody(id, "done", Optional.empty()));
   }
 
   private CompletionStage<Response> find(String id) {
@@ -148,7 +164,7 @@ public final class AccountEndpoints {
         reply ->
             switch (reply) {
               case Decision.Decided decided when decided.aborted() ->
-                  Response.of(200, "transfer", id, "state", "aborted", "why", decided.reason());
+                  Response.ok(new TransferBody(id, "aborted", Optional.of(decided.reason())));
               case Decision.Decided decided -> done(id);
               default ->
                   Response.error(
@@ -170,17 +186,17 @@ public final class AccountEndpoints {
   }
 
   private static Response balances(Committed read) {
-    SortedMap<String, Object> balances = new TreeMap<>();
+    SortedMap<String, Long> balances = new TreeMap<>();
     read.values()
         .values()
         .forEach(here -> here.forEach((account, it) -> balances.put(account, Long.valueOf(it))));
-    return Response.of(200, "balances", balances);
+    return Response.ok(new Balances(balances));
   }
 
   private CompletionStage<Response> inDoubt() {
     return started(
         transactions ->
             ActorClient.respond(
-                transactions.inDoubt(), locked -> Response.of(200, "transactions", locked)));
+                transactions.inDoubt(), locked -> Response.ok(new InDoubt(locked))));
   }
 }

@@ -27,21 +27,38 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /** The endpoints that submit invoices and read the ledger. */
 public final class InvoiceEndpoints {
 
+  record LeaderBody(String leader, long generation, long leaseMs) {}
+
+  record Accepted(String invoice, String state, String see) {}
+
+  record InvoiceBody(String invoice, String state, List<EntryBody> entries) {}
+
+  record LedgerBody(
+      long highestToken, long total, long dueTotal, List<DueBody> due, List<EntryBody> booked) {}
+
+  record DueBody(String invoice) {}
+
+  record EntryBody(
+      long number, String invoice, String customer, long cents, long generation, String writer) {}
+
   static final List<Endpoint<InvoiceEndpoints>> ENDPOINTS =
       List.of(
-          Endpoint.get("/leader", (endpoints, params) -> endpoints.leader()),
+          Endpoint.get(LeaderBody.class, "/leader", (endpoints, params) -> endpoints.leader()),
           Endpoint.keyed(
               Endpoint.post(
+                  Accepted.class,
                   "/invoices",
                   InvoiceRequest.class,
                   (endpoints, params, invoice) -> endpoints.submit(invoice)),
               "client",
               "sequence"),
           Endpoint.get(
+              InvoiceBody.class,
               "/invoices/{client}/{sequence}",
               (endpoints, params) ->
                   endpoints.find(params.part("client"), params.number("sequence"))),
           Endpoint.get(
+              LedgerBody.class,
               "/ledger?from=1&limit=100",
               (endpoints, params) ->
                   endpoints.ledger.ask(
@@ -86,14 +103,8 @@ public final class InvoiceEndpoints {
     return leader
         .map(
             status ->
-                Response.of(
-                    200,
-                    "leader",
-                    status.node().name(),
-                    "generation",
-                    status.term(),
-                    "lease_ms",
-                    status.lease().toMillis()))
+                Response.ok(
+                    new LeaderBody(status.node().name(), status.term(), status.lease().toMillis())))
         .orElseGet(() -> Response.error(503, "no leader is known; try again"));
   }
 
@@ -103,8 +114,7 @@ public final class InvoiceEndpoints {
         reply ->
             switch (reply) {
               case Submitted(var id) ->
-                  Response.of(
-                      202, "invoice", id.toString(), "state", "due", "see", "/invoices/" + id);
+                  Response.of(202, new Accepted(id.toString(), "due", "/invoices/" + id));
               case Conflict(var id, var first) ->
                   Response.error(
                       422,
@@ -131,47 +141,31 @@ public final class InvoiceEndpoints {
   private static Response found(RequestKey id, Found found) {
     return found.invoice().isEmpty() && found.entries().isEmpty()
         ? Response.error(404, "no invoice was submitted as " + id)
-        : Response.of(
-            200,
-            "invoice",
-            id.toString(),
-            "state",
-            found.entries().isEmpty() ? "due" : "booked",
-            "entries",
-            found.entries().stream().map(InvoiceEndpoints::entry).toList());
+        : Response.ok(
+            new InvoiceBody(
+                id.toString(),
+                found.entries().isEmpty() ? "due" : "booked",
+                found.entries().stream().map(InvoiceEndpoints::entry).toList()));
   }
 
   private static Response page(Ledger.ReadReply reply) {
     var page = (Page) reply;
-    return Response.of(
-        200,
-        "highest_token",
-        page.highest().number(),
-        "total",
-        page.total(),
-        "due_total",
-        page.dueTotal(),
-        "due",
-        page.due().stream()
-            .map(invoice -> Response.object("invoice", invoice.id().toString()))
-            .toList(),
-        "booked",
-        page.entries().stream().map(InvoiceEndpoints::entry).toList());
+    return Response.ok(
+        new LedgerBody(
+            page.highest().number(),
+            page.total(),
+            page.dueTotal(),
+            page.due().stream().map(invoice -> new DueBody(invoice.id().toString())).toList(),
+            page.entries().stream().map(InvoiceEndpoints::entry).toList()));
   }
 
-  private static Object entry(Entry entry) {
-    return Response.object(
-        "number",
+  private static EntryBody entry(Entry entry) {
+    return new EntryBody(
         entry.number(),
-        "invoice",
         entry.invoice().id().toString(),
-        "customer",
         entry.invoice().customer(),
-        "cents",
         entry.invoice().cents(),
-        "generation",
         entry.token().number(),
-        "writer",
         entry.writer().name());
   }
 }

@@ -27,10 +27,13 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /** The endpoint that places orders. {@link SagaEndpoints} reports their outcome. */
 public final class OrderEndpoints {
 
+  record Accepted(String order, String state, String see) {}
+
   static final List<Endpoint<OrderEndpoints>> ENDPOINTS =
       List.of(
           Endpoint.keyed(
               Endpoint.post(
+                  Accepted.class,
                   "/orders",
                   OrderRequest.class,
                   (endpoints, params, order) -> endpoints.place(order)),
@@ -100,6 +103,6 @@ public final class OrderEndpoints {
   }
 
   private static Response accepted(String id) {
-    return Response.of(202, "order", id, "state", "accepted", "see", "/orders/" + id);
+    return Response.of(202, new Accepted(id, "accepted", "/orders/" + id));
   }
 }

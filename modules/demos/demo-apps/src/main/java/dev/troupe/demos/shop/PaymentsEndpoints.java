@@ -15,7 +15,6 @@ import dev.troupe.node.orders.report.PaymentsReport.Reply;
 import dev.troupe.node.orders.report.PaymentsReport.Unavailable;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -25,11 +24,16 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /** The endpoints of the payments report. */
 public final class PaymentsEndpoints {
 
+  record Days(int generation, long events, long total, List<Line> days) {}
+
+  record Begun(String state, String see) {}
+
   private static final String WHAT = "the payments by day";
 
   static final List<Endpoint<PaymentsEndpoints>> ENDPOINTS =
       List.of(
           Endpoint.get(
+              Days.class,
               "/payments/by-day?customer=me&from=1&limit=100",
               (endpoints, params) -> {
                 String customer = params.query("customer").orElse("");
@@ -46,6 +50,7 @@ public final class PaymentsEndpoints {
           Endpoint.admin(
               Endpoint.idempotent(
                   Endpoint.post(
+                      Begun.class,
                       "/payments/by-day/rebuild",
                       (endpoints, params) ->
                           endpoints.at(
@@ -77,35 +82,10 @@ public final class PaymentsEndpoints {
         reply ->
             switch (reply) {
               case Page page ->
-                  Response.of(
-                      200,
-                      "generation",
-                      page.generation(),
-                      "events",
-                      page.events(),
-                      "total",
-                      page.total(),
-                      "days",
-                      page.lines().stream().map(PaymentsEndpoints::line).toList());
-              case Rebuilding begun ->
-                  Response.of(202, "state", "building", "see", "/payments/by-day");
+                  Response.ok(
+                      new Days(page.generation(), page.events(), page.total(), page.lines()));
+              case Rebuilding begun -> Response.of(202, new Begun("building", "/payments/by-day"));
               case Unavailable(String reason) -> Response.error(503, reason);
             });
-  }
-
-  private static Map<String, Object> line(Line line) {
-    return Response.object(
-        "day",
-        line.day(),
-        "customer",
-        line.customer(),
-        "payments",
-        line.payments(),
-        "charged",
-        line.charged(),
-        "refunds",
-        line.refunds(),
-        "refunded",
-        line.refunded());
   }
 }

@@ -21,12 +21,19 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /** The endpoints that serve the ledgers of the shop's services, for users and checkers. */
 public final class ServiceEndpoints {
 
+  record PageBody(long total, long underWay, List<LevelBody> levels, List<EntryBody> entries) {}
+
+  record LevelBody(String item, long initial, long left) {}
+
+  record EntryBody(long number, String kind, String order, String at, Map<String, String> facts) {}
+
   static final List<Endpoint<ServiceEndpoints>> ENDPOINTS =
       List.of(
           page("/stock", "stock"), page("/payments", "payments"), page("/shipments", "shipping"));
 
   private static Endpoint<ServiceEndpoints> page(String path, String service) {
     return Endpoint.get(
+        PageBody.class,
         path + "?from=1&limit=50",
         (books, params) ->
             books.read(
@@ -70,33 +77,24 @@ public final class ServiceEndpoints {
             "the " + service,
             (ActorRef<Page> to) -> new Service.Read(from, limit, to)),
         page ->
-            Response.of(
-                200,
-                "total",
-                page.total(),
-                "under_way",
-                page.underWay(),
-                "levels",
-                page.levels().stream().map(ServiceEndpoints::level).toList(),
-                "entries",
-                page.entries().stream().map(ServiceEndpoints::entry).toList()));
+            Response.ok(
+                new PageBody(
+                    page.total(),
+                    page.underWay(),
+                    page.levels().stream().map(ServiceEndpoints::level).toList(),
+                    page.entries().stream().map(ServiceEndpoints::entry).toList())));
   }
 
-  private static Map<String, Object> level(Level level) {
-    return Response.object("item", level.of(), "initial", level.initial(), "left", level.left());
+  private static LevelBody level(Level level) {
+    return new LevelBody(level.of(), level.initial(), level.left());
   }
 
-  private static Map<String, Object> entry(Entry entry) {
-    return Response.object(
-        "number",
+  private static EntryBody entry(Entry entry) {
+    return new EntryBody(
         entry.number(),
-        "kind",
         entry.kind(),
-        "order",
         entry.step().saga(),
-        "at",
         entry.at().toString(),
-        "facts",
         entry.facts().entries());
   }
 }

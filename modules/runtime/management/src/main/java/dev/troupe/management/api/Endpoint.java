@@ -226,32 +226,6 @@ public final class Endpoint<D> {
         (endpoints, params, json) -> handler.answer(endpoints, params, parser.apply(json)));
   }
 
-  public static <D> Endpoint<D> get(String path, Handler<D> handler) {
-    return of(Object.class, "GET", path, handler);
-  }
-
-  public static <D> Endpoint<D> delete(String path, Handler<D> handler) {
-    return of(Object.class, "DELETE", path, handler);
-  }
-
-  public static <D> Endpoint<D> post(String path, Handler<D> handler) {
-    return of(Object.class, "POST", path, handler);
-  }
-
-  public static <D> Endpoint<D> put(String path, Handler<D> handler) {
-    return of(Object.class, "PUT", path, handler);
-  }
-
-  public static <D, B extends Record> Endpoint<D> post(
-      String path, Class<B> body, BodyHandler<D, B> handler) {
-    return of(Object.class, "POST", path, body, handler);
-  }
-
-  public static <D, B extends Record> Endpoint<D> put(
-      String path, Class<B> body, BodyHandler<D, B> handler) {
-    return of(Object.class, "PUT", path, body, handler);
-  }
-
   Class<?> reply() {
     return reply;
   }

@@ -7,8 +7,8 @@
  *
  * <pre>
  * static final List&lt;Endpoint&lt;LockEndpoints&gt;&gt; ENDPOINTS = List.of(
- *     get("/locks/{name}", (locks, asked) -&gt; locks.find(asked.part("name"))),
- *     put("/locks/{name}?wait=5s", Acquire.class,
+ *     get(Lock.View.class, "/locks/{name}", (locks, asked) -&gt; locks.find(asked.part("name"))),
+ *     put(Lock.Acquired.class, "/locks/{name}?wait=5s", Acquire.class,
  *         (locks, asked, body) -&gt; locks.acquire(asked.part("name"), asked.query("wait"), body)));
  * </pre>
  *

@@ -22,15 +22,17 @@ class EndpointsTest {
   private static final List<Endpoint<String>> ROWS =
       List.of(
           get(
+              Object.class,
               "/keys/{key}?from=1&all=false",
               (endpoints, params) ->
                   told(params.part("key") + params.number("from", 1, 9, 1) + params.flag("all"))),
           put(
+              Object.class,
               "/keys/{key}",
               Value.class,
               (endpoints, params, body) -> told(endpoints + body.value())),
-          delete("/keys/{key}", (endpoints, params) -> told("gone")),
-          get("/keys", (endpoints, params) -> told("all")));
+          delete(Object.class, "/keys/{key}", (endpoints, params) -> told("gone")),
+          get(Object.class, "/keys", (endpoints, params) -> told("all")));
 
   private final Endpoints endpoints = Endpoints.none().with(ROWS, "desk ");
 
@@ -112,7 +114,7 @@ class EndpointsTest {
   @Test
   void idempotencyKeyIsRejectedUnlessARetryIsSafe() {
     Endpoint<String> count =
-        Endpoint.post("/count?session=1", (handler, params) -> told("counted"));
+        Endpoint.post(Object.class, "/count?session=1", (handler, params) -> told("counted"));
     assertThat(withKey(count, "/count"))
         .startsWith("400 Idempotency-Key")
         .contains("Omit the header");

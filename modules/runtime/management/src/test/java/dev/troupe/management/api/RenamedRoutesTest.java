@@ -16,11 +16,16 @@ class RenamedRoutesTest {
       Endpoints.none()
           .with(
               List.<Endpoint<String>>of(
-                  Endpoint.get("/keys?prefix=a", (any, request) -> echo(request.query())),
-                  Endpoint.get("/other?prefix=a", (any, request) -> echo(request.query())),
-                  Endpoint.post("/leases", NewLease.class, (any, request, body) -> echo(body)),
+                  Endpoint.get(
+                      Object.class, "/keys?prefix=a", (any, request) -> echo(request.query())),
+                  Endpoint.get(
+                      Object.class, "/other?prefix=a", (any, request) -> echo(request.query())),
                   Endpoint.post(
-                      "/jobs/{queue}/{job}/redrive", (any, request) -> echo(request.parts()))),
+                      Object.class, "/leases", NewLease.class, (any, request, body) -> echo(body)),
+                  Endpoint.post(
+                      Object.class,
+                      "/jobs/{queue}/{job}/redrive",
+                      (any, request) -> echo(request.parts()))),
               "");
 
   private static CompletionStage<Response> echo(Object received) {

@@ -22,17 +22,33 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /** The endpoints for Paxos decrees, which choose one permanent value per name. */
 public final class DecreeEndpoints {
 
+  record ChosenBody(String decree, String value) {}
+
+  record StatusBody(
+      String node,
+      String decree,
+      String phase,
+      Optional<String> promised,
+      Optional<AcceptedBody> accepted,
+      Optional<String> chosen) {}
+
+  record AcceptedBody(String ballot, String value) {}
+
   static final List<Endpoint<DecreeEndpoints>> ENDPOINTS =
       List.of(
           Endpoint.get(
-              "/decrees/{name}", (endpoints, params) -> endpoints.find(params.part("name"))),
+              ChosenBody.class,
+              "/decrees/{name}",
+              (endpoints, params) -> endpoints.find(params.part("name"))),
           Endpoint.idempotent(
               Endpoint.put(
+                  ChosenBody.class,
                   "/decrees/{name}",
                   Proposal.class,
                   (endpoints, params, proposal) ->
                       endpoints.propose(params.part("name"), proposal))),
           Endpoint.get(
+              StatusBody.class,
               "/decrees/{name}/status",
               (endpoints, params) -> endpoints.status(params.part("name"))));
 
@@ -94,8 +110,7 @@ public final class DecreeEndpoints {
         keeper().ask(Paxos.KEY, node.id(), "Paxos", question),
         reply ->
             switch (reply) {
-              case Chosen(var decree, var value) ->
-                  Response.of(200, "decree", decree, "value", value);
+              case Chosen(var decree, var value) -> Response.ok(new ChosenBody(decree, value));
               case Unknown none -> unknown;
               case Overloaded full ->
                   Response.error(
@@ -114,24 +129,16 @@ public final class DecreeEndpoints {
                 "Paxos",
                 (ActorRef<Paxos.Status> replyTo) -> new Paxos.GetStatus(decree, replyTo)),
         status ->
-            Response.of(
-                200,
-                "node",
-                status.node().name(),
-                "decree",
-                status.decree(),
-                "phase",
-                status.phase().name().toLowerCase(Locale.ROOT),
-                "promised",
-                status.promised().map(Object::toString),
-                "accepted",
-                status
-                    .accepted()
-                    .map(
-                        it ->
-                            Response.object("ballot", it.ballot().toString(), "value", it.value())),
-                "chosen",
-                status.chosen()));
+            Response.ok(
+                new StatusBody(
+                    status.node().name(),
+                    status.decree(),
+                    status.phase().name().toLowerCase(Locale.ROOT),
+                    status.promised().map(Object::toString),
+                    status
+                        .accepted()
+                        .map(it -> new AcceptedBody(it.ballot().toString(), it.value())),
+                    status.chosen())));
   }
 
   private ActorClient keeper() {

@@ -30,12 +30,29 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /** The endpoints that show this node's gossip membership and set its profile. */
 public final class GossipEndpoints {
 
+  record ViewBody(String node, String leader, List<MemberBody> members, TrafficBody traffic) {}
+
+  record TrafficBody(long messages, long bytes, long withheld, Map<String, Long> refused) {}
+
+  record MemberBody(
+      String member,
+      String status,
+      boolean suspect,
+      long incarnation,
+      long version,
+      long joined,
+      List<String> roles,
+      String release,
+      int load,
+      Map<String, String> properties) {}
+
   static final List<Endpoint<GossipEndpoints>> ENDPOINTS =
       List.of(
-          Endpoint.get("/gossip", (gossip, params) -> gossip.answer()),
+          Endpoint.get(ViewBody.class, "/gossip", (gossip, params) -> gossip.answer()),
           Endpoint.admin(
               Endpoint.idempotent(
                   Endpoint.put(
+                      MemberBody.class,
                       "/gossip/profile",
                       ProfileBody.class,
                       (gossip, params, description) -> gossip.describe(description)))));
@@ -100,7 +117,7 @@ public final class GossipEndpoints {
                               new Profile(said.roles(), said.release(), said.load(), properties)));
                       return ask(member, Gossip.GetMembership::new);
                     })
-                .thenApply(after -> new Response(200, member(me(after), after))));
+                .thenApply(after -> Response.ok(member(me(after), after))));
   }
 
   private CompletionStage<Response> with(
@@ -147,47 +164,27 @@ public final class GossipEndpoints {
   private static Response view(Membership membership, Traffic traffic, Emergent.Leader leader) {
     var refused = new TreeMap<String, Long>();
     traffic.refused().forEach((reason, count) -> refused.put(small(reason), count));
-    return Response.of(
-        200,
-        "node",
-        membership.self().name(),
-        "leader",
-        leader.leader().map(NodeId::name).orElse(""),
-        "members",
-        membership.members().entries().stream().map(entry -> member(entry, membership)).toList(),
-        "traffic",
-        Response.object(
-            "messages",
-            traffic.messages(),
-            "bytes",
-            traffic.bytes(),
-            "withheld",
-            traffic.withheld(),
-            "refused",
-            refused));
+    return Response.ok(
+        new ViewBody(
+            membership.self().name(),
+            leader.leader().map(NodeId::name).orElse(""),
+            membership.members().entries().stream()
+                .map(entry -> member(entry, membership))
+                .toList(),
+            new TrafficBody(traffic.messages(), traffic.bytes(), traffic.withheld(), refused)));
   }
 
-  private static Map<String, Object> member(Entry entry, Membership membership) {
-    return Response.object(
-        "member",
+  private static MemberBody member(Entry entry, Membership membership) {
+    return new MemberBody(
         entry.origin().name(),
-        "status",
         small(entry.status()),
-        "suspect",
         membership.suspects().contains(entry.origin()),
-        "incarnation",
         entry.incarnation(),
-        "version",
         entry.version(),
-        "joined",
         entry.joined(),
-        "roles",
         entry.profile().roles(),
-        "release",
         entry.profile().release(),
-        "load",
         entry.profile().load(),
-        "properties",
         entry.profile().properties().stream()
             .collect(
                 Collectors.toMap(

@@ -36,13 +36,22 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /** The endpoints with which an operator inspects and changes the Raft groups of a node. */
 public final class GroupEndpoints {
 
+  record LeaderBody(String group, String leader) {}
+
+  record NewRules(String group, Optional<RulesBody.Shown> rules) {}
+
+  record MembersBody(String group, List<String> voters, List<String> learners) {}
+
   static final List<Endpoint<GroupEndpoints>> ENDPOINTS =
       List.of(
           Endpoint.get(
-              "/groups/{name}", (endpoints, params) -> endpoints.status(params.part("name"))),
+              GroupView.Body.class,
+              "/groups/{name}",
+              (endpoints, params) -> endpoints.status(params.part("name"))),
           Endpoint.admin(
               Endpoint.idempotent(
                   Endpoint.post(
+                      LeaderBody.class,
                       "/groups/{name}/leader",
                       NewLeader.class,
                       (endpoints, params, body) ->
@@ -50,6 +59,7 @@ public final class GroupEndpoints {
           Endpoint.admin(
               Endpoint.idempotent(
                   Endpoint.put(
+                      MembersBody.class,
                       "/groups/{name}/members/{node}?as=voter|learner&allow_unknown=false",
                       (endpoints, params) ->
                           endpoints.add(
@@ -60,18 +70,21 @@ public final class GroupEndpoints {
           Endpoint.admin(
               Endpoint.idempotent(
                   Endpoint.delete(
+                      MembersBody.class,
                       "/groups/{name}/members/{node}",
                       (endpoints, params) ->
                           endpoints.remove(params.part("name"), member(params))))),
           Endpoint.admin(
               Endpoint.idempotent(
                   Endpoint.put(
+                      NewRules.class,
                       "/groups/{name}/rules",
                       RulesBody.class,
                       (endpoints, params, rules) -> endpoints.rules(params.part("name"), rules)))),
           Endpoint.admin(
               Endpoint.idempotent(
                   Endpoint.post(
+                      MembersBody.class,
                       "/groups/{name}/force-new-cluster",
                       LostVoters.class,
                       (endpoints, params, body) ->
@@ -160,7 +173,7 @@ public final class GroupEndpoints {
   public CompletionStage<Response> status(String group) {
     return isHosted(group)
         ? ActorClient.respond(
-            status(group, node.id()), status -> new Response(200, GroupView.of(group, status)))
+            status(group, node.id()), status -> Response.ok(GroupView.of(group, status)))
         : notHosted(group);
   }
 
@@ -171,7 +184,7 @@ public final class GroupEndpoints {
         leading -> replyTo -> new TransferLeadership(0, to, replyTo),
         reply ->
             reply instanceof Transferred(long id, var leader)
-                ? Response.of(200, "group", group, "leader", leader.name())
+                ? Response.ok(new LeaderBody(group, leader.name()))
                 : GroupResponses.otherwise(reply));
   }
 
@@ -225,8 +238,7 @@ public final class GroupEndpoints {
         },
         reply ->
             reply instanceof MembersChanged changed
-                ? Response.of(
-                    200, "group", group, "rules", changed.members().rules().map(RulesBody::shown))
+                ? Response.ok(new NewRules(group, changed.members().rules().map(RulesBody::shown)))
                 : GroupResponses.otherwise(reply));
   }
 
@@ -288,14 +300,9 @@ public final class GroupEndpoints {
 
   private static Response members(String group, Reply reply) {
     return reply instanceof MembersChanged(long id, long index, Members members)
-        ? Response.of(
-            200,
-            "group",
-            group,
-            "voters",
-            GroupView.names(members.voters()),
-            "learners",
-            GroupView.names(members.learners()))
+        ? Response.ok(
+            new MembersBody(
+                group, GroupView.names(members.voters()), GroupView.names(members.learners())))
         : GroupResponses.otherwise(reply);
   }
 

@@ -4,87 +4,89 @@ import dev.troupe.consensus.quorum.QuorumHealth;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Follower;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.management.api.Response;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Optional;
 
 /** Converts a group's status to its JSON response. */
 final class GroupView {
 
+  record Body(
+      String group,
+      String node,
+      String role,
+      long term,
+      Optional<String> leader,
+      long leaseMs,
+      long commit,
+      long last,
+      long stored,
+      long snapshot,
+      List<String> voters,
+      List<String> outgoing,
+      List<String> learners,
+      List<FollowerBody> followers,
+      Optional<QuorumBody> quorum,
+      long lastTerm,
+      Optional<RulesBody.Shown> rules,
+      int featureLevel,
+      List<MissingBody> missing) {}
+
+  record MissingBody(String node, String why) {}
+
+  record FollowerBody(String node, long match, long lag, String by, Optional<Double> roundTripMs) {}
+
+  record QuorumBody(
+      int margin,
+      List<String> silent,
+      Optional<String> slowestNeeded,
+      Optional<Double> latencyMs,
+      List<String> preferred) {}
+
   private GroupView() {}
 
-  static Map<String, Object> of(String group, Status status) {
-    return Response.object(
-        "group",
+  static Body of(String group, Status status) {
+    return new Body(
         group,
-        "node",
         status.node().name(),
-        "role",
         status.role().name().toLowerCase(Locale.ROOT).replace('_', '-'),
-        "term",
         status.term(),
-        "leader",
         status.leader().map(NodeId::name),
-        "lease_ms",
         status.lease().toMillis(),
-        "commit",
         status.commit(),
-        "last",
         status.last(),
-        "stored",
         status.stored(),
-        "snapshot",
         status.snapshot(),
-        "voters",
         names(status.members().voters()),
-        "outgoing",
         names(status.members().outgoing()),
-        "learners",
         names(status.members().learners()),
-        "followers",
         status.followers().stream().map(GroupView::follower).toList(),
-        "quorum",
         status.health().map(GroupView::health),
-        "last_term",
         status.lastTerm(),
-        "rules",
         status.members().rules().map(RulesBody::shown),
-        "feature_level",
         status.members().featureLevel(),
-        "missing",
         status.missing().stream()
-            .map(one -> Response.object("node", one.node().name(), "why", one.why()))
+            .map(one -> new MissingBody(one.node().name(), one.why()))
             .toList());
   }
 
-  private static Map<String, Object> follower(Follower follower) {
-    return Response.object(
-        "node",
+  private static FollowerBody follower(Follower follower) {
+    return new FollowerBody(
         follower.node().name(),
-        "match",
         follower.match(),
-        "lag",
         follower.lag(),
-        "by",
         follower.by(),
-        "round_trip_ms",
         follower.roundTrip().map(GroupView::millis));
   }
 
-  private static Map<String, Object> health(QuorumHealth health) {
-    return Response.object(
-        "margin",
+  private static QuorumBody health(QuorumHealth health) {
+    return new QuorumBody(
         health.margin(),
-        "silent",
         names(health.silent()),
-        "slowest_needed",
         health.slowestNeeded().map(NodeId::name),
-        "latency_ms",
         health.latency().map(GroupView::millis),
-        "preferred",
         names(health.preferred()));
   }
 

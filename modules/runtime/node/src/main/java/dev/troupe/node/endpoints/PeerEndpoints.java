@@ -12,7 +12,7 @@ import dev.troupe.membership.heartbeat.Heartbeat.View;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -20,8 +20,28 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /** The endpoint that shows the health of this node's peers. */
 public final class PeerEndpoints {
 
+  record ViewBody(
+      String node,
+      long incarnation,
+      int patience,
+      long sleptMs,
+      long peakBeats,
+      List<PeerBody> peers) {}
+
+  record PeerBody(
+      String peer,
+      String level,
+      long sinceMs,
+      double phi,
+      int misses,
+      long incarnation,
+      Optional<Double> roundTripMs,
+      Optional<String> role,
+      Optional<String> version,
+      long sleptMs) {}
+
   static final List<Endpoint<PeerEndpoints>> ENDPOINTS =
-      List.of(Endpoint.get("/peers", (peers, params) -> peers.answer()));
+      List.of(Endpoint.get(ViewBody.class, "/peers", (peers, params) -> peers.answer()));
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
@@ -67,44 +87,28 @@ public final class PeerEndpoints {
   }
 
   private static Response answer(View view) {
-    return Response.of(
-        200,
-        "node",
-        view.node().name(),
-        "incarnation",
-        view.incarnation(),
-        "patience",
-        view.patience(),
-        "slept_ms",
-        view.slept().toMillis(),
-        "peak_beats",
-        view.peakBeats(),
-        "peers",
-        view.peers().stream().map(PeerEndpoints::peer).toList());
+    return Response.ok(
+        new ViewBody(
+            view.node().name(),
+            view.incarnation(),
+            view.patience(),
+            view.slept().toMillis(),
+            view.peakBeats(),
+            view.peers().stream().map(PeerEndpoints::peer).toList()));
   }
 
-  private static Map<String, Object> peer(PeerView peer) {
+  private static PeerBody peer(PeerView peer) {
     var standing = peer.standing();
-    return Response.object(
-        "peer",
+    return new PeerBody(
         peer.peer().name(),
-        "level",
         standing.level().name().toLowerCase(Locale.ROOT),
-        "since_ms",
         standing.since().toMillis(),
-        "phi",
         Math.round(standing.phi() * 100) / 100.0,
-        "misses",
         standing.misses(),
-        "incarnation",
         peer.incarnation(),
-        "round_trip_ms",
         peer.roundTrip().map(time -> Math.round(time.toNanos() / 1e4) / 100.0),
-        "role",
         peer.metadata().map(Heartbeat.Metadata::role),
-        "version",
         peer.metadata().map(Heartbeat.Metadata::version),
-        "slept_ms",
         peer.slept().toMillis());
   }
 }

@@ -46,6 +46,12 @@ import org.apache.pekko.actor.typed.ActorSystem;
  */
 public final class RegisterEndpoints {
 
+  record ValueBody(String key, String value, long index) {}
+
+  record Changed(String key, long index) {}
+
+  record SessionBody(long session) {}
+
   record NewValue(String value) {}
 
   /**
@@ -59,10 +65,12 @@ public final class RegisterEndpoints {
   static final List<Endpoint<RegisterEndpoints>> ENDPOINTS =
       List.of(
           Endpoint.get(
+              ValueBody.class,
               "/registers/{key}?read=linearizable|lease|bounded:500ms|local",
               (endpoints, params) -> endpoints.get(params.part("key"), params.query("read"))),
           Endpoint.idempotentWith(
               Endpoint.put(
+                  Changed.class,
                   "/registers/{key}?session=1&sequence=1&token=1",
                   NewValue.class,
                   (endpoints, params, form) ->
@@ -72,6 +80,7 @@ public final class RegisterEndpoints {
               USE_A_SESSION),
           Endpoint.idempotentWith(
               Endpoint.post(
+                  Changed.class,
                   "/registers/{key}/compare-and-set?session=1&sequence=2&token=1",
                   Exchange.class,
                   (endpoints, params, form) ->
@@ -85,12 +94,14 @@ public final class RegisterEndpoints {
               USE_A_SESSION),
           Endpoint.idempotentWith(
               Endpoint.delete(
+                  Changed.class,
                   "/registers/{key}?session=1&sequence=3&token=1",
                   (endpoints, params) -> endpoints.change(params, new Delete(params.part("key")))),
               "session",
               USE_A_SESSION),
           Endpoint.idempotent(
               Endpoint.post(
+                  SessionBody.class,
                   "/registers-sessions",
                   (endpoints, params) ->
                       endpoints.told(
@@ -202,7 +213,7 @@ public final class RegisterEndpoints {
     }
     return ((Register.Value) FORM.message(result.array()))
         .value()
-        .map(value -> Response.of(200, "key", key, "value", value, "index", index))
+        .map(value -> Response.ok(new ValueBody(key, value, index)))
         .orElseGet(
             () -> Response.of(404, "key", key, "index", index, "error", "there is no value"));
   }
@@ -215,7 +226,7 @@ public final class RegisterEndpoints {
       return GroupResponses.otherwise(reply);
     }
     return switch ((Register.Answer) FORM.message(result.array())) {
-      case Register.Done done -> Response.of(200, "key", key, "index", index);
+      case Register.Done done -> Response.ok(new Changed(key, index));
       case Register.Different(var present) -> {
         var body = Response.object("key", key);
         present.ifPresent(value -> body.put("value", value));
@@ -239,7 +250,7 @@ public final class RegisterEndpoints {
 
   private static Response opened(Reply reply) {
     return reply instanceof SessionOpened(long id, long session)
-        ? Response.of(200, "session", session)
+        ? Response.ok(new SessionBody(session))
         : GroupResponses.otherwise(reply);
   }
 }

@@ -18,6 +18,7 @@ import dev.troupe.replication.partition.Partitioning.Ring;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -27,16 +28,23 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /** The HTTP endpoints that show and change an agreed ring. */
 public final class RingEndpoints {
 
+  record RingBody(int partitions, int moving, List<NodeBody> nodes, Optional<String> warning) {}
+
+  record NodeBody(String node, String part, int partitions) {}
+
   static final List<Endpoint<RingEndpoints>> ENDPOINTS =
       List.of(
-          Endpoint.get("/ring", (endpoints, params) -> endpoints.get()),
+          Endpoint.get(RingBody.class, "/ring", (endpoints, params) -> endpoints.get()),
           Endpoint.admin(
               Endpoint.idempotent(
                   Endpoint.post(
-                      "/ring/{node}", (endpoints, params) -> endpoints.join(node(params))))),
+                      RingBody.class,
+                      "/ring/{node}",
+                      (endpoints, params) -> endpoints.join(node(params))))),
           Endpoint.admin(
               Endpoint.idempotent(
                   Endpoint.delete(
+                      RingBody.class,
                       "/ring/{node}?gone=false",
                       (endpoints, params) -> endpoints.leave(node(params), params.flag("gone"))))));
 
@@ -153,19 +161,13 @@ public final class RingEndpoints {
         ring.kept().stream()
             .map(
                 kept ->
-                    Response.object(
-                        "node",
+                    new NodeBody(
                         kept.node().name(),
-                        "part",
                         kept.part().name().toLowerCase(Locale.ROOT),
-                        "partitions",
                         kept.partitions()))
             .toList();
-    var answer =
-        Response.of(200, "partitions", ring.partitions(), "moving", ring.moving(), "nodes", nodes);
-    if (!leavingVoters.isEmpty()) {
-      answer.fields().put("warning", STILL_VOTING.formatted(leavingVoters));
-    }
-    return answer;
+    var warning =
+        leavingVoters.stream().findAny().map(any -> STILL_VOTING.formatted(leavingVoters));
+    return Response.ok(new RingBody(ring.partitions(), ring.moving(), nodes, warning));
   }
 }

@@ -34,6 +34,12 @@ public record RulesBody(
     @JsonProperty("responses_per_session") int answersEach,
     SortedMap<String, Long> limits) {
 
+  record Shown(
+      Optional<Map<String, Object>> quorum,
+      int maxSessions,
+      int answersPerSession,
+      Map<String, Long> limits) {}
+
   private static final ConfigParseOptions IN_THE_BODY =
       ConfigParseOptions.defaults().setOriginDescription("the request");
 
@@ -59,15 +65,11 @@ public record RulesBody(
     return Optional.of((NamedRule) QuorumSettings.rule(block, "quorum", new TreeSet<>(voters)));
   }
 
-  static Map<String, Object> shown(Rules rules) {
-    return Response.object(
-        "quorum",
+  static Shown shown(Rules rules) {
+    return new Shown(
         rules.quorum().map(RulesBody::shown),
-        "max_sessions",
         rules.sessions(),
-        "answers_per_session",
         rules.answersEach(),
-        "limits",
         rules.limits());
   }
 

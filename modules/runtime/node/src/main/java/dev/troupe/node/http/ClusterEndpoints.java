@@ -13,15 +13,26 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /** The endpoints for monitoring: liveness, readiness and metrics. */
 final class ClusterEndpoints {
 
+  record Health(String node, String status) {}
+
+  record Readiness(String node, boolean ready, List<String> waitingFor) {}
+
   static final List<Endpoint<ClusterEndpoints>> ENDPOINTS =
       List.of(
           Endpoint.probe(
-              Endpoint.get("/health", (endpoints, params) -> completedFuture(endpoints.health()))),
+              Endpoint.get(
+                  Health.class,
+                  "/health",
+                  (endpoints, params) -> completedFuture(endpoints.health()))),
           Endpoint.probe(
               Endpoint.get(
+                  Readiness.class,
                   "/ready",
                   (endpoints, params) -> endpoints.view.waitingFor().thenApply(endpoints::ready))),
-          Endpoint.get("/metrics", (endpoints, params) -> completedFuture(endpoints.metrics())));
+          Endpoint.get(
+              Response.Page.class,
+              "/metrics",
+              (endpoints, params) -> completedFuture(endpoints.metrics())));
 
   private final NodeContext node;
   private final ClusterView view;
@@ -35,18 +46,12 @@ final class ClusterEndpoints {
   }
 
   private Response health() {
-    return Response.of(200, "node", node.id().name(), "status", "up");
+    return Response.ok(new Health(node.id().name(), "up"));
   }
 
   private Response ready(List<String> missing) {
     return Response.of(
-        missing.isEmpty() ? 200 : 503,
-        "node",
-        node.id().name(),
-        "ready",
-        missing.isEmpty(),
-        "waiting_for",
-        missing);
+        missing.isEmpty() ? 200 : 503, new Readiness(node.id().name(), missing.isEmpty(), missing));
   }
 
   private Response metrics() {

@@ -161,7 +161,7 @@ class GroupEndpointsTest {
             new Rules(Optional.of((NamedRule) QuorumRule.flexible(2)), 9, 8, new TreeMap<>()));
     assertThat(
             new ObjectMapper()
-                .valueToTree(((Optional<?>) RulesBody.shown(asked).get("quorum")).get())
+                .valueToTree(RulesBody.shown(asked).quorum().orElseThrow())
                 .toString())
         .isEqualTo(quorum.toString());
     var four = new ObjectMapper().readTree("{\"kind\": \"flexible\", \"second\": 4}");
@@ -187,7 +187,7 @@ class GroupEndpointsTest {
     assertThat(hear(endpoints.status("jobs")).fields())
         .containsEntry("role", "follower")
         .containsEntry("commit", 5L)
-        .containsEntry("leader", Optional.empty());
+        .doesNotContainKey("leader");
   }
 
   @Test

@@ -45,6 +45,7 @@ class ApiTest {
   private static final List<Endpoint<String>> ROWS =
       List.of(
           put(
+              Object.class,
               "/keys/{key}",
               Value.class,
               (endpoints, params, body) ->
@@ -53,6 +54,7 @@ class ApiTest {
                           200, "key", params.part("key"), "length", body.value().length()))),
           keyed(
               post(
+                  Object.class,
                   "/payments",
                   Payment.class,
                   (endpoints, params, paid) ->
@@ -65,6 +67,7 @@ class ApiTest {
               "sequence"),
           keyed(
               post(
+                  Object.class,
                   "/slow",
                   Payment.class,
                   (endpoints, params, paid) -> {
@@ -74,8 +77,11 @@ class ApiTest {
                   }),
               "client",
               "sequence"),
-          get("/silent", (endpoints, params) -> new CompletableFuture<>()),
-          get("/broken", (endpoints, params) -> CompletableFuture.failedFuture(new Error("seen"))));
+          get(Object.class, "/silent", (endpoints, params) -> new CompletableFuture<>()),
+          get(
+              Object.class,
+              "/broken",
+              (endpoints, params) -> CompletableFuture.failedFuture(new Error("seen"))));
 
   private static ActorTestKit kit;
   private static ServerBinding server;

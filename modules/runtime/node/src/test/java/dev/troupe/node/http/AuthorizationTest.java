@@ -46,10 +46,10 @@ class AuthorizationTest {
 
   private static final List<Endpoint<AtomicInteger>> ROWS =
       List.of(
-          probe(get("/health", AuthorizationTest::handle)),
-          get("/changes?after=0", AuthorizationTest::handle),
-          put("/locks/{name}?wait=5s", AuthorizationTest::handle),
-          idempotent(admin(delete("/members/{node}", AuthorizationTest::handle))));
+          probe(get(Object.class, "/health", AuthorizationTest::handle)),
+          get(Object.class, "/changes?after=0", AuthorizationTest::handle),
+          put(Object.class, "/locks/{name}?wait=5s", AuthorizationTest::handle),
+          idempotent(admin(delete(Object.class, "/members/{node}", AuthorizationTest::handle))));
 
   private static ActorTestKit kit;
   private static ServerBinding server;

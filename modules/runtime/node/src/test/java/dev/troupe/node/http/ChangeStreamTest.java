@@ -72,9 +72,11 @@ class ChangeStreamTest {
     List<Endpoint<String>> rows =
         List.of(
             Endpoint.get(
+                Object.class,
                 "/changes?prefix=a&after=0&limit=100",
                 (endpoints, params) -> watch(params.number("after", 0, Long.MAX_VALUE, 0))),
             Endpoint.get(
+                Object.class,
                 "/health",
                 (endpoints, params) -> CompletableFuture.completedFuture(Response.of(200))));
     server =

@@ -37,7 +37,7 @@ class RequestTimeoutTest {
   @Test
   void timedOutRequestHasAnUnknownOutcome() throws Exception {
     List<Endpoint<String>> silent =
-        List.of(Endpoint.get("/", (unused, params) -> new CompletableFuture<>()));
+        List.of(Endpoint.get(Object.class, "/", (unused, params) -> new CompletableFuture<>()));
     var server =
         Http.get(kit.system())
             .newServerAt("127.0.0.1", 0)
