@@ -6,6 +6,7 @@ import dev.troupe.transactions.cqrs.ViewBuilder;
 import dev.troupe.transactions.outbox.OutboxBuilder;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.SagaDefinition;
+import dev.troupe.transactions.typedsaga.SagaFlow;
 import dev.troupe.transactions.typedsaga.SagaParticipant;
 import dev.troupe.transactions.typedsaga.SagaService;
 import dev.troupe.transactions.typedsaga.Sagas;
@@ -19,9 +20,9 @@ import org.apiguardian.api.API;
  * The Pekko extension for sagas, outboxes and views. Thread-safe.
  *
  * <p>Start each of them on every node that may run it, when the node starts. If the nodes share a
- * journal, each name runs once, on the oldest node that has started it. Otherwise each node runs
- * its own outboxes and views, and sagas need a single node. Starting a name again returns a handle
- * to the running one.
+ * journal, each name runs once, and sagas and participants spread over those nodes. Otherwise each
+ * node runs its own outboxes and views, and sagas need a single node. Starting a name again returns
+ * a handle to the running one.
  */
 @API(status = API.Status.EXPERIMENTAL)
 public final class Transactions implements Extension {
@@ -51,6 +52,11 @@ public final class Transactions implements Extension {
    */
   public <T> Sagas<T> sagas(Class<T> data, SagaDefinition definition, SagaDefinition... older) {
     return Sagas.start(placement, data, definition, older);
+  }
+
+  /** Starts the orchestrator of a flow, with earlier versions from {@link SagaFlow#build}. */
+  public <T> Sagas<T> sagas(SagaFlow<T> flow, SagaDefinition... older) {
+    return sagas(flow.dataType(), flow.build(), older);
   }
 
   /** Returns a builder for a participant whose state Troupe stores, so each step applies once. */

@@ -5,7 +5,7 @@ import java.util.List;
 /** Parts that can run without the others, which makes a seed several times faster. */
 enum Area {
   ONLY_CONSENSUS(Credits.class, Leaders.class),
-  ONLY_SAGAS(Orders.class),
+  ONLY_SAGAS(Orders.class, Approvals.class),
   ONLY_OUTBOX_AND_VIEW(Receipts.class, Reports.class),
   ONLY_COORDINATION(Jobs.class, Prices.class, Locks.class);
 

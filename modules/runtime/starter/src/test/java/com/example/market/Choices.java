@@ -77,6 +77,24 @@ record Choices(long seed, Swarm swarm, Optional<Set<String>> only) {
     return of(seed, features);
   }
 
+  static Choices approvals(long seed) {
+    var swarm = Swarm.of(seed);
+    var variants =
+        Stream.of(
+                Feature.FAST_FAILOVER,
+                Feature.LOW_LIMITS,
+                Feature.THIN_CLIENT,
+                Feature.CRASH_DURING_DEPLOY,
+                Feature.MANUAL_ROLLOUT)
+            .filter(it -> swarm.enabled(it.name(), 0.5));
+    return of(
+        seed,
+        Stream.concat(
+                Stream.of(Feature.MONTH_OF_DEPLOYS, Feature.APPROVALS, Feature.ONLY_ENTITIES),
+                variants)
+            .toList());
+  }
+
   static Choices restores(long seed) {
     var variants = EnumSet.range(Feature.BACKUP_UNDER_LOAD, Feature.CRASH_DURING_RESTORE);
     variants.addAll(

@@ -7,6 +7,8 @@ enum Feature {
   DOWNSTREAM_OUTAGE(0.2),
   POISON_ITEMS(0.2),
   DEPLOYS(0.2),
+  /** Two deploys, which lie 29 and 31 days ahead. That ends every retention, so it runs alone. */
+  MONTH_OF_DEPLOYS(0),
   FULL_QUEUE(0.05),
   MAINTENANCE(0.15),
   ENVIRONMENT_FAULTS(0.3),
@@ -26,6 +28,7 @@ enum Feature {
   /** The seed chooses among {@link PekkoOptions}. */
   PEKKO_OPTIONS(0),
   ONLY_ENTITIES(0),
+  APPROVALS(0.3),
   /** Any exit of a node fails the run. */
   NO_EXITS(0),
   /** Lowers the thresholds for snapshots and backlogs, which production reaches within days. */

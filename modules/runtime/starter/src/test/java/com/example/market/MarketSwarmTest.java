@@ -46,4 +46,9 @@ class MarketSwarmTest {
   void promisesHoldAfterARestore(long seed) {
     Run.check(Choices.restores(seed));
   }
+
+  @SimulationTest(seeds = 3, mustReach = "an approval after 29 days")
+  void thirtyDayApprovalCompletesOnceThroughDeploys(long seed) {
+    Run.check(Choices.approvals(seed));
+  }
 }

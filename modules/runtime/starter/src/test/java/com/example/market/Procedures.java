@@ -35,16 +35,22 @@ final class Procedures {
 
   Map<Feature, Runnable> stages() {
     return Map.of(
-        Feature.DEPLOYS, this::deployAndRollBack,
-        Feature.MAINTENANCE, () -> withBackup(this::maintain),
-        Feature.REPLACED_VOTER, this::replaceVoterAndUndo,
-        Feature.MORE_GROUPS, this::addGroup,
-        Feature.DAMAGED_LOG, this::emptyDamagedNode,
-        Feature.LOST_QUORUM, this::forceNewCluster,
+        Feature.DEPLOYS,
+        this::deployAndRollBack,
+        Feature.MONTH_OF_DEPLOYS,
+        this::passMonth,
+        Feature.MAINTENANCE,
+        () -> withBackup(this::maintain),
+        Feature.REPLACED_VOTER,
+        this::replaceVoterAndUndo,
+        Feature.MORE_GROUPS,
+        this::addGroup,
+        Feature.DAMAGED_LOG,
+        this::emptyDamagedNode,
+        Feature.LOST_QUORUM,
+        this::forceNewCluster,
         Feature.RESTORE,
-            run.has(Feature.CONTINUOUS_BACKUP)
-                ? this::restoreFolder
-                : () -> withBackup(this::restore));
+        run.has(Feature.CONTINUOUS_BACKUP) ? this::restoreFolder : () -> withBackup(this::restore));
   }
 
   private void deployAndRollBack() {
@@ -59,6 +65,11 @@ final class Procedures {
       previous = number;
       run.auditWithinStage();
     }
+  }
+
+  private void passMonth() {
+    var orchestrator = Orchestrator.of(run.sim);
+    run.approvals.passMonth(number -> deploy(orchestrator, number));
   }
 
   private void deploy(Orchestrator orchestrator, int number) {

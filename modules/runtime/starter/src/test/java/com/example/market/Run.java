@@ -48,6 +48,7 @@ public final class Run implements AutoCloseable {
   final Accounts accounts;
   final Jobs jobs;
   final Orders orders;
+  final Approvals approvals;
   final Receipts receipts;
   final Reports reports;
   final Carts carts;
@@ -67,6 +68,7 @@ public final class Run implements AutoCloseable {
     accounts = new Accounts(this);
     jobs = new Jobs(this);
     orders = new Orders(this);
+    approvals = new Approvals(this);
     receipts = new Receipts(this);
     reports = new Reports(this);
     carts = new Carts(this);
@@ -78,6 +80,7 @@ public final class Run implements AutoCloseable {
         Stream.<Part<?>>of(
                 accounts,
                 orders,
+                approvals,
                 receipts,
                 reports,
                 jobs,
@@ -89,7 +92,11 @@ public final class Run implements AutoCloseable {
                 new Quotes(this),
                 new Registers(this))
             .filter(part -> area.isEmpty() || area.get().includes(part))
-            .filter(part -> part == accounts || !has(Feature.ONLY_ENTITIES))
+            .filter(
+                part ->
+                    part == approvals
+                        ? has(Feature.APPROVALS)
+                        : part == accounts || !has(Feature.ONLY_ENTITIES))
             .toList();
   }
 

@@ -2,6 +2,7 @@ package dev.troupe.transactions.placement;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.TroupeException;
 import dev.troupe.core.settings.SettingsException;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.BehaviorBuilder;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
 import org.apache.pekko.persistence.typed.internal.JournalFailureException;
@@ -41,12 +43,16 @@ public final class Placement {
       return new Placed(actor, new AtomicReference<>(actor));
     }
 
-    boolean hasLocator() {
-      return location.get() != entrance;
+    /** Only a locator and a host can withdraw a request. */
+    void tell(Object message) {
+      entrance.tell(
+          location.get() == entrance && message instanceof Locator.Request it
+              ? it.message()
+              : message);
     }
   }
 
-  private static final String PREFIX = "troupe-";
+  static final String PREFIX = "troupe-";
   private static final String NAME = "[A-Za-z0-9_-]{1,64}";
   private static final String JOURNAL = "pekko.persistence.journal.plugin";
 
@@ -59,6 +65,7 @@ public final class Placement {
   private final Map<String, Placed> observed = new TreeMap<>();
   private final Map<String, ActorRef<?>> instances = new ConcurrentSkipListMap<>();
   private final Map<String, CompletionStage<Done>> drains = new ConcurrentSkipListMap<>();
+  private final Map<String, Partitions> spread = new ConcurrentSkipListMap<>();
   private volatile boolean isDraining;
 
   public Placement(ActorSystem<?> system) {
@@ -79,13 +86,46 @@ public final class Placement {
     return start(name, behavior, isShared);
   }
 
-  /** Starts an actor of which there must be only one, whichever node uses it. */
-  public <M> ActorRef<M> once(String name, Behavior<M> behavior) {
+  /** Starts a name whose partitions each run once, spread over the nodes that start it. */
+  public synchronized <M> ActorRef<M> spread(
+      String name, Function<Partitions, Partitions.Work> work) {
     if (isCluster && !isShared) {
       throw SettingsException.of(
           config, JOURNAL, name + " needs a journal that all nodes share: troupe.cluster-journal");
     }
-    return start(name, behavior, isShared);
+    return actors
+        .computeIfAbsent(checked(name), any -> placeHost(name, work))
+        .entrance()
+        .unsafeUpcast();
+  }
+
+  private Placed placeHost(String name, Function<Partitions, Partitions.Work> factory) {
+    var partitions = new Partitions(Troupe.get(system).node());
+    var work = factory.apply(partitions);
+    var coordinator = new AtomicReference<Placed>();
+    var behavior = PartitionHost.create(partitions, work, it -> coordinator.get().tell(it));
+    partitions.host =
+        system.systemActorOf(resuming(behavior), Partitions.PREFIX + name, Props.empty());
+    var left = new CompletableFuture<Done>();
+    onShutdown(
+        CoordinatedShutdown.PhaseBeforeClusterShutdown(),
+        "partitions-" + name,
+        () -> {
+          partitions.host.tell(new PartitionHost.Leave(left));
+          return left;
+        });
+    coordinator.set(
+        place(
+            name, host(name, PartitionCoordinator.create(name, partitions, work)), isShared, left));
+    spread.put(name, partitions);
+    return new Placed(partitions.host, coordinator.get().location());
+  }
+
+  /** Returns whether a partition of this name is known to have no reachable host. */
+  public boolean isMoving(String name) {
+    return isCluster
+        && spread.containsKey(name)
+        && spread.get(name).isMoving(Cluster.get(system).state());
   }
 
   public <M> ActorRef<M> onThisNode(String name, Behavior<M> behavior) {
@@ -106,10 +146,7 @@ public final class Placement {
   public void request(String name, Object message, CompletableFuture<?> reply) {
     placed(name)
         .filter(it -> !reply.isDone())
-        .ifPresent(
-            it ->
-                it.entrance()
-                    .tell(it.hasLocator() ? new Locator.Request(message, reply) : message));
+        .ifPresent(it -> it.tell(new Locator.Request(message, reply)));
   }
 
   /**
@@ -140,11 +177,6 @@ public final class Placement {
     }
   }
 
-  /** Returns a stage that completes when the actor has drained, if it has anything to drain. */
-  public CompletionStage<Done> whenDrained(String name) {
-    return drains.getOrDefault(name, CompletableFuture.completedStage(Done.done()));
-  }
-
   public boolean isDraining() {
     return isDraining;
   }
@@ -162,18 +194,27 @@ public final class Placement {
     return observed.computeIfAbsent(name, any -> locate("observer-", name, Optional.empty()));
   }
 
-  private synchronized <M> ActorRef<M> start(String name, Behavior<M> behavior, boolean single) {
+  private static String checked(String name) {
     if (!name.matches(NAME)) {
       throw new IllegalArgumentException(
           "'%s' is not a valid name: use up to 64 letters, digits, '-' and '_'".formatted(name));
     }
+    return name;
+  }
+
+  private synchronized <M> ActorRef<M> start(String name, Behavior<M> behavior, boolean single) {
+    var now = CompletableFuture.completedStage(Done.done());
     return actors
-        .computeIfAbsent(name, any -> place(name, host(name, behavior), single))
+        .computeIfAbsent(checked(name), any -> place(name, host(name, behavior), single, now))
         .entrance()
         .unsafeUpcast();
   }
 
-  private Placed place(String name, Behavior<Object> host, boolean single) {
+  /**
+   * @param mayStop what a graceful shutdown awaits before another node takes over
+   */
+  private Placed place(
+      String name, Behavior<Object> host, boolean single, CompletionStage<Done> mayStop) {
     if (!single) {
       return Placed.at(system.systemActorOf(host, PREFIX + name, Props.empty()));
     }
@@ -187,7 +228,7 @@ public final class Placement {
         name,
         () -> {
           var stopped = new CompletableFuture<Done>();
-          placed.entrance().tell(new Locator.Withdraw(stopped));
+          mayStop.thenRun(() -> placed.entrance().tell(new Locator.Withdraw(stopped)));
           return stopped;
         });
     return placed;
@@ -199,18 +240,23 @@ public final class Placement {
     return new Placed(system.systemActorOf(locator, PREFIX + kind + name, Props.empty()), location);
   }
 
-  static Behavior<Object> resuming(Behavior<Object> behavior) {
+  public static Behavior<Object> resuming(Behavior<Object> behavior) {
     return Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume());
+  }
+
+  /** For a child whose parent reports its failure. */
+  public static <M> Behavior<M> stoppingSilently(Behavior<M> behavior) {
+    return Behaviors.supervise(behavior)
+        .onFailure(SupervisorStrategy.stop().withLoggingEnabled(false));
   }
 
   /** A persistent actor stops when its journal fails, so supervising it is not enough. */
   private <M> Behavior<Object> host(String name, Behavior<M> behavior) {
-    var silentStop = SupervisorStrategy.stop().withLoggingEnabled(false);
+
     Behavior<Object> parent =
         Behaviors.setup(
             context -> {
-              var child =
-                  context.spawn(Behaviors.supervise(behavior).onFailure(silentStop), "instance");
+              var child = context.spawn(stoppingSilently(behavior), "instance");
               context.watch(child);
               instances.put(name, child);
               return BehaviorBuilder.create()
@@ -234,12 +280,16 @@ public final class Placement {
   }
 
   /** Logs the failure, unless it is the journal's, which Pekko has logged with its cause. */
-  private <M> Behavior<M> restart(String name, Throwable failure) {
-    instances.remove(name);
+  static void logFailure(ActorSystem<?> system, String name, Throwable failure) {
     if (Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
         .noneMatch(JournalFailureException.class::isInstance)) {
       system.log().error("{} has failed, and restarts with backoff", name, failure);
     }
+  }
+
+  private <M> Behavior<M> restart(String name, Throwable failure) {
+    instances.remove(name);
+    logFailure(system, name, failure);
     throw new IllegalStateException(name + " has failed", failure);
   }
 

@@ -25,6 +25,8 @@ final class FinishedSagas {
   /** By client name, in the order in which the sagas finished. */
   private final SequencedMap<String, Outcome> outcomes = new LinkedHashMap<>();
 
+  private long weight;
+
   FinishedSagas(SessionSettings sessions, Optional<SagaHost> host) {
     this.host = host;
     this.capacity = sessions.maxClients();
@@ -42,24 +44,32 @@ final class FinishedSagas {
   void add(Progress saga, Instant now) {
     if (covers(saga.id())) {
 
-      outcomes.putLast(
+      StepProgress last = saga.steps().getLast();
+      put(
           saga.id().client(),
           new Outcome(
               saga.version(),
               saga.status(),
               saga.note(),
               saga.started().toEpochMilli(),
-              saga.since().toEpochMilli()));
+              saga.since().toEpochMilli(),
+              last.name().equals(LocalStep.RESULT)
+                  ? last.results().find(LocalStep.JSON).orElse(null)
+                  : null));
     }
-    while (!outcomes.isEmpty() && oldestAge(now) > ttlMillis
-        || outcomes.size() > capacity && !isFull(now)) {
-      outcomes.pollFirstEntry();
+    while (!outcomes.isEmpty() && oldestAge(now) > ttlMillis || weight > capacity && !isFull(now)) {
+      weight -= outcomes.pollFirstEntry().getValue().weight();
     }
+  }
+
+  private void put(String key, Outcome outcome) {
+    Outcome replaced = outcomes.putLast(key, outcome);
+    weight += outcome.weight() - (replaced == null ? 0 : replaced.weight());
   }
 
   /** An entry from a clock that was far ahead does not block new sagas. */
   boolean isFull(Instant now) {
-    return outcomes.size() >= capacity && Math.abs(oldestAge(now)) <= window.toMillis();
+    return weight >= capacity && Math.abs(oldestAge(now)) <= window.toMillis();
   }
 
   private long oldestAge(Instant now) {
@@ -87,7 +97,18 @@ final class FinishedSagas {
                     Optional.empty(),
                     false,
                     Facts.NONE,
-                    List.of()));
+                    it.result() == null ? List.of() : List.of(resultOf(it))));
+  }
+
+  private static Saga.StepStanding resultOf(Outcome saga) {
+    return new Saga.StepStanding(
+        LocalStep.RESULT,
+        LocalStep.CALLS,
+        StepStatus.DONE,
+        1,
+        Instant.ofEpochMilli(saga.finished()),
+        "",
+        Facts.of(LocalStep.JSON, saga.result()));
   }
 
   int size() {
@@ -113,8 +134,8 @@ final class FinishedSagas {
   void restore(SagaSnapshot snapshot, SagaTable table) {
     long newest =
         snapshot.sagas().stream().mapToLong(it -> it.since().toEpochMilli()).max().orElse(0);
-    var unknown = new Outcome(0, null, "", newest, newest);
-    var expired = new Outcome(0, null, "", 0, newest - window.toMillis() - 1);
+    var unknown = new Outcome(0, null, "", newest, newest, null);
+    var expired = new Outcome(0, null, "", 0, newest - window.toMillis() - 1, null);
     var known = snapshot.outcomes().iterator();
     var keys = new ArrayList<>(snapshot.startFloors());
     snapshot.starts().forEach(it -> keys.add(it.key()));
@@ -123,7 +144,7 @@ final class FinishedSagas {
       Outcome outcome =
           known.hasNext() ? known.next() : i < snapshot.startFloors().size() ? expired : unknown;
       if (covers(id) && table.find(id).isEmpty()) {
-        outcomes.put(id.client(), outcome);
+        put(id.client(), outcome);
       }
     }
   }

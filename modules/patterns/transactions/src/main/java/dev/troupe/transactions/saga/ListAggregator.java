@@ -3,14 +3,13 @@ package dev.troupe.transactions.saga;
 import dev.troupe.transactions.saga.Saga.ListSagas;
 import dev.troupe.transactions.saga.Saga.Page;
 import dev.troupe.transactions.saga.Saga.Summary;
-import dev.troupe.transactions.saga.SagaShard.Message;
-import dev.troupe.transactions.saga.SagaShard.Routed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
-import org.apache.pekko.actor.typed.ActorRef;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -24,11 +23,11 @@ final class ListAggregator {
 
   private ListAggregator() {}
 
-  static Behavior<Page> create(List<ActorRef<Message>> shards, ListSagas query) {
+  static Behavior<Page> create(int shards, ObjIntConsumer<ListSagas> send, ListSagas query) {
     return Behaviors.setup(
         context -> {
           var each = new ListSagas(query.status(), query.after(), query.limit(), context.getSelf());
-          shards.forEach(shard -> shard.tell(new Routed(each)));
+          IntStream.range(0, shards).forEach(shard -> send.accept(each, shard));
           context.setReceiveTimeout(TIMEOUT, TIMED_OUT);
           List<Page> pages = new ArrayList<>();
           return Behaviors.receiveMessage(
@@ -37,7 +36,7 @@ final class ListAggregator {
                   return Behaviors.stopped();
                 }
                 pages.add(page);
-                if (pages.size() < shards.size()) {
+                if (pages.size() < shards) {
                   return Behaviors.same();
                 }
                 query.replyTo().tell(merged(pages, query.limit()));

@@ -99,10 +99,21 @@ final class Planner {
 
   /** Compensates the stages in reverse order, including steps with an unknown outcome. */
   private List<Event> backward(Progress saga) {
+    List<StepProgress> cancelled = having(saga.steps(), StepStatus.DOING);
+    if (!cancelled.isEmpty()) {
+      // A compensation needs the result of its step, so it awaits the attempt in flight.
+      var irrelevant =
+          cancelled.stream()
+              .filter(it -> definition.step(it.name()).undo().isEmpty() || saga.pastDeadline());
+      return all(
+          irrelevant.toList(),
+          it -> new StepUnknown(saga.id(), it.name(), "cancelled", false, now));
+    }
     for (Stage stage : definition.stages().reversed()) {
       List<StepProgress> steps =
           saga.of(stage).stream()
               .filter(step -> definition.step(step.name()).undo().isPresent())
+              .filter(step -> !isSkipped(saga, step))
               .toList();
       List<StepProgress> left = having(steps, StepStatus.DONE, StepStatus.UNKNOWN);
       if (!left.isEmpty()) {
@@ -119,7 +130,19 @@ final class Planner {
     return List.of(new SagaEnded(saga.id(), SagaStatus.COMPENSATED, now));
   }
 
+  private boolean isSkipped(Progress saga, StepProgress step) {
+    int index = saga.steps().indexOf(step);
+    return index > 0
+        && saga.steps().get(index - 1).results().equals(LocalStep.SKIPPED)
+        && definition.step(saga.steps().get(index - 1).name()).action().request()
+            instanceof LocalStep.Call it
+        && it.isCondition();
+  }
+
   private Event act(Progress saga, StepProgress step) {
+    if (isSkipped(saga, step)) {
+      return new Saga.StepDone(saga.id(), step.name(), LocalStep.SKIPPED, now);
+    }
     var asked = definition.step(step.name());
     return request(
         saga,
@@ -152,7 +175,10 @@ final class Planner {
     return Callbacks.call(
         () -> {
           Facts facts =
-              Objects.requireNonNull(action.request().apply(saga.known()), "the request is null");
+              action.request() instanceof LocalStep.Wait it
+                  ? Request.until(now.plus(SagaTimers.bounded(it.time())))
+                  : Objects.requireNonNull(
+                      action.request().apply(saga.known()), "the request is null");
           var key = new RequestKey(client, ++sequence);
           var request = new Request(key, step.participant(), action.what(), facts);
           return decided.of(saga.id(), step.name(), request, now);

@@ -135,6 +135,21 @@ public record Progress(
     return !status.ended() && status != SagaStatus.PARKED;
   }
 
+  /** Returns the step in which it sleeps or waits for a signal. */
+  Optional<StepProgress> waiting() {
+    return steps.stream().filter(it -> isActive() && it.waitsUntil().isPresent()).findFirst();
+  }
+
+  boolean isWaiting() {
+    return waiting().isPresent();
+  }
+
+  /** Returns when a waiting saga continues by itself. */
+  Instant wakesAt() {
+    Instant end = waiting().flatMap(StepProgress::waitsUntil).orElseThrow();
+    return deadline.filter(it -> !pastDeadline && it.isBefore(end)).orElse(end);
+  }
+
   StepProgress step(String name) {
     return steps.stream()
         .filter(step -> step.name().equals(name))

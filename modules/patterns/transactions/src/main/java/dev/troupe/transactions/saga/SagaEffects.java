@@ -29,6 +29,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import java.util.random.RandomGenerator;
@@ -54,6 +55,11 @@ final class SagaEffects {
   private final SagaTimers timers;
   private final TreeMap<String, Peers<Participant.Perform>> participants = new TreeMap<>();
   private final Waiters waiting;
+
+  /** The requests whose current attempt has not ended. */
+  private final Set<RequestKey> inFlight = new LinkedHashSet<>();
+
+  private Runnable drained;
   private int deadLetters = -1;
 
   /**
@@ -78,7 +84,8 @@ final class SagaEffects {
     this.replies = replies;
     this.timers = timers;
     this.waiting = new Waiters(settings.mostWaiting());
-    names.forEach(this::participant); // start discovery now, or the first request would be lost
+    // Start discovery now, or the first request would be lost.
+    names.stream().filter(it -> !it.equals(LocalStep.WAITS)).forEach(this::participant);
   }
 
   /** A stored request can name a participant that no definition has any more. */
@@ -106,13 +113,38 @@ final class SagaEffects {
         case SagaParked e -> waiting.notifyOf(state.table(), e.saga());
         case SagaAbandoned e -> end(state, e.saga());
         case SagaEnded e -> end(state, e.saga());
-        case StepEvent e -> {} // a reply is only recorded
+        case StepEvent e -> cancelWait(state, e);
         case SagaTurned e -> {} // its consequences have their own events
         case DeadlinePassed e -> {} // likewise
       }
     }
-    requests.forEach(key -> send(state, key));
+    requests.forEach(key -> send(state, key, now));
     measure(state);
+    if (drained != null && inFlight.isEmpty()) {
+      drained.run();
+    }
+  }
+
+  private void cancelWait(SagaState state, StepEvent end) {
+    state
+        .table()
+        .find(end.saga())
+        .flatMap(it -> it.step(end.step()).request())
+        .filter(it -> it.waitsUntil().isPresent())
+        .ifPresent(it -> timers.cancel(it.key()));
+  }
+
+  /**
+   * Sends no more requests, and reports when the outcomes of the current attempts are persisted.
+   */
+  void drain(Runnable then) {
+    drained = then;
+  }
+
+  /** Drops the timers and the waiters of a saga that leaves the heap. Those ask again. */
+  void release(SagaState state, RequestKey saga) {
+    state.table().awaited(saga).forEach(timers::cancel);
+    end(state, saga);
   }
 
   void measure(SagaState state) {
@@ -139,22 +171,34 @@ final class SagaEffects {
       return false;
     }
     List<RequestKey> awaited = state.table().awaited(saga);
-    awaited.forEach(key -> send(state, key));
+    awaited.forEach(key -> send(state, key, now));
     awaitDeadline(state, saga, now);
     return !awaited.isEmpty()
-        && state.table().find(saga).filter(s -> s.status() != SagaStatus.PARKED).isPresent();
+        && state
+            .table()
+            .find(saga)
+            .filter(s -> s.status() != SagaStatus.PARKED && !s.isWaiting())
+            .isPresent();
   }
 
   /** Sends or resends a request, unless its saga is parked. */
-  void send(SagaState state, RequestKey key) {
+  void send(SagaState state, RequestKey key, Instant now) {
     state
         .table()
         .asked(key)
-        .ifPresent(asked -> state.action(asked).ifPresent(it -> send(asked, it.timeout())));
+        .filter(asked -> drained == null)
+        .ifPresent(asked -> state.action(asked).ifPresent(it -> send(asked, it, now)));
   }
 
-  private void send(PendingRequest asked, Duration timeout) {
+  private void send(PendingRequest asked, Step.Action action, Instant now) {
     Request request = asked.request();
+    if (request.waitsUntil().isPresent()) {
+      timers.start(
+          request.key(),
+          new RetryDue(request.key()),
+          Duration.between(now, request.waitsUntil().get()));
+      return;
+    }
     var perform =
         new Participant.Perform(
             request.key(),
@@ -164,13 +208,20 @@ final class SagaEffects {
             request.facts(),
             replies);
     String to = request.participant();
-    participant(to).tell(settings.home(to), perform);
+    if (action.request() instanceof LocalStep.Call call) {
+      var invoke = new LocalStep.Invoke(perform, call.code(), asked.saga().known());
+      participant(to).find(settings.home(to)).ifPresent(it -> it.unsafeUpcast().tell(invoke));
+    } else {
+      participant(to).tell(settings.home(to), perform);
+    }
+    inFlight.add(request.key());
     var timedOut = new AttemptTimedOut(request.key(), asked.step().attempts());
-    timers.start(request.key(), timedOut, timeout);
+    timers.start(request.key(), timedOut, action.timeout());
   }
 
   /** Cancels the timer of a request that has a final reply. */
   void replied(RequestKey key) {
+    inFlight.remove(key);
     timers.cancel(key);
   }
 
@@ -178,6 +229,7 @@ final class SagaEffects {
    * Treats {@code Overloaded} as a timeout that comes early, unless the host's participant sent it.
    */
   List<Event> overloaded(SagaState state, RequestKey key, Instant now) {
+    inFlight.remove(key);
     if (state.table().asked(key).filter(this::isHosted).isPresent()) {
       String reason =
           "a participant on another node is shutting down or cannot read the request: see its log";
@@ -196,6 +248,7 @@ final class SagaEffects {
   }
 
   List<Event> attemptTimedOut(SagaState state, RequestKey key, int attempt, Instant now) {
+    inFlight.remove(key);
     return state
         .table()
         .asked(key)
@@ -209,6 +262,10 @@ final class SagaEffects {
     String participant = asked.request().participant();
     if (node.isDraining()) {
       return new Setback(Setback.Kind.DRAINING, "its node is shutting down");
+    }
+    if (node.isMoving(participant)) {
+      return new Setback(
+          Setback.Kind.DRAINING, "'%s' is moving to another node".formatted(participant));
     }
     if (isHosted(asked) && !node.isLocated(participant)) {
       String reason = "no node runs the participant '%s'".formatted(participant);
@@ -229,6 +286,7 @@ final class SagaEffects {
 
   /** Records why a request has no reply, and schedules its retry. */
   List<Event> setBack(SagaState state, RequestKey key, Setback setback, Instant now) {
+    inFlight.remove(key);
     var asked = state.table().asked(key).filter(it -> state.action(it).isPresent());
     if (asked.isEmpty()) {
       return List.of();

@@ -47,7 +47,7 @@ public final class SagaOrchestrator {
                   context.spawn(
                       Behaviors.<Shards.Use>setup(it -> new Shards(node.id(), it)), "shards");
               context.watch(shards);
-              shards.tell(new Shards.Use(settings.shards(), homes, context.getSelf().narrow()));
+              shards.tell(new Shards.Use(settings.shards(), homes, context.getSelf()::tell));
               return Behaviors.receive(Object.class)
                   .onMessage(
                       Shards.Layout.class,
@@ -83,7 +83,12 @@ public final class SagaOrchestrator {
                       case Saga.OfOne c -> router.route(c);
                       case ListSagas c ->
                           context.watchWith(
-                              context.spawnAnonymous(ListAggregator.create(shardActors, c)),
+                              context.spawnAnonymous(
+                                  ListAggregator.create(
+                                      shardActors.size(),
+                                      (it, shard) ->
+                                          shardActors.get(shard).tell(new SagaShard.Routed(it)),
+                                      c)),
                               new AggregatorStopped());
                     }
                     return Behaviors.same();

@@ -1,8 +1,14 @@
 package dev.troupe.transactions.saga;
 
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonSubTypes.Type;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.retention.PersistentActor;
+import dev.troupe.transactions.passivation.Passivation;
+import dev.troupe.transactions.placement.Partitions;
 import dev.troupe.transactions.saga.Saga.Abandon;
 import dev.troupe.transactions.saga.Saga.AwaitEnd;
 import dev.troupe.transactions.saga.Saga.Event;
@@ -28,20 +34,58 @@ import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EffectBuilder;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
+import org.apache.pekko.serialization.SerializationExtension;
 
 /**
  * One shard of an orchestrator: an event-sourced actor that holds many sagas. {@link SagaState}
  * decides, this actor persists, and {@link SagaEffects} sends.
  */
-final class SagaShard extends PersistentActor<SagaShard.Message, Event, SagaState> {
+final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState> {
 
   sealed interface Message {}
+
+  /**
+   * A command from a {@link SpreadOrchestrator}.
+   *
+   * @param layouts the length of the sender's layout. A shard with another one drops the message
+   */
+  record ToShard(
+      int partition,
+      int layouts,
+      @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
+          @JsonSubTypes({
+            @Type(Saga.Start.class),
+            @Type(Saga.Get.class),
+            @Type(Saga.AwaitEnd.class),
+            @Type(Saga.ListSagas.class),
+            @Type(Saga.Resume.class),
+            @Type(Saga.Abandon.class),
+            @Type(Intervention.Signal.class),
+            @Type(Intervention.Cancel.class)
+          })
+          Wire content)
+      implements Partitions.Addressed, Message {
+
+    /** Returns this message for the next shard that may have the saga; empty at the last. */
+    Optional<ToShard> next(List<Integer> layout) {
+      var shards = SpreadOrchestrator.shardsOf(content, layout);
+      return shards.stream()
+          .skip(shards.indexOf(partition) + 1)
+          .findFirst()
+          .map(it -> new ToShard(it, layouts, content));
+    }
+  }
 
   /** A command from the orchestrator. */
   record Routed(Saga.Command command) implements Message {}
 
   /** A command that this shard handles only if it knows the saga. */
   record Offered(Saga.OfOne command, Runnable otherwise) implements Message {}
+
+  /** The shard is about to move. */
+  record Drain(Runnable drained) implements Message {}
+
+  private record Continue(Passivation.Continuation<SagaState> next) implements Message {}
 
   /** A participant's reply. */
   record Replied(Participant.Reply reply) implements Message {}
@@ -76,6 +120,10 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Event, SagaStat
   private final SagaEffects effects;
   private final SagaTimers timers;
   private final Duration permitTimeout;
+  private final WaitingSagas waiting;
+  private final Passivation<SagaState> passivation;
+  private final int shard;
+  private final List<Integer> layout;
   private final Instant began;
   private final long beganNanos;
 
@@ -142,6 +190,19 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Event, SagaStat
             node.random("saga-" + shard),
             context.messageAdapter(Participant.Reply.class, Replied::new),
             timers);
+    this.shard = shard;
+    this.layout = host.map(it -> it.partitions().layout()).orElse(List.of());
+    this.waiting =
+        new WaitingSagas(SerializationExtension.get(context.getSystem()), effects, this::now);
+    this.passivation =
+        new Passivation<>(
+            context,
+            timers.timers(),
+            persistenceId(),
+            Effect(),
+            waiting,
+            Continue::new,
+            host.map(SagaHost::maxResident).orElse(0));
     this.began = node.wall().now();
     this.beganNanos = node.monotonic().nanos();
   }
@@ -166,21 +227,23 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Event, SagaStat
   }
 
   @Override
-  protected EventHandler<SagaState, Event> applyEvent() {
+  protected EventHandler<SagaState, Wire> applyEvent() {
     return SagaState::apply;
   }
 
   @Override
   protected SignalHandlerBuilder<SagaState> onSignals(SignalHandlerBuilder<SagaState> signals) {
-    host.ifPresent(it -> signals.onSignal(PostStop.instance(), state -> it.failures().stopped()));
-    return signals.onSignal(
-        RecoveryCompleted.instance(),
-        state -> {
-          effects.measure(state);
-          effects.awaitFutureDeadlines(state, now());
-          recovery.enqueue(state.table().live());
-          grantPermits();
-        });
+    host.ifPresent(it -> signals.onSignal(PostStop.instance(), state -> it.deadLetters(shard, 0)));
+    return onChildTerminated(signals, state -> {}, this::failWithChild)
+        .onSignal(
+            RecoveryCompleted.instance(),
+            state -> {
+              effects.measure(state);
+              effects.awaitFutureDeadlines(state, now());
+              recovery.enqueue(state.table().live());
+              maintain(state);
+              grantPermits();
+            });
   }
 
   @Override
@@ -189,14 +252,20 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Event, SagaStat
   }
 
   @Override
-  public CommandHandler<Message, Event, SagaState> commandHandler() {
+  public CommandHandler<Message, Wire, SagaState> commandHandler() {
     return this::handle;
   }
 
-  private Effect<Event, SagaState> handle(SagaState state, Message message) {
+  private Effect<Wire, SagaState> handle(SagaState state, Message message) {
     Instant now = now();
     return switch (message) {
       case Routed(var command) -> handleCommand(state, command, now);
+      case ToShard it -> it.layouts() == layout.size() ? receive(state, it) : Effect().none();
+      case Continue(var next) -> next.apply(state);
+      case Drain(var drained) -> {
+        effects.drain(drained);
+        yield persistAndRun(List.of());
+      }
       case Offered(var command, var otherwise) ->
           state.knows(command)
               ? handleCommand(state, command, now)
@@ -220,7 +289,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Event, SagaStat
         yield persistAndRun(effects.setBack(state, key, setback, now))
             .thenRun(s -> releasePermit(saga));
       }
-      case ResendDue(var key) -> Effect().none().thenRun(s -> effects.send(s, key));
+      case ResendDue(var key) -> Effect().none().thenRun(s -> effects.send(s, key, now));
       case RetryDue(var key) -> persistAndRun(state.retry(key, now));
       case DeadlineDue(var saga) ->
           persistAndRun(state.deadline(saga, now))
@@ -247,6 +316,59 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Event, SagaStat
     };
   }
 
+  private Effect<Wire, SagaState> receive(SagaState state, ToShard message) {
+    Passivation.Continuation<SagaState> again = later -> receive(later, message);
+    if (message.content() instanceof ListSagas query) {
+      boolean includesWaiting =
+          query.status().orElse(SagaStatus.RUNNING) == SagaStatus.RUNNING && query.limit() > 0;
+      int limit = includesWaiting ? Math.min(query.limit(), Saga.MOST_PER_PAGE) + 1 : 0;
+      return passivation.list(
+          state,
+          query.after().map(RequestKey::client).orElse(""),
+          limit,
+          again,
+          found ->
+              Effect().reply(query.replyTo(), state.table().list(query, waiting.decode(found))));
+    }
+    RequestKey id = SpreadOrchestrator.idOf(message.content());
+    boolean isKnown = state.knows(message.content());
+    return passivation.find(
+        state,
+        isKnown || id.sequence() != 1 ? List.of() : List.of(id.client()),
+        again,
+        found -> {
+          Optional<ToShard> next = isKnown ? Optional.empty() : message.next(layout);
+          Partitions partitions = host.orElseThrow().partitions();
+          return switch (message.content()) {
+            case Get it when !found.isEmpty() ->
+                Effect()
+                    .reply(
+                        it.replyTo(),
+                        state
+                            .table()
+                            .setbacks()
+                            .explained(waiting.decode(found).getFirst())
+                            .standing());
+            case Wire it when !found.isEmpty() -> passivation.activate(found, again);
+            case Wire it when next.isPresent() ->
+                Effect().none().thenRun(() -> partitions.tell(next.get()));
+            case Intervention it ->
+                answer(
+                    new Interventions(state, now()).decide(it, partitions.isUpgraded()),
+                    it.replyTo());
+            default -> handleCommand(state, (Saga.Command) message.content(), now());
+          };
+        });
+  }
+
+  /** Pages are a format that commit 8d105fb8 cannot read. */
+  private void maintain(SagaState state) {
+    if (state.table().pages().size() > 0
+        || host.filter(it -> it.partitions().isUpgraded()).isPresent()) {
+      passivation.maintain(state);
+    }
+  }
+
   private static Optional<RequestKey> saga(SagaState state, RequestKey request) {
     return state.table().asked(request).map(PendingRequest::id);
   }
@@ -261,7 +383,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Event, SagaStat
     recovery.next().forEach(saga -> self.tell(new Recovered(saga)));
   }
 
-  private Effect<Event, SagaState> handleCommand(
+  private Effect<Wire, SagaState> handleCommand(
       SagaState state, Saga.Command command, Instant now) {
     return switch (command) {
       case Start c -> answer(state.start(c, now), c.replyTo());
@@ -273,12 +395,15 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Event, SagaStat
     };
   }
 
-  private <R> Effect<Event, SagaState> answer(Decision<R> decision, ActorRef<R> replyTo) {
+  private <R> Effect<Wire, SagaState> answer(Decision<R> decision, ActorRef<R> replyTo) {
     return persistAndRun(decision.events()).thenRun(state -> replyTo.tell(decision.reply()));
   }
 
   /** Nothing is sent before its decision is persisted. */
-  private EffectBuilder<Event, SagaState> persistAndRun(List<Event> events) {
-    return Effect().persist(events).thenRun(state -> effects.run(state, events, now()));
+  private EffectBuilder<Wire, SagaState> persistAndRun(List<Event> events) {
+    return Effect()
+        .persist(List.<Wire>copyOf(events))
+        .thenRun(state -> effects.run(state, events, now()))
+        .thenRun(this::maintain);
   }
 }

@@ -29,10 +29,22 @@ public record SagaSnapshot(
    * What remains of a finished saga, with its times in epoch milliseconds.
    *
    * @param status null if an earlier build kept only the key
+   * @param result the JSON of a flow's result, or null
    */
-  record Outcome(int version, SagaStatus status, String note, long started, long finished) {
+  record Outcome(
+      int version,
+      SagaStatus status,
+      String note,
+      long started,
+      long finished,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String result) {
     Outcome {
       note = note.isEmpty() ? "" : note; // one instance for all
+    }
+
+    /** Returns its size, in entries without a result. */
+    int weight() {
+      return 1 + (result == null ? 0 : result.length() / 200);
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.troupe.transactions.saga;
 
+import dev.troupe.core.Wire;
+import dev.troupe.transactions.passivation.Pages;
 import java.util.Optional;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 
@@ -8,17 +10,23 @@ record SagaSnapshots(
     SagaSettings settings, Definitions definitions, String client, Optional<SagaHost> host)
     implements SnapshotAdapter<SagaState> {
 
+  /** Commit 8d105fb8 cannot read this, and so cannot miss the passivated sagas. */
+  record WithPages(SagaSnapshot resident, Pages.Rewritten pages) implements Wire {}
+
   SagaState empty() {
     return new SagaState(settings, definitions, client, host);
   }
 
   @Override
   public Object toJournal(SagaState state) {
-    return state.snapshot();
+    Pages pages = state.table().pages();
+    return pages.size() == 0 ? state.snapshot() : new WithPages(state.snapshot(), pages.snapshot());
   }
 
   @Override
   public SagaState fromJournal(Object snapshot) {
-    return empty().restore((SagaSnapshot) snapshot);
+    return snapshot instanceof WithPages it
+        ? empty().restore(it.resident()).apply(it.pages())
+        : empty().restore((SagaSnapshot) snapshot);
   }
 }

@@ -1,8 +1,10 @@
 package dev.troupe.transactions.saga;
 
+import dev.troupe.core.Wire;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.idempotent.Sessions;
+import dev.troupe.transactions.passivation.Pages;
 import dev.troupe.transactions.saga.Saga.Abandon;
 import dev.troupe.transactions.saga.Saga.Accepted;
 import dev.troupe.transactions.saga.Saga.AlreadyStarted;
@@ -74,13 +76,14 @@ final class SagaState {
   }
 
   /** Returns whether this shard has the saga or, for a start, may have had it. */
-  boolean knows(Saga.OfOne command) {
-    if (finished.contains(command.id())) {
+  boolean knows(Wire command) {
+    RequestKey id = SpreadOrchestrator.idOf(command);
+    if (finished.contains(id)) {
       return true;
     }
-    var start = starts.find(command.id());
+    var start = starts.find(id);
     boolean wasHere = start instanceof Sessions.Answered || start instanceof Sessions.Expired;
-    return table.find(command.id()).isPresent() || command instanceof Start && wasHere;
+    return table.find(id).isPresent() || command instanceof Start && wasHere;
   }
 
   Decision<StartReply> start(Start command, Instant now) {
@@ -125,8 +128,7 @@ final class SagaState {
     if (newest.isEmpty()) {
       return Decision.of(new NoSuchDefinition(id, command.definition()));
     }
-    int failing = Math.min(table.setbacks().size(), host.map(SagaHost::maxFailing).orElse(0));
-    if (table.running() - failing >= settings.mostRunning()) {
+    if (load() >= settings.mostRunning()) {
       return Decision.of(overloaded(id, "max-running", settings.mostRunning()));
     }
     SagaDefinition definition = newest.get();
@@ -141,6 +143,19 @@ final class SagaState {
             now);
     return new Decision<>(
         followed(started, Progress.of(started), now), new Started(id, definition.version()));
+  }
+
+  /** Waiting sagas count only if they come faster than they can be passivated. */
+  private long load() {
+    int failing = Math.min(table.setbacks().size(), host.map(SagaHost::maxFailing).orElse(0));
+    int waiting =
+        Math.min(table.setbacks().waiting().size(), 4 * host.map(SagaHost::maxResident).orElse(0));
+    return table.running() - failing - waiting;
+  }
+
+  /** Sagas that wake up leave the other half to new ones. */
+  boolean isHalfEmpty() {
+    return load() <= settings.mostRunning() / 2;
   }
 
   private static Overloaded overloaded(RequestKey id, String key, int limit) {
@@ -194,13 +209,20 @@ final class SagaState {
     return follow(asked, asked.unanswered(table.setbacks().of(asked.id()), now));
   }
 
-  /** Handles the end of a backoff. */
+  /** Handles the end of a backoff, or of a wait. */
   List<Event> retry(RequestKey key, Instant now) {
     Optional<PendingRequest> awaited = table.asked(key).filter(asked -> action(asked).isPresent());
     if (awaited.isEmpty()) {
       return List.of();
     }
     PendingRequest asked = awaited.get();
+    if (action(asked).orElseThrow().request() instanceof LocalStep.Wait it) {
+      return follow(
+          asked,
+          it.isRequired()
+              ? asked.refused("it did not arrive in time", now)
+              : asked.done(Facts.NONE, now));
+    }
     return isCompensatedAnyway(asked)
         ? giveUp(asked, now)
         : List.of(new StepRetried(asked.id(), asked.name(), asked.step().attempts() + 1, now));
@@ -217,11 +239,12 @@ final class SagaState {
   }
 
   /**
-   * Returns whether a parallel step has failed, so that the saga is compensated whatever the reply.
+   * Returns whether the saga was cancelled or a parallel step has failed, so that the saga is
+   * compensated whatever the reply.
    */
   private boolean isCompensatedAnyway(PendingRequest asked) {
     return asked.isAction()
-        && asked.saga().steps().stream().anyMatch(StepProgress::failed)
+        && (asked.saga().turned() || asked.saga().steps().stream().anyMatch(StepProgress::failed))
         && definition(asked.saga()).filter(d -> d.place(asked.name()) < 0).isPresent();
   }
 
@@ -324,7 +347,7 @@ final class SagaState {
   }
 
   /** Returns the event and its consequences. A parked saga only records the event. */
-  private List<Event> followed(Event event, Progress before, Instant now) {
+  List<Event> followed(Event event, Progress before, Instant now) {
     var events = new ArrayList<Event>();
     events.add(event);
     Progress after = event instanceof SagaStarted ? before : before.apply(event);
@@ -336,7 +359,7 @@ final class SagaState {
     return new Planner(definition, client, table.sequence(), now);
   }
 
-  private Optional<SagaDefinition> definition(Progress saga) {
+  Optional<SagaDefinition> definition(Progress saga) {
     return definitions.find(saga.definition(), saga.version()).filter(it -> fits(it, saga));
   }
 
@@ -352,13 +375,20 @@ final class SagaState {
             || progress.status() == StepStatus.COMPENSATION_FAILED;
     String asked = progress.request().map(Request::participant).orElse(step.participant());
     return (step.undo().isPresent() || !needsUndo)
-        && (asked.equals(step.participant()) || settings.homes().containsKey(asked));
+        && (asked.equals(step.participant())
+            || settings.homes().containsKey(asked)
+                && !LocalStep.isLocal(asked)
+                && !LocalStep.isLocal(step.participant()));
   }
 
   // Events and snapshots
 
-  SagaState apply(Event event) {
-    table.apply(event);
+  SagaState apply(Wire event) {
+    switch (event) {
+      case WaitingSagas.Activated it -> table.activate(it.saga());
+      case Pages.Rewritten it -> table.passivate(it);
+      default -> table.apply((Event) event);
+    }
     if (event instanceof SagaStarted started && !finished.covers(started.saga())) {
       starts.answered(started.saga(), started.version(), started.at());
     }
@@ -367,7 +397,7 @@ final class SagaState {
 
   /** Returns the size of a snapshot in events. A saga of three steps has eight. */
   long size() {
-    return 8L * table.size() + starts.size() + finished.size();
+    return 8L * table.size() + starts.size() + finished.size() + table.pages().size();
   }
 
   SagaSnapshot snapshot() {

@@ -1,6 +1,7 @@
 package dev.troupe.transactions.saga;
 
 import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.transactions.passivation.Pages;
 import dev.troupe.transactions.saga.Saga.Event;
 import dev.troupe.transactions.saga.Saga.GetReply;
 import dev.troupe.transactions.saga.Saga.ListSagas;
@@ -33,6 +34,7 @@ final class SagaTable {
   private final NavigableMap<Long, StepId> awaited = new TreeMap<>();
   private final Setbacks setbacks = new Setbacks();
   private final FinishedSagas finished;
+  private final Pages pages = new Pages();
   private long sequence;
 
   /**
@@ -45,6 +47,25 @@ final class SagaTable {
 
   Setbacks setbacks() {
     return setbacks;
+  }
+
+  /** Returns the directory of the waiting sagas that are not in this table. */
+  Pages pages() {
+    return pages;
+  }
+
+  void activate(Progress saga) {
+    pages.activated(saga.id().client());
+    enter(saga);
+    setbacks.update(saga);
+  }
+
+  void passivate(Pages.Rewritten event) {
+    pages.apply(event);
+    for (String key : event.passivated()) {
+      leave(sagas.remove(RequestKey.of(key)));
+      setbacks.waiting().remove(key);
+    }
   }
 
   void apply(Event event) {
@@ -143,6 +164,19 @@ final class SagaTable {
         .<GetReply>map(Progress::standing)
         .or(() -> finished.find(id))
         .orElseGet(() -> new NoSuchSaga(id));
+  }
+
+  /**
+   * @param passivated the first passivated sagas that match
+   */
+  Page list(ListSagas query, List<Progress> passivated) {
+    var count = new TreeMap<SagaStatus, Long>();
+    if (pages.items() > 0) {
+      count.put(SagaStatus.RUNNING, pages.items());
+    }
+    var summaries = passivated.stream().map(setbacks::explained).map(Progress::summary).toList();
+    return ListAggregator.merged(
+        List.of(list(query), new Page(summaries, false, count)), query.limit());
   }
 
   Page list(ListSagas query) {

@@ -1,9 +1,10 @@
 package dev.troupe.transactions.saga;
 
+import dev.troupe.core.Wire;
 import dev.troupe.core.idempotent.RequestKey;
 import org.apiguardian.api.API;
 
-/** Why a saga has not advanced. Neither persisted nor sent to other nodes. */
+/** Why a saga has not advanced. Not persisted. */
 @API(status = API.Status.INTERNAL)
 public record Setback(Kind kind, String reason) {
 
@@ -18,8 +19,8 @@ public record Setback(Kind kind, String reason) {
     NO_DEFINITION
   }
 
-  /** What a participant on the orchestrator's node sends instead of a reply. */
-  public record Of(RequestKey request, Setback setback) {}
+  /** What the extension's participants send instead of a reply. */
+  public record Of(RequestKey request, Setback setback) implements Wire {}
 
   public Setback {
     reason = Saga.cut(reason);

@@ -1,18 +1,25 @@
 package dev.troupe.transactions.saga;
 
 import dev.troupe.core.idempotent.RequestKey;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The unfinished sagas of a shard that are parked, are being retried, or wait for a deploy. */
+/**
+ * The unfinished sagas of a shard that are parked, are being retried, or wait for a deploy, a
+ * signal or a time.
+ */
 final class Setbacks {
 
   private final Map<RequestKey, Setback> latest = new TreeMap<>(SagaTable.BY_ID);
   private final Set<RequestKey> failing = new TreeSet<>(SagaTable.BY_ID);
   private final Set<RequestKey> deadLetters = new TreeSet<>(SagaTable.BY_ID);
+
+  private final SequencedSet<String> waiting = new LinkedHashSet<>();
 
   void add(Progress saga, Setback setback) {
     latest.put(saga.id(), setback);
@@ -34,6 +41,12 @@ final class Setbacks {
     RequestKey id = saga.id();
     failing.remove(id);
     deadLetters.remove(id);
+    if (id.sequence() == 1) {
+      waiting.remove(id.client());
+      if (saga.isWaiting() && !latest.containsKey(id)) {
+        waiting.add(id.client());
+      }
+    }
     if (saga.status() == SagaStatus.PARKED || of(id).filter(Setback::needsDeploy).isPresent()) {
       deadLetters.add(id);
     } else if (latest.containsKey(id)
@@ -46,8 +59,16 @@ final class Setbacks {
     return Optional.ofNullable(latest.get(saga));
   }
 
+  /**
+   * Returns the keys of the sagas that sleep or wait for a signal, in the order of their last
+   * events.
+   */
+  SequencedSet<String> waiting() {
+    return waiting;
+  }
+
   boolean contains(RequestKey saga) {
-    return failing.contains(saga) || isDeadLetter(saga);
+    return failing.contains(saga) || isDeadLetter(saga) || waiting.contains(saga.client());
   }
 
   boolean isDeadLetter(RequestKey saga) {
@@ -65,7 +86,15 @@ final class Setbacks {
   /** Returns the saga with its setback as its note, for a query. */
   Progress explained(Progress saga) {
     return of(saga.id())
-        .map(it -> saga.to(saga.status(), saga.turned(), it.reason(), saga.since()))
+        .map(Setback::reason)
+        .or(
+            () ->
+                saga.waiting()
+                    .map(
+                        it ->
+                            "waits in %s until %s"
+                                .formatted(it.name(), it.waitsUntil().orElseThrow())))
+        .map(it -> saga.to(saga.status(), saga.turned(), it, saga.since()))
         .orElse(saga);
   }
 }

@@ -6,8 +6,8 @@ import dev.troupe.core.retention.PersistentActor;
 import dev.troupe.core.settings.SettingsException;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
@@ -22,7 +22,7 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 final class Shards extends PersistentActor<Shards.Use, ShardsSet, Shards.Layout> {
 
   /** Sets the layout for new sagas. Answered when that is persisted. */
-  record Use(int shards, SagaHomes owners, ActorRef<Layout> replyTo) {}
+  record Use(int shards, SagaHomes owners, Consumer<Layout> report) {}
 
   /**
    * @param all the numbers of shards; the last is the current one
@@ -78,7 +78,7 @@ final class Shards extends PersistentActor<Shards.Use, ShardsSet, Shards.Layout>
       }
       var next = new ShardsSet(use.shards(), true, lists.size() == 1 ? List.of() : lists);
       return (before.isAt(next) ? Effect().none() : Effect().persist(next))
-          .thenReply(use.replyTo(), now -> now);
+          .thenRun(now -> use.report().accept(now));
     };
   }
 }

@@ -48,6 +48,11 @@ public record StepProgress(
     return keyLives && (status == StepStatus.UNKNOWN || status == StepStatus.COMPENSATION_FAILED);
   }
 
+  /** Returns when the step stops waiting; empty unless it sleeps or waits for a signal. */
+  Optional<Instant> waitsUntil() {
+    return status.inFlight() ? request.flatMap(Request::waitsUntil) : Optional.empty();
+  }
+
   StepProgress apply(StepEvent event) {
     Instant at = event.at();
     return switch (event) {

@@ -5,6 +5,7 @@ import dev.troupe.transactions.saga.Participant.Perform;
 import dev.troupe.transactions.typedsaga.ParticipantState.Change;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -18,8 +19,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
@@ -32,9 +35,20 @@ final class Evaluator {
   /** What the actor passes to {@link #receive}. */
   sealed interface Message {}
 
-  /** Handles a request, and returns null if it keeps no state here. */
-  interface Code {
-    Change apply(Perform request, Function<String, String> states);
+  /**
+   * @param key of the state that the code changes
+   * @param code gets the stored states, and returns null if it keeps none here
+   */
+  record Task(Perform request, String key, Function<Function<String, String>, Change> code) {
+    static Task of(Perform request, Consumer<Perform> code) {
+      return new Task(
+          request,
+          "",
+          states -> {
+            code.accept(request);
+            return null;
+          });
+    }
   }
 
   private record Next() implements Message {}
@@ -46,9 +60,9 @@ final class Evaluator {
   /**
    * @param read the states that the function has read, with null for a new key
    */
-  record Result(Perform request, Map<String, String> read, CompletableFuture<Change> change) {}
+  record Result(Task task, Map<String, String> read, CompletableFuture<Change> change) {}
 
-  private record Batch(Queue<Perform> requests, Queue<Result> results, Duration timeout) {}
+  private record Batch(Queue<Task> requests, Queue<Result> results, Duration timeout) {}
 
   private static final Duration STALL_TIMEOUT = Duration.ofMillis(50);
 
@@ -61,15 +75,15 @@ final class Evaluator {
   private final ActorRef<Object> self;
   private final TimerScheduler<Object> timers;
   private final Executor executor;
-  private final Code code;
+
   private final NavigableSet<String> pending = new TreeSet<>();
-  private final Deque<Perform> waiting = new ArrayDeque<>();
+  private final Deque<Task> waiting = new ArrayDeque<>();
   private Duration timeout = STALL_TIMEOUT;
   private Batch current;
   private boolean isIdle = true;
   private int threads;
 
-  Evaluator(ActorContext<Object> context, TimerScheduler<Object> timers, Code code) {
+  Evaluator(ActorContext<Object> context, TimerScheduler<Object> timers) {
     this.self = context.getSelf();
     this.timers = timers;
     this.executor =
@@ -77,13 +91,30 @@ final class Evaluator {
             .getSystem()
             .dispatchers()
             .lookup(DispatcherSelector.fromConfig("troupe.saga.dispatcher"));
-    this.code = code;
+  }
+
+  /** Returns an actor that runs a task for each of its messages. */
+  static Behavior<Object> stateless(Function<Object, Task> toTask) {
+    return Behaviors.setup(
+        context -> Behaviors.withTimers(timers -> new Evaluator(context, timers).behavior(toTask)));
+  }
+
+  private Behavior<Object> behavior(Function<Object, Task> toTask) {
+    return Behaviors.receiveMessage(
+        message -> {
+          switch (message) {
+            case Message it -> receive(it, Collections.emptySortedMap());
+            case Result it -> accept(it, Collections.emptySortedMap());
+            default -> submit(toTask.apply(message));
+          }
+          return Behaviors.same();
+        });
   }
 
   /** Ignores the retries of a pending request, so that one that hangs takes only one thread. */
-  void submit(Perform request) {
-    if (pending.add(id(request))) {
-      waiting.add(request);
+  void submit(Task task) {
+    if (pending.add(id(task.request()))) {
+      waiting.add(task);
       wake();
     }
   }
@@ -99,13 +130,17 @@ final class Evaluator {
   boolean accept(Result result, Map<String, String> states) {
     if (result.read().entrySet().stream()
         .allMatch(it -> Objects.equals(it.getValue(), states.get(it.getKey())))) {
-      pending.remove(id(result.request()));
+      pending.remove(id(result.task().request()));
       return true;
     }
-    waiting.addFirst(result.request());
+    waiting.addFirst(result.task());
     timeout = REPEAT_TIMEOUT;
     wake();
     return false;
+  }
+
+  boolean isBusy() {
+    return !pending.isEmpty();
   }
 
   boolean hasPending(String saga) {
@@ -178,7 +213,7 @@ final class Evaluator {
                 return read.get(key);
               };
           var change =
-              CompletableFuture.completedFuture(request).thenApply(it -> code.apply(it, reader));
+              CompletableFuture.completedFuture(request).thenApply(it -> it.code().apply(reader));
           if (!read.isEmpty()) {
             change.thenAccept(it -> changed.put(it.key(), it.json()));
           }

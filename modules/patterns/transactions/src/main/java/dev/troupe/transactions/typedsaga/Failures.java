@@ -2,6 +2,7 @@ package dev.troupe.transactions.typedsaga;
 
 import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.extension.Troupe;
+import dev.troupe.transactions.placement.Partitions;
 import dev.troupe.transactions.saga.Participant;
 import dev.troupe.transactions.saga.Participant.Perform;
 import dev.troupe.transactions.saga.Setback;
@@ -50,7 +51,8 @@ record Failures(ActorSystem<?> system, String participant) {
     if (definitionOf(request.saga()).isEmpty()) {
       return; // The caller resends until it gets a final reply.
     }
-    if (request.replyTo().path().address().hasLocalScope()) {
+    if (request.replyTo().path().address().hasLocalScope()
+        || Partitions.contains(request.replyTo())) {
       request
           .replyTo()
           .unsafeUpcast()

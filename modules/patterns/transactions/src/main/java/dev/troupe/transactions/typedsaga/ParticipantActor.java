@@ -6,22 +6,20 @@ import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.JsonValues.UnreadableException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
-import dev.troupe.core.extension.Troupe;
-import dev.troupe.core.extension.UnavailableException;
-import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.retention.PersistentActor;
-import dev.troupe.transactions.placement.Placement;
+import dev.troupe.transactions.passivation.Passivation;
+import dev.troupe.transactions.passivation.Passivation.Continuation;
+import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Participant.Perform;
-import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaSettings;
+import dev.troupe.transactions.typedsaga.ParticipantProtocol.Pin;
+import dev.troupe.transactions.typedsaga.ParticipantProtocol.Seal;
+import dev.troupe.transactions.typedsaga.ParticipantProtocol.ToPartition;
 import dev.troupe.transactions.typedsaga.ParticipantState.Action;
-import dev.troupe.transactions.typedsaga.ParticipantState.Decided;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -30,150 +28,290 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
+import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
+import org.apache.pekko.persistence.typed.javadsl.EffectBuilder;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandlerBuilder;
 
-/**
- * The actor of a {@link SagaParticipant}. A parked saga can be resumed at any time, so its outcomes
- * are evicted only a whole window after its orchestrator has reported it finished.
- */
-final class ParticipantActor extends PersistentActor<Object, Decided, ParticipantState> {
+/** One partition of a {@link SagaParticipant}; see {@link ParticipantProtocol}. */
+final class ParticipantActor extends PersistentActor<Object, Wire, PartitionState> {
 
   record Get(String key, ActorRef<Value> replyTo) implements Wire {}
 
   record Value(Optional<String> json) implements Wire {}
 
-  private record Check(String saga) {}
+  record Drain(Runnable drained) {}
 
-  private record Checked(String saga, boolean isFinished) {}
+  private record Continue(Continuation<PartitionState> next) {}
 
-  private record Evict(String saga) {}
+  private static final Duration DRAIN_POLL = Duration.ofMillis(10);
 
   private final ActorContext<Object> context;
   private final TimerScheduler<Object> timers;
-  private final Placement placement;
-  private final Map<String, Action> actions;
-  private final Duration window;
+  private final SpreadParticipant participant;
+  private final boolean isOriginal;
   private final Evaluator evaluator;
   private final Failures failures;
-  private final GroupCommit<Decided, ParticipantState> group;
+  private final OutcomeExpiry expiry;
+  private final Passivation<PartitionState> passivation;
+  private final GroupCommit<Wire, PartitionState> group;
 
-  static Behavior<Object> create(Placement placement, String name, Map<String, Action> actions) {
-    var settings = SagaSettings.from(placement.system().settings().config());
-    var id = PersistenceId.of("saga-participant", name);
+  /** False once the original partition is known to be split and to have none. */
+  private boolean mayInheritValues = true;
+
+  private boolean mayInheritOutcomes = true;
+
+  static Behavior<Object> create(SpreadParticipant participant, int partition) {
+    var settings = SagaSettings.from(participant.placement().system().settings().config());
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
-                timers -> new ParticipantActor(id, context, timers, placement, actions, settings)));
+                timers -> new ParticipantActor(context, timers, participant, partition, settings)));
   }
 
   private ParticipantActor(
-      PersistenceId id,
       ActorContext<Object> context,
       TimerScheduler<Object> timers,
-      Placement placement,
-      Map<String, Action> actions,
+      SpreadParticipant participant,
+      int partition,
       SagaSettings settings) {
-    super(id, context, settings.snapshotEvery());
+    super(id(participant.name(), partition), context, settings.snapshotEvery());
     this.context = context;
     this.timers = timers;
-    this.placement = placement;
-    this.actions = actions;
-    this.evaluator =
-        new Evaluator(
+    this.participant = participant;
+    this.isOriginal = partition == ParticipantProtocol.ORIGINAL;
+    this.evaluator = new Evaluator(context, timers);
+    this.failures = participant.failures();
+    this.expiry =
+        new OutcomeExpiry(
+            context, timers, participant, evaluator, settings.sessions().window(), !isOriginal);
+    this.passivation =
+        new Passivation<>(
             context,
             timers,
-            (it, states) -> actions.get(it.what()).change().apply(it.facts(), states));
-    this.failures = new Failures(context.getSystem(), id.entityId());
-    this.window = settings.sessions().window();
-    this.group = new GroupCommit<>(context, Effect(), ParticipantState::apply);
+            persistenceId(),
+            Effect(),
+            expiry,
+            Continue::new,
+            participant.maxResident());
+    this.group = new GroupCommit<>(context, Effect(), PartitionState::apply);
+  }
+
+  private static PersistenceId id(String name, int partition) {
+    return PersistenceId.of(
+        "saga-participant",
+        partition == ParticipantProtocol.ORIGINAL ? name : name + "." + partition);
   }
 
   @Override
-  public ParticipantState emptyState() {
-    return new ParticipantState(new ConcurrentSkipListMap<>(), new TreeMap<>());
+  public PartitionState emptyState() {
+    return new PartitionState(
+        new ParticipantState(new ConcurrentSkipListMap<>(), new TreeMap<>()), !isOriginal);
   }
 
   @Override
-  protected long size(ParticipantState state) {
-    return state.size();
+  public boolean shouldSnapshot(PartitionState state, Wire event, long sequenceNr) {
+    return event instanceof PartitionState.Split
+        || isSnapshotDue(sequenceNr, state.resident.size() + state.pages.size());
   }
 
   @Override
-  protected EventHandler<ParticipantState, Decided> applyEvent() {
+  public SnapshotAdapter<PartitionState> snapshotAdapter() {
+    return snapshotsAs(Wire.class, PartitionState::snapshot, PartitionState::restore);
+  }
+
+  @Override
+  protected EventHandler<PartitionState, Wire> applyEvent() {
     return group.eventHandler();
   }
 
   @Override
-  protected SignalHandlerBuilder<ParticipantState> onSignals(
-      SignalHandlerBuilder<ParticipantState> signals) {
-    var random = Troupe.get(context.getSystem()).node().random(persistenceId().id());
-    return signals.onSignal(
-        RecoveryCompleted.instance(),
-        state -> {
-          for (String saga : state.outcomes().keySet()) { // with jitter, to avoid a burst
-            var delay = Duration.ofMillis(random.nextLong(window.toMillis()));
-            timers.startSingleTimer(saga, new Check(saga), delay);
-          }
-        });
+  protected SignalHandlerBuilder<PartitionState> onSignals(
+      SignalHandlerBuilder<PartitionState> signals) {
+    return onChildTerminated(signals, state -> {}, this::failWithChild)
+        .onSignal(
+            RecoveryCompleted.instance(),
+            state -> state.resident.outcomes().keySet().forEach(expiry::checkSoon));
   }
 
   @Override
-  public CommandHandler<Object, Decided, ParticipantState> commandHandler() {
+  public CommandHandler<Object, Wire, PartitionState> commandHandler() {
     return group.commandHandler(this::handle);
   }
 
-  private Effect<Decided, ParticipantState> handle(ParticipantState state, Object message) {
-    switch (message) {
-      case Perform request -> {
-        return perform(state, request);
-      }
-      case Evaluator.Message it -> evaluator.receive(it, state.values());
-      case Evaluator.Result it -> {
-        return evaluator.accept(it, state.values()) ? evaluated(state, it) : Effect().none();
-      }
-      case Get(var key, var replyTo) -> {
-        return Effect()
-            .reply(replyTo, new Value(Optional.ofNullable(key).map(state.values()::get)));
-      }
-      case Check(var saga) ->
-          context.pipeToSelf(
-              isFinished(saga), (is, failure) -> new Checked(saga, failure == null && is));
-      case Checked(var saga, var isFinished) ->
-          timers.startSingleTimer(saga, isFinished ? new Evict(saga) : new Check(saga), window);
-      // An action that hangs needs the tombstone of its compensation when it returns.
-      case Evict(var saga) when evaluator.hasPending(saga) ->
-          timers.startSingleTimer(saga, new Evict(saga), window);
-      // Not persisted: outcomes that a replay restores are evicted again.
-      case Evict(var saga) -> state.outcomes().remove(saga);
-      default -> {
-        return Effect().unhandled();
-      }
+  private Effect<Wire, PartitionState> handle(PartitionState state, Object message) {
+    if (state.isSplit) {
+      passivation.maintain(state);
     }
-    return Effect().none();
+    return switch (message) {
+      case ToPartition it -> withItems(state, it, later -> receive(later, it));
+      case Continue it -> it.next().apply(state);
+      case Evaluator.Result it ->
+          withItems(
+              state,
+              ToPartition.of(it.task().key(), it.task().request()),
+              later -> evaluated(later, it));
+      case Evaluator.Message it -> {
+        evaluator.receive(it, state.resident.values());
+        yield Effect().none();
+      }
+      case OutcomeExpiry.Message it -> {
+        expiry.receive(state, it);
+        // Without another snapshot, every restart would restore the outcomes.
+        boolean isEmptied = isOriginal && state.isSplit && state.resident.outcomes().isEmpty();
+        yield isEmptied ? Effect().persist(new PartitionState.Split()) : Effect().none();
+      }
+      case Drain it when evaluator.isBusy() -> then(() -> timers.startSingleTimer(it, DRAIN_POLL));
+      case Drain it -> then(it.drained());
+      default -> Effect().unhandled();
+    };
   }
 
-  private Effect<Decided, ParticipantState> perform(ParticipantState state, Perform request) {
-    Action action = actions.get(request.what());
-    if (action == null) {
-      failures.unreadable(request, "it has no such action");
-    } else if (state.needsFunction(request, action)) {
-      evaluator.submit(request);
-    } else {
-      return decide(state, request, action);
-    }
-    return Effect().none();
+  /** Runs the action when the state that this command has seen is durable. */
+  private Effect<Wire, PartitionState> then(Runnable action) {
+    return Effect().none().thenRun(action::run);
   }
 
-  private Effect<Decided, ParticipantState> evaluated(
-      ParticipantState state, Evaluator.Result result) {
-    Perform request = result.request();
+  /** Continues when the request's state and outcomes are in the heap, or known not to exist. */
+  private Effect<Wire, PartitionState> withItems(
+      PartitionState state, ToPartition request, Continuation<PartitionState> next) {
+    Continuation<PartitionState> again = later -> withItems(later, request, next);
+    // One at a time, because two might not fit into one write.
+    return passivation.find(
+        state,
+        state.missing(request.key(), request.saga()),
+        again,
+        found ->
+            found.isEmpty() ? next.apply(state) : passivation.activate(found.subList(0, 1), again));
+  }
+
+  private Effect<Wire, PartitionState> persistAndRepeat(List<Wire> events, ToPartition request) {
+    return Effect().persist(events).thenRun(() -> context.getSelf().tell(request));
+  }
+
+  private Effect<Wire, PartitionState> receive(PartitionState state, ToPartition request) {
+    if (!state.isSplit && participant.partitions().isUpgraded()) {
+      return persistAndRepeat(List.of(new PartitionState.Split()), request);
+    }
+    return switch (request.content()) {
+      case Pin(var it, var replyTo) -> {
+        String first =
+            state
+                .resident
+                .outcomesOf(it)
+                .getOrDefault("data:" + it.step(), it.facts().text(Sagas.DATA));
+        yield note(state, it, "data:" + it.step(), first)
+            .thenReply(replyTo, any -> Facts.of(Sagas.DATA, first));
+      }
+      case Seal it when state.resident.wasPerformed(it.request()) ->
+          Effect().reply(it.replyTo(), true);
+      case Seal it when isOriginal && state.isSplit -> Effect().reply(it.replyTo(), false);
+      case Seal it ->
+          note(state, it.request(), it.entry(), it.detail()).thenReply(it.replyTo(), any -> false);
+      default -> inherit(state, request.key().orElseThrow(), request);
+    };
+  }
+
+  /** Adds an entry to the outcomes of a saga, unless it is there. */
+  private EffectBuilder<Wire, PartitionState> note(
+      PartitionState state, Perform request, String entry, String detail) {
+    expiry.checkAfter(request.saga(), expiry.window());
+    return state.resident.outcomesOf(request).containsKey(entry)
+        ? Effect().none()
+        : Effect()
+            .persist(
+                state.resident.decided(request, entry, detail, Optional.empty()).orElseThrow());
+  }
+
+  private Effect<Wire, PartitionState> inherit(
+      PartitionState state, String key, ToPartition request) {
+    if (isOriginal && state.isSplit) {
+      return forward(
+          ParticipantProtocol.partitionOf(key),
+          request,
+          Optional.of(state.inheritance(key, request.saga())));
+    }
+    if (request.inherited().isPresent()) {
+      var inherited = request.inherited().get();
+      mayInheritValues = inherited.hasValues();
+      mayInheritOutcomes = inherited.hasOutcomes();
+      List<Wire> events = state.adopt(key, request.saga(), inherited);
+      if (!events.isEmpty()) {
+        return persistAndRepeat(events, request);
+      }
+    } else if (!isOriginal
+        && (mayInheritOutcomes || mayInheritValues && !state.resident.values().containsKey(key))) {
+      return forward(ParticipantProtocol.ORIGINAL, request, Optional.empty());
+    }
+    return request.content() instanceof Get it
+        ? Effect()
+            .reply(it.replyTo(), new Value(Optional.ofNullable(state.resident.values().get(key))))
+        : perform(state, key, (Perform) request.content(), request);
+  }
+
+  private Effect<Wire, PartitionState> forward(
+      int partition, ToPartition request, Optional<ParticipantProtocol.Inherited> inherited) {
+    return then(
+        () ->
+            participant
+                .partitions()
+                .tell(new ToPartition(partition, request.key(), request.content(), inherited)));
+  }
+
+  private Effect<Wire, PartitionState> perform(
+      PartitionState state, String key, Perform request, ToPartition routed) {
+    if (!participant.actions().containsKey(request.what())) {
+      return then(() -> failures.unreadable(request, "it has no such action"));
+    }
+    Action action = participant.actions().get(request.what()).apply(key);
+    if (state.resident.needsFunction(request, action)) {
+      evaluator.submit(
+          new Evaluator.Task(
+              request, key, states -> action.change().apply(request.facts(), states)));
+      return Effect().none();
+    }
+    if (action.compensates() && !isOriginal && !state.resident.wasPerformed(request)) {
+      return then(() -> findAction(request, action, routed));
+    }
+    return decide(state, request, action);
+  }
+
+  /** The action of a compensation is in another partition if its data has another key. */
+  private void findAction(Perform request, Action compensation, ToPartition routed) {
+    var self = context.getSelf();
+    ParticipantProtocol.seal(
+            context.getSystem(),
+            participant.partitions(),
+            request,
+            ParticipantState.sealed(request),
+            "")
+        .thenAccept(
+            wasPerformed -> {
+              Continuation<PartitionState> next =
+                  state ->
+                      wasPerformed
+                          ? note(state, request, ParticipantState.done(request), "")
+                              .thenRun(() -> self.tell(routed))
+                          : decide(state, request, compensation);
+              self.tell(new Continue(state -> withItems(state, routed, next)));
+            });
+  }
+
+  private Effect<Wire, PartitionState> evaluated(PartitionState state, Evaluator.Result result) {
+    Perform request = result.task().request();
+    String key = result.task().key();
+    if (!evaluator.accept(result, state.resident.values())) {
+      return Effect().none();
+    }
+    if (isOriginal && state.isSplit) {
+      return inherit(state, key, ToPartition.of(key, request));
+    }
     var failure = result.change().handle((change, e) -> Callbacks.cause(e)).getNow(null);
     var action =
         new Action(
-            actions.get(request.what()).compensates(),
+            participant.actions().get(request.what()).apply(key).compensates(),
             (facts, stored) -> result.change().getNow(null));
     try {
       var effect = decide(state, request, action);
@@ -189,27 +327,13 @@ final class ParticipantActor extends PersistentActor<Object, Decided, Participan
     return Effect().none();
   }
 
-  private Effect<Decided, ParticipantState> decide(
-      ParticipantState state, Perform request, Action action) {
-    var event = state.decide(request, action);
-    var reply = state.reply(request, event); // now, because the batch may evict the saga
-    timers.startSingleTimer(request.saga(), new Check(request.saga()), window);
-    return Effect().persist(event.stream().toList()).thenReply(request.replyTo(), now -> reply);
-  }
-
-  private CompletionStage<Boolean> isFinished(String saga) {
-    String definition = Failures.definitionOf(saga);
-    if (definition.isEmpty()) {
-      return CompletableFuture.completedStage(true);
-    }
-    var id = RequestKey.of(saga.replaceFirst("/1$", ""));
-    return Resender.call(
-            placement,
-            "saga-" + definition,
-            actor ->
-                actor.<Saga.GetReply>askOnce(
-                    it -> new Saga.Get(id, it),
-                    () -> new UnavailableException("No reply about " + saga)))
-        .thenApply(reply -> !(reply instanceof Saga.Standing it) || it.status().ended());
+  private Effect<Wire, PartitionState> decide(
+      PartitionState state, Perform request, Action action) {
+    var event = state.resident.decide(request, action);
+    var reply = state.resident.reply(request, event); // now, because the batch may evict the saga
+    expiry.checkAfter(request.saga(), expiry.window());
+    return Effect()
+        .persist(List.<Wire>copyOf(event.stream().toList()))
+        .thenReply(request.replyTo(), now -> reply);
   }
 }

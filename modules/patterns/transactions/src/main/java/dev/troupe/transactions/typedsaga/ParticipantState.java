@@ -12,6 +12,7 @@ import dev.troupe.transactions.saga.Participant;
 import dev.troupe.transactions.saga.Participant.Perform;
 import dev.troupe.transactions.saga.Saga;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -24,13 +25,14 @@ import java.util.function.Function;
  * @param values the application's state per key, as JSON. The {@link Evaluator} reads it
  *     concurrently
  * @param outcomes per saga, its entries: {@code done:STEP} and {@code undone:STEP} with the
- *     action's name, and {@code refused:REQUEST} with the reason
+ *     action's name, {@code refused:REQUEST} with the reason, and those of {@link
+ *     ParticipantProtocol}
  */
 record ParticipantState(
     ConcurrentSkipListMap<String, String> values, TreeMap<String, TreeMap<String, String>> outcomes)
     implements Wire {
 
-  private static final int MAX_STATE_BYTES = 64 * 1024;
+  static final int MAX_STATE_BYTES = 64 * 1024;
 
   /** The application's function, from the request's data and the stored states. */
   record Action(boolean compensates, BiFunction<Facts, Function<String, String>, Change> change) {}
@@ -52,7 +54,7 @@ record ParticipantState(
    * @throws RejectedException if the new state of a step cannot be stored
    */
   Optional<Decided> decide(Perform request, Action action) {
-    var known = outcomes.getOrDefault(request.saga(), new TreeMap<>());
+    var known = outcomesOf(request);
     String entry = (action.compensates() ? "undone:" : "done:") + request.step();
     if (request.what().equals(known.get(entry)) || known.containsKey(refusal(request))) {
       return Optional.empty();
@@ -60,7 +62,7 @@ record ParticipantState(
     if (known.containsKey(entry)) { // Replying Done would skip a compensation.
       return refuse(request, "the participant has no compensation '%s'".formatted(request.what()));
     }
-    if (known.containsKey("undone:" + request.step())) {
+    if (isBlocked(request, action)) {
       return refuse(request, "the step was compensated before its action arrived");
     }
     if (action.compensates() && !known.containsKey("done:" + request.step())) {
@@ -69,11 +71,7 @@ record ParticipantState(
     return Callbacks.call(
         () -> {
           Change change = action.change().apply(request.facts(), values::get);
-          String stored = Texts.whole("key", change.key()) + change.json();
-          if (stored.getBytes(StandardCharsets.UTF_8).length > MAX_STATE_BYTES) {
-            throw RejectedException.byTroupe(
-                "the new state exceeds %d bytes".formatted(MAX_STATE_BYTES));
-          }
+          checked(change.key(), change.json());
           return decided(request, entry, request.what(), Optional.of(change));
         },
         failure ->
@@ -91,9 +89,9 @@ record ParticipantState(
 
   /** Returns whether {@link #decide} would call the application's function. */
   boolean needsFunction(Perform request, Action action) {
-    var known = outcomes.getOrDefault(request.saga(), new TreeMap<>());
+    var known = outcomesOf(request);
     return !known.containsKey(refusal(request))
-        && !known.containsKey("undone:" + request.step())
+        && !isBlocked(request, action)
         && known.containsKey("done:" + request.step()) == action.compensates();
   }
 
@@ -102,13 +100,44 @@ record ParticipantState(
     return decided(request, refusal(request), cut, Optional.empty());
   }
 
-  private Optional<Decided> decided(
-      Perform request, String entry, String detail, Optional<Change> change) {
+  Optional<Decided> decided(Perform request, String entry, String detail, Optional<Change> change) {
     boolean isFirst = !outcomes.containsKey(request.saga());
     return Optional.of(new Decided(request.saga(), isFirst, entry, detail, change));
   }
 
-  private static String refusal(Perform request) {
+  private boolean isBlocked(Perform request, Action action) {
+    var known = outcomesOf(request);
+    return known.containsKey("undone:" + request.step())
+        || !action.compensates() && known.containsKey(sealed(request));
+  }
+
+  Map<String, String> outcomesOf(Perform request) {
+    return outcomes.getOrDefault(request.saga(), new TreeMap<>());
+  }
+
+  boolean wasPerformed(Perform request) {
+    return outcomesOf(request).containsKey(done(request));
+  }
+
+  /** Returns the key, if it can be stored with this state. */
+  static String checked(String key, String json) {
+    if ((Texts.whole("key", key) + json).getBytes(StandardCharsets.UTF_8).length
+        > MAX_STATE_BYTES) {
+      throw RejectedException.byTroupe("the new state exceeds %d bytes".formatted(MAX_STATE_BYTES));
+    }
+    return key;
+  }
+
+  static String done(Perform request) {
+    return "done:" + request.step();
+  }
+
+  /** Returns the entry that blocks a step's action, but not its compensation. */
+  static String sealed(Perform request) {
+    return "sealed:" + request.step();
+  }
+
+  static String refusal(Perform request) {
     return "refused:" + request.key() + "/" + request.what();
   }
 

@@ -9,7 +9,9 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import dev.troupe.core.node.ProtocolKey;
+import dev.troupe.core.node.WallClock;
 import dev.troupe.core.settings.Keys;
+import dev.troupe.transactions.placement.Partitions;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.Participant;
 import dev.troupe.transactions.saga.SagaHost;
@@ -26,23 +28,32 @@ record SagaOwner(
     NodeContext node,
     NodeId id,
     Placement placement,
+    Partitions partitions,
     FailureReporter failures,
     Duration finishedTtl,
     int maxFailing,
+    int maxResident,
     Map<Integer, Long> deadLettersByShard)
     implements Delegated, Discovery, SagaHost {
 
-  static SagaOwner of(Placement placement, String definition) {
+  static SagaOwner of(Placement placement, Partitions partitions, String definition) {
     var system = placement.system();
     var keys = new Keys(system.settings().config());
     return new SagaOwner(
         Troupe.get(system).node(),
         new NodeId("saga-" + definition),
         placement,
+        partitions,
         FailureReporter.of(system, FailureReporter.Kind.SAGA, definition),
         keys.duration("troupe.saga.finished-ttl", Duration.ZERO),
         keys.integer("troupe.saga.max-failing", 0, 1_000_000),
+        keys.integer("troupe.saga.max-resident-sagas", 2, 100_000_000),
         new TreeMap<>());
+  }
+
+  @Override
+  public WallClock wall() {
+    return partitions::now;
   }
 
   @Override
@@ -69,6 +80,11 @@ record SagaOwner(
   @Override
   public boolean isLocated(String participant) {
     return placement.isLocated(Participant.key(participant).name());
+  }
+
+  @Override
+  public boolean isMoving(String participant) {
+    return placement.isMoving(Participant.key(participant).name());
   }
 
   @Override

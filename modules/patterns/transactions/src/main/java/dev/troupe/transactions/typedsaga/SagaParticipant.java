@@ -4,6 +4,7 @@ import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.settings.Keys;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Participant;
@@ -21,8 +22,8 @@ import org.apiguardian.api.API;
 
 /**
  * A participant that follows the rules of {@link Participant} by construction. It has one state of
- * type {@code S} per key, and persists each new state in one event with the step's outcome. One
- * actor holds all states in memory. Thread-safe.
+ * type {@code S} per key, and persists each new state in one event with the step's outcome. The
+ * keys are spread over the nodes that start it, and idle ones are passivated. Thread-safe.
  */
 @API(status = API.Status.EXPERIMENTAL)
 public final class SagaParticipant<T, S> {
@@ -37,7 +38,7 @@ public final class SagaParticipant<T, S> {
     private final JsonValues<T> data;
     private final Class<S> stateType;
     private JsonValues<S> states;
-    private final TreeMap<String, Action> actions = new TreeMap<>();
+    private final TreeMap<String, Function<String, Action>> actions = new TreeMap<>();
     private Function<T, String> keyOf;
     private String initial;
 
@@ -68,23 +69,40 @@ public final class SagaParticipant<T, S> {
     }
 
     private Builder<T, S> add(String action, boolean compensates, BiFunction<S, T, S> function) {
-      BiFunction<Facts, Function<String, String>, Change> change =
-          (facts, stored) -> {
-            T request = data.readOfAnyBuild(facts.text(Sagas.DATA));
-            String key = keyOf.apply(request);
-            String before = Objects.requireNonNullElse(stored.apply(key), initial);
-            return new Change(
-                key, states.updateOfAnyBuild(before, it -> function.apply(it, request)));
-          };
-      actions.put(action, new Action(compensates, change));
+      actions.put(
+          action,
+          key ->
+              new Action(
+                  compensates,
+                  (facts, stored) -> {
+                    T request = read(facts);
+                    String before = Objects.requireNonNullElse(stored.apply(key), initial);
+                    return new Change(
+                        key, states.updateOfAnyBuild(before, it -> function.apply(it, request)));
+                  }));
       return this;
+    }
+
+    private T read(Facts facts) {
+      return data.readOfAnyBuild(facts.text(Sagas.DATA));
     }
 
     /** Starts the participant. */
     public SagaParticipant<T, S> start() {
       Objects.requireNonNull(keyOf, "Call statePer before you start the participant " + name);
-      var behavior = ParticipantActor.create(placement, name, new TreeMap<>(actions));
-      placement.once(Participant.key(name).name(), behavior);
+      int maxResident =
+          new Keys(placement.system().settings().config())
+              .integer("troupe.saga.max-resident-keys", 2, 100_000_000);
+      placement.spread(
+          Participant.key(name).name(),
+          it ->
+              new SpreadParticipant(
+                  placement,
+                  it,
+                  name,
+                  keyOf.compose(this::read),
+                  new TreeMap<>(actions),
+                  maxResident));
       return new SagaParticipant<>(this);
     }
   }
@@ -132,7 +150,8 @@ public final class SagaParticipant<T, S> {
     return CompletableFuture.completedStage(key)
         .thenCompose(
             unchecked -> {
-              if (!built.actions.containsKey(action) || built.actions.get(action).compensates()) {
+              if (!built.actions.containsKey(action)
+                  || built.actions.get(action).apply("").compensates()) {
                 throw RejectedException.byTroupe(what + " is not one of the participant's actions");
               }
               var id = Sagas.checkedId(":", unchecked);

@@ -5,7 +5,6 @@ import dev.troupe.core.extension.RejectedException;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.Participant;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apiguardian.api.API;
 
 /**
@@ -35,14 +34,6 @@ public interface SagaService<T> {
 
   @API(status = API.Status.INTERNAL)
   static <T> void start(Placement placement, String name, Class<T> type, SagaService<T> service) {
-    var system = placement.system();
-    var calls =
-        new ServiceCalls<>(JsonValues.of(system, type), service, new Failures(system, name));
-    String actor = Participant.key(name).name();
-    placement.onThisNode(
-        actor,
-        Behaviors.setup(
-            context -> Behaviors.withTimers(timers -> calls.behavior(context, timers))));
-    placement.drainOnShutdown(actor, any -> calls.drain());
+    ServiceCalls.start(placement, name, JsonValues.of(placement.system(), type), service);
   }
 }

@@ -1,7 +1,6 @@
 package dev.troupe.transactions.typedsaga;
 
 import com.typesafe.config.ConfigValueFactory;
-import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.Handles;
 import dev.troupe.core.extension.JsonValues;
@@ -14,13 +13,14 @@ import dev.troupe.text.Texts;
 import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.Definitions;
 import dev.troupe.transactions.saga.Facts;
-import dev.troupe.transactions.saga.Participant;
+import dev.troupe.transactions.saga.Intervention;
+import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.SagaDefinition;
 import dev.troupe.transactions.saga.SagaEvents;
-import dev.troupe.transactions.saga.SagaOrchestrator;
 import dev.troupe.transactions.saga.SagaSettings;
 import dev.troupe.transactions.saga.SagaStatus;
+import dev.troupe.transactions.saga.SpreadOrchestrator;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +42,7 @@ import org.apiguardian.api.API;
 public final class Sagas<T> {
 
   /** The entry of a saga's {@link Facts} that holds its data. */
-  static final String DATA = "json";
+  static final String DATA = LocalStep.JSON;
 
   private final String name;
   private final JsonValues<T> json;
@@ -62,37 +62,26 @@ public final class Sagas<T> {
   public static <T> Sagas<T> start(
       Placement placement, Class<T> data, SagaDefinition newest, SagaDefinition... older) {
     var system = placement.system();
-    var owner = SagaOwner.of(placement, newest.name());
+    String name = "saga-" + newest.name();
     var all = Stream.concat(Stream.of(newest), Stream.of(older)).toArray(SagaDefinition[]::new);
     var config = system.settings().config();
     var participants = Stream.of(all).flatMap(it -> it.participants().stream()).toList();
     for (String it : participants) {
-      var here = ConfigValueFactory.fromAnyRef(owner.id().name());
+      var here = ConfigValueFactory.fromAnyRef(name);
       config = config.withFallback(here.atPath("troupe.saga.owners." + it));
     }
-    var behavior = SagaOrchestrator.create(owner, SagaSettings.from(config), Definitions.of(all));
-    var actor = placement.once(owner.id().name(), behavior);
-    placement.<Saga.Command>drainOnShutdown(
-        owner.id().name(), it -> drain(placement, it, participants));
+    if (participants.contains(LocalStep.CALLS)) {
+      ServiceCalls.startForFlows(placement);
+    }
+    var settings = SagaSettings.from(config);
+    var definitions = Definitions.of(all);
+    ActorRef<Saga.Command> actor =
+        placement.spread(
+            name,
+            it ->
+                new SpreadOrchestrator(
+                    SagaOwner.of(placement, it, newest.name()), settings, definitions));
     return new Sagas<>(newest.name(), JsonValues.of(system, data), placement, actor);
-  }
-
-  /**
-   * A list visits every shard, so its reply shows that the services' last replies are persisted.
-   */
-  private static CompletionStage<Saga.Page> drain(
-      Placement placement, ActorRef<Saga.Command> orchestrator, List<String> participants) {
-    var services =
-        participants.stream()
-            .map(it -> placement.whenDrained(Participant.key(it).name()).toCompletableFuture());
-    return CompletableFuture.allOf(services.toArray(CompletableFuture<?>[]::new))
-        .thenCompose(
-            drained ->
-                Asks.get(placement.system())
-                    .<Saga.Command, Saga.Page>ask(
-                        orchestrator,
-                        it -> new Saga.ListSagas(Optional.empty(), Optional.empty(), 0, it),
-                        Resender.INTERVAL));
   }
 
   private <R> CompletionStage<R> call(Function<Resender, CompletionStage<R>> requests) {
@@ -196,6 +185,99 @@ public final class Sagas<T> {
             Resender.TIMEOUT,
             () -> new UnavailableException("The orchestrator of %s did not reply".formatted(id)))
         .thenApply(reply -> Optional.ofNullable(reply instanceof Saga.Standing it ? it : null));
+  }
+
+  /**
+   * Returns a step's result, or with the step of {@link SagaFlow#returns} that of the saga, which
+   * is kept as long as its outcome.
+   *
+   * @param saga from {@link #run} or {@link #find}
+   * @return empty unless the step has succeeded
+   */
+  public <R> Optional<R> result(Saga.Standing saga, FlowStep<T, R> step) {
+    return step.result(
+        placement.system(),
+        wanted ->
+            saga.steps().stream()
+                .filter(it -> it.name().equals(wanted))
+                .map(Saga.StepStanding::results)
+                .findFirst()
+                .orElse(Facts.NONE));
+  }
+
+  /**
+   * Sends a signal to a saga, which stores it until it reaches its wait. Only the first value
+   * counts.
+   *
+   * @return fails with {@link RejectedException} if there is no such saga or its version has no
+   *     such signal, and with {@link OutcomeUnknownException} after a minute
+   */
+  public <V> CompletionStage<Signal.Delivery> signal(String key, Signal<V> signal, V value) {
+    return call(
+        actor -> {
+          var id = id(key);
+          var facts = facts(JsonValues.of(placement.system(), signal.type()), value);
+          return intervene(
+              actor,
+              key,
+              "the signal '%s'".formatted(signal.name()),
+              it -> new Intervention.Signal(id, signal.step(), facts, it));
+        });
+  }
+
+  /**
+   * Compensates a saga, after the current attempts of its steps have ended.
+   *
+   * @return whether it is compensating or compensated; false once it has requested its pivot. Fails
+   *     like {@link #signal}, and with {@link UnavailableException} if it must wait for a deploy
+   */
+  public CompletionStage<Boolean> cancel(String key, String reason) {
+    return call(
+        actor -> {
+          var id = id(key);
+          String text = Texts.cut("" + reason, Saga.LONGEST_REASON);
+          return intervene(
+                  actor, key, "its cancellation", it -> new Intervention.Cancel(id, text, it))
+              .thenApply(Signal.Delivery.ACCEPTED::equals);
+        });
+  }
+
+  private CompletionStage<Signal.Delivery> intervene(
+      Resender actor,
+      String key,
+      String what,
+      Function<ActorRef<Intervention.Reply>, Intervention> command) {
+    var firstAttempt = Deadline.in(placement.system(), Resender.INTERVAL);
+    return actor
+        .ask(
+            command,
+            Resender.TIMEOUT,
+            () ->
+                unknown(
+                    key,
+                    "may have received %s: its orchestrator did not reply in time".formatted(what)))
+        .thenApply(
+            reply ->
+                switch (reply.verdict()) {
+                  case ACCEPTED -> Signal.Delivery.ACCEPTED;
+                  case TOO_LATE -> Signal.Delivery.IGNORED;
+                  case EVICTED -> Signal.Delivery.FINISHED;
+                  case NO_SUCH_SAGA ->
+                      throw RejectedException.byTroupe(
+                          about(key, "has not started, or has outlived troupe.saga.finished-ttl"));
+                  case NO_SUCH_SIGNAL ->
+                      throw RejectedException.byTroupe(
+                          about(key, "has a version that does not wait for " + what));
+                  case NEEDS_DEPLOY -> {
+                    String text =
+                        about(
+                            key,
+                            "cannot be cancelled until its version is deployed, and all nodes have feature level 3");
+                    throw firstAttempt.hasPassed()
+                        ? new OutcomeUnknownException(text)
+                        : new UnavailableException(text);
+                  }
+                });
   }
 
   /**

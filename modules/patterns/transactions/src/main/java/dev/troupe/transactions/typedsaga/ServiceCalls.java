@@ -3,75 +3,89 @@ package dev.troupe.transactions.typedsaga;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RetryPolicy;
+import dev.troupe.transactions.placement.Placement;
 import dev.troupe.transactions.saga.Facts;
+import dev.troupe.transactions.saga.Known;
+import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.Participant;
 import dev.troupe.transactions.saga.Participant.Perform;
 import dev.troupe.transactions.saga.Setback;
 import java.util.Collections;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Calls a {@link SagaService}, and counts the calls in flight for a graceful shutdown. Thread-safe.
+ * Calls a {@link SagaService} or the functions of flows, and counts the calls in flight for a
+ * graceful shutdown. Thread-safe.
  */
-final class ServiceCalls<T> {
+final class ServiceCalls {
 
-  private final JsonValues<T> json;
-  private final SagaService<T> service;
   private final Failures failures;
   private final CompletableFuture<Done> drained = new CompletableFuture<>();
   private int inFlight;
   private boolean isDraining;
 
-  ServiceCalls(JsonValues<T> json, SagaService<T> service, Failures failures) {
-    this.json = json;
-    this.service = service;
+  private ServiceCalls(Failures failures) {
     this.failures = failures;
   }
 
-  Behavior<Object> behavior(ActorContext<Object> context, TimerScheduler<Object> timers) {
-    var evaluator =
-        new Evaluator(
-            context,
-            timers,
-            (request, states) -> {
-              perform(request);
-              return null;
-            });
-    return Behaviors.receiveMessage(
+  /** Starts the actor of a service on this node. */
+  static <T> void start(
+      Placement placement, String name, JsonValues<T> json, SagaService<T> service) {
+    start(
+        placement,
+        name,
         message -> {
-          switch (message) {
-            case Evaluator.Message it -> evaluator.receive(it, Collections.emptySortedMap());
-            case Evaluator.Result it -> evaluator.accept(it, Collections.emptySortedMap());
-            default -> evaluator.submit((Perform) message);
-          }
-          return Behaviors.same();
+          var request = (Perform) message;
+          LocalStep.Code code =
+              (system, known, stepId) ->
+                  service
+                      .perform(
+                          new SagaService.Call(request.what(), stepId),
+                          json.readOfAnyBuild(known.facts().text(Sagas.DATA)))
+                      .thenApply(any -> Facts.NONE);
+          return new LocalStep.Invoke(
+              request,
+              code,
+              new Known(request.saga(), request.facts(), Collections.emptySortedMap()));
         });
   }
 
-  private void perform(Perform request) {
+  /** Starts the actor that calls the functions of this node's flows. */
+  static void startForFlows(Placement placement) {
+    start(placement, LocalStep.CALLS, LocalStep.Invoke.class::cast);
+  }
+
+  private static void start(
+      Placement placement, String name, Function<Object, LocalStep.Invoke> toCall) {
+    var calls = new ServiceCalls(new Failures(placement.system(), name));
+    String actor = Participant.key(name).name();
+    placement.onThisNode(
+        actor,
+        Evaluator.stateless(
+            toCall.andThen(it -> Evaluator.Task.of(it.request(), any -> calls.perform(it)))));
+    placement.drainOnShutdown(actor, any -> calls.drain());
+  }
+
+  private void perform(LocalStep.Invoke call) {
+    Perform request = call.request();
     if (!begin()) {
       Failures.reply(request, Setback.Kind.DRAINING, "the service's node is shutting down");
       return;
     }
-    var call = new SagaService.Call(request.what(), request.saga() + "/" + request.step());
     Callbacks.stage(
             () ->
-                service
-                    .perform(call, json.readOfAnyBuild(request.facts().text(Sagas.DATA)))
-                    .thenApply(any -> call))
-        .whenComplete((result, failure) -> reply(request, Callbacks.cause(failure)))
+                call.code()
+                    .call(failures.system(), call.input(), request.saga() + "/" + request.step()))
+        .whenComplete((result, failure) -> reply(request, result, Callbacks.cause(failure)))
         .whenComplete((result, failure) -> end());
   }
 
-  private void reply(Perform request, Throwable failure) {
+  private void reply(Perform request, Facts result, Throwable failure) {
     if (failure == null) {
-      request.replyTo().tell(new Participant.Done(request.key(), Facts.NONE));
+      request.replyTo().tell(new Participant.Done(request.key(), result));
     } else if (RetryPolicy.isFinal(failure)) {
       request.replyTo().tell(new Participant.Refused(request.key(), "" + failure.getMessage()));
     } else if (failure instanceof JsonValues.UnreadableException) {

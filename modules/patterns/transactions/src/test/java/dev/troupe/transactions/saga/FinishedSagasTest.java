@@ -9,6 +9,7 @@ import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.Delegated;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.transactions.placement.Partitions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,7 +29,9 @@ class FinishedSagasTest {
       FailureReporter failures,
       Duration finishedTtl,
       int maxFailing,
-      boolean isDraining)
+      boolean isDraining,
+      int maxResident,
+      Partitions partitions)
       implements Delegated, SagaHost {
     @Override
     public boolean isKey(RequestKey id) {
@@ -41,11 +44,16 @@ class FinishedSagasTest {
     }
 
     @Override
+    public boolean isMoving(String participant) {
+      return false;
+    }
+
+    @Override
     public void deadLetters(int shard, long count) {}
   }
 
   private static final Optional<SagaHost> HOST =
-      Optional.of(new Host(null, null, ofDays(1), 0, false));
+      Optional.of(new Host(null, null, ofDays(1), 0, false, 0, null));
   private static final Definitions ORDER =
       Definitions.of(SagaDefinition.named("order", 1).pivot(Step.of("shop", "ship")).build());
 

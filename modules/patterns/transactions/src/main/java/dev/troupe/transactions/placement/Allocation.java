@@ -1,0 +1,80 @@
+package dev.troupe.transactions.placement;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/**
+ * Which host runs which partition. A partition goes to a host only when no other can still run it.
+ *
+ * @param <H> identifies a host
+ */
+final class Allocation<H> {
+
+  private final Map<Integer, H> owners = new TreeMap<>();
+
+  /** Per host, the partitions that it may be running. */
+  private final Map<H, Set<Integer>> held = new LinkedHashMap<>();
+
+  /**
+   * Takes a host's report. It keeps what a former coordinator has assigned to it.
+   *
+   * @param isCurrent whether the host knew all of its assignments
+   */
+  void report(H host, List<Integer> partitions, boolean isCurrent) {
+    if (held.putIfAbsent(host, new TreeSet<>()) == null) {
+      partitions.forEach(it -> owners.putIfAbsent(it, host));
+    }
+    if (isCurrent) {
+      held.get(host).removeIf(it -> !host.equals(owners.get(it)));
+    }
+    held.get(host).addAll(partitions);
+  }
+
+  /** Withdraws a host's assignments. They stay with it until it reports them stopped. */
+  void revoke(H host) {
+    owners.values().removeIf(host::equals);
+  }
+
+  /** Removes a host that is known to run nothing. */
+  void remove(H host) {
+    revoke(host);
+    held.remove(host);
+  }
+
+  /** Gives the free partitions to these hosts, and revokes those that unbalance them. */
+  void balance(int partitions, List<H> hosts) {
+    if (hosts.isEmpty()) {
+      return;
+    }
+    int movable =
+        partitions - (int) owners.values().stream().filter(it -> !hosts.contains(it)).count();
+    var free = new TreeSet<>(IntStream.range(0, partitions).boxed().toList());
+    held.values().forEach(free::removeAll);
+    var busiestFirst =
+        hosts.stream().sorted(Comparator.comparing(it -> -ownedBy(it).size())).toList();
+    for (int i = 0; i < hosts.size(); i++) {
+      H host = busiestFirst.get(i);
+      int share = movable / hosts.size() + (i < movable % hosts.size() ? 1 : 0);
+      ownedBy(host).stream().skip(share).forEach(owners::remove);
+      for (int owned = ownedBy(host).size(); owned < share && !free.isEmpty(); owned++) {
+        owners.put(free.first(), host);
+        held.get(host).add(free.removeFirst());
+      }
+    }
+  }
+
+  private List<Integer> ownedBy(H host) {
+    return owners.keySet().stream().filter(it -> owners.get(it).equals(host)).toList();
+  }
+
+  Optional<H> ownerOf(int partition) {
+    return Optional.ofNullable(owners.get(partition));
+  }
+}

@@ -1,0 +1,316 @@
+package dev.troupe.transactions.placement;
+
+import dev.troupe.core.Wire;
+import dev.troupe.transactions.placement.Partitions.Addressed;
+import dev.troupe.transactions.placement.Partitions.Table;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.ChildFailed;
+import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apache.pekko.cluster.Cluster;
+import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
+import org.apache.pekko.cluster.ClusterEvent.MemberDowned;
+import org.apache.pekko.cluster.ClusterEvent.MemberEvent;
+import org.apache.pekko.cluster.ClusterEvent.MemberRemoved;
+
+/**
+ * Runs the partitions that the {@link PartitionCoordinator} assigns to this node, and routes to
+ * all.
+ */
+final class PartitionHost {
+
+  /** Makes the sender this host's coordinator, and requests a {@link Report}. */
+  record Probe(ActorRef<Object> coordinator) implements Wire {}
+
+  /**
+   * @param session changes with the coordinator, so that a former one's delayed table is ignored
+   * @param version of the last table in this session
+   * @param held the partitions that run here, or may start here
+   */
+  record Report(
+      ActorRef<Object> host,
+      long session,
+      long version,
+      List<Integer> held,
+      boolean isLeaving,
+      long timeMillis)
+      implements Wire {}
+
+  record Assign(long session, long version, Table table, long correctionMillis) implements Wire {}
+
+  record Outgoing(Addressed message) {}
+
+  /** A message that has reached the coordinator, and so must not be sent there again. */
+  record Arrived(Object message) {}
+
+  /** Drains and stops all partitions permanently. */
+  record Leave(CompletableFuture<Done> left) {}
+
+  private record Drained(ActorRef<Object> partition) {}
+
+  private record BackoffElapsed(int partition) {}
+
+  private enum Timer {
+    FLUSH,
+    ORPHANED
+  }
+
+  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration RESTART_BACKOFF = Duration.ofSeconds(2);
+  private static final Duration FLUSH_INTERVAL = Duration.ofMillis(100);
+
+  /** After this long without a coordinator, a build without partitions may have taken over. */
+  private static final Duration ORPHAN_TIMEOUT = Duration.ofMinutes(1);
+
+  private static final int MAX_BUFFERED = 10_000;
+
+  private final ActorContext<Object> context;
+  private final TimerScheduler<Object> timers;
+  private final Partitions shared;
+  private final Partitions.Work work;
+  private final Consumer<Object> toCoordinator;
+  private final Map<Integer, ActorRef<Object>> children = new TreeMap<>();
+  private final Set<Integer> stopping = new TreeSet<>();
+
+  /** A set, so that the resends of a long wait do not all arrive at once. */
+  private final SequencedSet<Object> buffer = new LinkedHashSet<>();
+
+  private ActorRef<Object> coordinator;
+  private CompletableFuture<Done> left;
+  private long session;
+  private long version;
+
+  /**
+   * @param toCoordinator sends to the actor that runs once under the name. On a member that runs
+   *     commit 8d105fb8, that actor does all the work itself
+   */
+  static Behavior<Object> create(
+      Partitions shared, Partitions.Work work, Consumer<Object> toCoordinator) {
+    return Behaviors.setup(
+        context ->
+            Behaviors.withTimers(
+                timers -> new PartitionHost(context, timers, shared, work, toCoordinator).start()));
+  }
+
+  private PartitionHost(
+      ActorContext<Object> context,
+      TimerScheduler<Object> timers,
+      Partitions shared,
+      Partitions.Work work,
+      Consumer<Object> toCoordinator) {
+    this.context = context;
+    this.timers = timers;
+    this.shared = shared;
+    this.work = work;
+    this.toCoordinator = toCoordinator;
+  }
+
+  private Behavior<Object> start() {
+    if (context.getSystem().settings().classicSettings().HasCluster()) {
+      Cluster.get(context.getSystem())
+          .subscribe(Adapter.toClassic(context.getSelf()), MemberDowned.class, MemberRemoved.class);
+    }
+    return Behaviors.receive(Object.class)
+        .onAnyMessage(this::receive)
+        .onSignal(Terminated.class, this::terminated)
+        .build();
+  }
+
+  private Behavior<Object> receive(Object message) {
+    switch (message) {
+      case Outgoing(var it) -> deliver(it, true);
+      // Forwarded only after a pause, because two hosts can have tables that name each other.
+      case Addressed it -> deliver(it, false);
+      case Arrived it when shared.table == Table.NONE -> buffer(it);
+      case Arrived(var it) -> work.route(context, it);
+      case Probe(var sender) -> probed(sender);
+      case Assign it -> assign(it);
+      case Leave it -> {
+        left = it.left();
+        reconcile();
+      }
+      case Drained(var partition) -> context.stop(partition);
+      case BackoffElapsed it -> reconcile();
+      case Timer.FLUSH -> flush();
+      case Timer.ORPHANED -> reset();
+      case MemberEvent it -> {
+        if (it.member()
+            .uniqueAddress()
+            .equals(Cluster.get(context.getSystem()).selfUniqueAddress())) {
+          left = Objects.requireNonNullElseGet(left, CompletableFuture::new);
+          reset();
+        }
+      }
+      case CurrentClusterState it -> {}
+      case Locator.Request it when it.reply().isDone() -> {}
+      case Object it when shared.table == Table.NONE -> toCoordinator.accept(it);
+      case Locator.Request it -> work.route(context, it.message());
+      default -> work.route(context, message);
+    }
+    return Behaviors.same();
+  }
+
+  private void deliver(Addressed message, boolean mayForward) {
+    var host = shared.table.hostOf(message.partition()).filter(it -> !it.equals(context.getSelf()));
+    if (mayRun(message.partition())) {
+      child(message.partition()).tell(message);
+    } else if (mayForward && host.isPresent()) {
+      host.get().tell(message);
+    } else {
+      buffer(new Outgoing(message));
+    }
+  }
+
+  private void buffer(Object message) {
+    if (buffer.isEmpty()) {
+      timers.startSingleTimer(Timer.FLUSH, FLUSH_INTERVAL);
+    } else if (buffer.size() >= MAX_BUFFERED) {
+      buffer.removeFirst();
+    }
+    buffer.add(message);
+  }
+
+  private void flush() {
+    var messages = List.copyOf(buffer);
+    buffer.clear();
+    messages.forEach(this::receive);
+  }
+
+  private boolean isAssigned(int partition) {
+    return left == null && shared.table.hostOf(partition).equals(Optional.of(context.getSelf()));
+  }
+
+  private boolean mayRun(int partition) {
+    return isAssigned(partition)
+        && !stopping.contains(partition)
+        && !timers.isTimerActive(new BackoffElapsed(partition));
+  }
+
+  private ActorRef<Object> child(int partition) {
+    return children.computeIfAbsent(
+        partition,
+        any -> {
+          var child =
+              context.spawn(
+                  Placement.stoppingSilently(work.partition(partition)), "partition-" + partition);
+          context.watch(child);
+          return child.unsafeUpcast();
+        });
+  }
+
+  private void probed(ActorRef<Object> sender) {
+    if (!sender.equals(coordinator)) {
+      coordinator = sender;
+      session++;
+      version = 0;
+      context.watch(sender);
+      timers.cancel(Timer.ORPHANED);
+    }
+    report();
+  }
+
+  private void assign(Assign next) {
+    if (coordinator != null && next.session() == session && next.version() > version) {
+      if (!next.table().layout().equals(shared.layout())
+          || next.correctionMillis() != shared.correctionMillis) {
+        stopAll(); // They read both when they start.
+      }
+      version = next.version();
+      shared.table = next.table();
+      shared.correctionMillis = next.correctionMillis();
+      reconcile();
+    }
+  }
+
+  private void stopAll() {
+    stopping.addAll(children.keySet());
+    children.values().forEach(context::stop);
+  }
+
+  private void reset() {
+    shared.table = Table.NONE;
+    buffer.clear();
+    stopAll();
+  }
+
+  private void reconcile() {
+    var self = context.getSelf();
+    children.forEach(
+        (partition, child) -> {
+          if (!isAssigned(partition) && stopping.add(partition)) {
+            child.tell(work.drain(() -> self.tell(new Drained(child))));
+            timers.startSingleTimer(partition, new Drained(child), DRAIN_TIMEOUT);
+          }
+        });
+    assigned().filter(it -> !work.isLazy() && mayRun(it)).forEach(this::child);
+    flush();
+    if (stopping.isEmpty()) { // One report for all, because each leads to a table for every host.
+      report();
+    }
+    if (left != null && children.isEmpty()) {
+      left.complete(Done.done());
+    }
+  }
+
+  private Stream<Integer> assigned() {
+    return IntStream.range(0, shared.table.hosts().size()).boxed().filter(this::isAssigned);
+  }
+
+  private void report() {
+    if (coordinator != null) {
+      var held = Stream.concat(assigned(), children.keySet().stream()).distinct().toList();
+      coordinator.tell(
+          new Report(
+              context.getSelf(),
+              session,
+              version,
+              held,
+              left != null,
+              shared.ownTime().toEpochMilli()));
+    }
+  }
+
+  private Behavior<Object> terminated(Terminated signal) {
+    ActorRef<Object> actor = signal.getRef().unsafeUpcast();
+    if (actor.equals(coordinator)) {
+      coordinator = null;
+      timers.startSingleTimer(Timer.ORPHANED, ORPHAN_TIMEOUT);
+      if (actor.path().address().hasLocalScope() || assigned().findAny().isEmpty()) {
+        reset(); // The successor may be a build without partitions.
+      }
+    }
+    for (int partition : List.copyOf(children.keySet())) {
+      if (children.remove(partition, actor)) {
+        timers.cancel(partition);
+        if (!stopping.remove(partition)) {
+          timers.startSingleTimer(new BackoffElapsed(partition), RESTART_BACKOFF);
+        }
+        reconcile();
+      }
+    }
+    if (signal instanceof ChildFailed failed) {
+      Placement.logFailure(
+          context.getSystem(), actor.path().toStringWithoutAddress(), failed.cause());
+    }
+    return Behaviors.same();
+  }
+}

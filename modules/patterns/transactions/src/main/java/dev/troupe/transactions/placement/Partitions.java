@@ -1,0 +1,119 @@
+package dev.troupe.transactions.placement;
+
+import dev.troupe.core.Wire;
+import dev.troupe.core.node.MonotonicClock;
+import dev.troupe.core.node.NodeContext;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.cluster.ClusterEvent;
+import org.apiguardian.api.API;
+
+/**
+ * One node's view of a name whose work is divided into partitions, each of which runs on one of the
+ * nodes that have registered the name. See the package documentation. Thread-safe.
+ */
+@API(status = API.Status.INTERNAL)
+public final class Partitions {
+
+  /** What runs under the name. */
+  public interface Work {
+    /**
+     * Returns an actor that reports every number of partitions that was ever used, oldest first. It
+     * runs once in the cluster, and must not stop.
+     */
+    Behavior<?> layout(Consumer<List<Integer>> report);
+
+    Behavior<?> partition(int index);
+
+    /** Returns whether a partition starts only with its first message. */
+    boolean isLazy();
+
+    /** Returns the message on which a partition finishes its work in flight, and then says so. */
+    Object drain(Runnable drained);
+
+    /** Finds the partition of a message to the name, and passes it to {@link #tell}. */
+    void route(ActorContext<?> host, Object message);
+  }
+
+  /** A message for one partition. */
+  public interface Addressed extends Wire {
+    int partition();
+  }
+
+  /**
+   * The coordinator's decisions.
+   *
+   * @param hosts the host of each partition; empty while it moves
+   * @param isUpgraded whether stored formats may be used that commit 8d105fb8 cannot read
+   */
+  record Table(List<Integer> layout, List<Optional<ActorRef<Object>>> hosts, boolean isUpgraded) {
+    static final Table NONE = new Table(List.of(), List.of(), false);
+
+    Optional<ActorRef<Object>> hostOf(int partition) {
+      return partition < hosts.size() ? hosts.get(partition) : Optional.empty();
+    }
+  }
+
+  static final String PREFIX = "troupe-partitions-";
+
+  private final MonotonicClock monotonic;
+  private final Instant began;
+  private final long beganNanos;
+
+  volatile ActorRef<Object> host;
+  volatile Table table = Table.NONE;
+  volatile long correctionMillis;
+
+  Partitions(NodeContext node) {
+    this.monotonic = node.monotonic();
+    this.began = node.wall().now();
+    this.beganNanos = monotonic.nanos();
+  }
+
+  /** Returns whether the actor belongs to a partition, and so to a build that has partitions. */
+  public static boolean contains(ActorRef<?> actor) {
+    return actor.path().toStringWithoutAddress().startsWith("/system/" + PREFIX);
+  }
+
+  /** Sends a message at most once. It is buffered while its partition moves. */
+  public void tell(Addressed message) {
+    host.tell(new PartitionHost.Outgoing(message));
+  }
+
+  /** Returns what {@link Work#layout} reported. Partitions restart when it changes. */
+  public List<Integer> layout() {
+    return table.layout();
+  }
+
+  /**
+   * Returns whether no member needs the formats of commit 8d105fb8, or may be rolled back to it.
+   */
+  public boolean isUpgraded() {
+    return table.isUpgraded();
+  }
+
+  /** Returns the time on which most hosts agree, to within a minute. */
+  public Instant now() {
+    return ownTime().plusMillis(correctionMillis);
+  }
+
+  boolean isMoving(ClusterEvent.CurrentClusterState cluster) {
+    var reachable = new ArrayList<Address>(List.of(host.path().address()));
+    cluster.getMembers().forEach(it -> reachable.add(it.address()));
+    cluster.getUnreachable().forEach(it -> reachable.remove(it.address()));
+    return table.hosts().stream()
+        .anyMatch(it -> it.isEmpty() || !reachable.contains(it.get().path().address()));
+  }
+
+  /** Follows the monotonic clock, so a jump of the wall clock has no effect until a restart. */
+  Instant ownTime() {
+    return began.plusNanos(monotonic.nanos() - beganNanos);
+  }
+}

@@ -1,0 +1,70 @@
+package dev.troupe.transactions.saga;
+
+import dev.troupe.transactions.saga.Intervention.Reply;
+import dev.troupe.transactions.saga.Intervention.Verdict;
+import dev.troupe.transactions.saga.SagaState.Decision;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Decides what a signal or a cancellation does to a saga. */
+record Interventions(SagaState state, Instant now) {
+
+  /**
+   * @param isUpgraded commit 8d105fb8 would not compensate a step that is in flight at a
+   *     cancellation
+   */
+  Decision<Reply> decide(Intervention command, boolean isUpgraded) {
+    Optional<Progress> saga = state.table().find(command.id());
+    if (saga.isEmpty()) {
+      return only(
+          switch (state.table().get(command.id())) {
+            case Saga.NoSuchSaga it -> Verdict.NO_SUCH_SAGA;
+            case Saga.Standing it when command instanceof Intervention.Signal -> Verdict.EVICTED;
+            case Saga.Standing it -> acceptedIf(it.status() == SagaStatus.COMPENSATED);
+          });
+    }
+    return switch (command) {
+      case Intervention.Signal it -> signal(saga.get(), it);
+      case Intervention.Cancel it -> cancel(saga.get(), it.reason(), isUpgraded);
+    };
+  }
+
+  private Decision<Reply> signal(Progress saga, Intervention.Signal signal) {
+    if (saga.steps().stream().noneMatch(it -> it.name().equals(signal.step()))) {
+      return only(Verdict.NO_SUCH_SIGNAL);
+    }
+    StepProgress step = saga.step(signal.step());
+    boolean isOpen = step.status() == StepStatus.PENDING || step.status() == StepStatus.DOING;
+    return isOpen && !saga.turned() && !saga.status().ended()
+        ? accept(saga, new Saga.StepDone(saga.id(), step.name(), signal.value(), now))
+        : only(acceptedIf(step.results().equals(signal.value())));
+  }
+
+  private Decision<Reply> cancel(Progress saga, String reason, boolean isUpgraded) {
+    if (saga.status() != SagaStatus.RUNNING) {
+      return only(acceptedIf(saga.turned() && saga.status() != SagaStatus.ABANDONED));
+    }
+    var definition = state.definition(saga).filter(it -> isUpgraded || saga.isWaiting());
+    if (definition.isEmpty()) {
+      return only(Verdict.NEEDS_DEPLOY);
+    }
+    boolean isCommitted =
+        saga.steps().stream()
+            .anyMatch(it -> it.request().isPresent() && definition.get().place(it.name()) >= 0);
+    return isCommitted
+        ? only(Verdict.TOO_LATE)
+        : accept(saga, new Saga.SagaTurned(saga.id(), Saga.cut("cancelled: " + reason), now));
+  }
+
+  private Decision<Reply> accept(Progress saga, Saga.Event event) {
+    return new Decision<>(state.followed(event, saga, now), new Reply(Verdict.ACCEPTED));
+  }
+
+  private static Verdict acceptedIf(boolean hasTakenEffect) {
+    return hasTakenEffect ? Verdict.ACCEPTED : Verdict.TOO_LATE;
+  }
+
+  private static Decision<Reply> only(Verdict verdict) {
+    return Decision.of(new Reply(verdict));
+  }
+}

@@ -1,0 +1,70 @@
+package dev.troupe.transactions.saga;
+
+import dev.troupe.core.Wire;
+import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.transactions.placement.Partitions;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apiguardian.api.API;
+
+/** The orchestrator of the {@code Transactions} extension, whose shards run on several nodes. */
+@API(status = API.Status.INTERNAL)
+public record SpreadOrchestrator(SagaHost host, SagaSettings settings, Definitions definitions)
+    implements Partitions.Work {
+
+  static RequestKey idOf(Wire command) {
+    return command instanceof Intervention it ? it.id() : ((Saga.OfOne) command).id();
+  }
+
+  static List<Integer> shardsOf(Wire command, List<Integer> layout) {
+    return new Shards.Layout(layout, List.of()).of(idOf(command));
+  }
+
+  @Override
+  public Behavior<?> layout(Consumer<List<Integer>> report) {
+    return Behaviors.<Shards.Use>setup(
+        context -> {
+          var owners = new SagaHomes(List.of(List.of(host.id())));
+          context
+              .getSelf()
+              .tell(new Shards.Use(settings.shards(), owners, it -> report.accept(it.all())));
+          return new Shards(host.id(), context);
+        });
+  }
+
+  @Override
+  public Behavior<?> partition(int index) {
+    return SagaShard.create(host, settings, definitions, index);
+  }
+
+  /** A shard has timers. */
+  @Override
+  public boolean isLazy() {
+    return false;
+  }
+
+  @Override
+  public Object drain(Runnable drained) {
+    return new SagaShard.Drain(drained);
+  }
+
+  @Override
+  public void route(ActorContext<?> context, Object message) {
+    List<Integer> layout = host.partitions().layout();
+    ObjIntConsumer<Wire> send =
+        (command, shard) ->
+            host.partitions().tell(new SagaShard.ToShard(shard, layout.size(), command));
+    if (message instanceof Saga.ListSagas query) {
+      context.watch(
+          context.spawnAnonymous(
+              ListAggregator.create(Collections.max(layout), send::accept, query)));
+    } else {
+      send.accept((Wire) message, shardsOf((Wire) message, layout).getFirst());
+    }
+  }
+}

@@ -1,0 +1,130 @@
+package dev.troupe.transactions.typedsaga;
+
+import dev.troupe.core.extension.JsonValues;
+import dev.troupe.core.extension.RetryPolicy;
+import dev.troupe.transactions.saga.Facts;
+import dev.troupe.transactions.saga.LocalStep;
+import dev.troupe.transactions.saga.SagaDefinition;
+import dev.troupe.transactions.saga.Step;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apiguardian.api.API;
+
+/**
+ * A step of a {@link SagaFlow}. Its methods configure it until the flow is built. Later steps use
+ * it to get its result.
+ *
+ * @param <T> the saga's data
+ * @param <R> the step's result
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public final class FlowStep<T, R> {
+
+  private static final String CONDITION = "if:";
+
+  private final SagaFlow<T> flow;
+  private final Class<R> type;
+  private Step step;
+  private Predicate<SagaContext<T>> condition;
+  private boolean isPivot;
+
+  FlowStep(SagaFlow<T> flow, Class<R> type, Step step) {
+    this.flow = flow;
+    this.type = type;
+    this.step = step;
+  }
+
+  /** Skips the step and its compensation unless this holds when the saga reaches it. */
+  public FlowStep<T, R> onlyIf(Predicate<SagaContext<T>> holds) {
+    condition = condition == null ? holds : condition.and(holds);
+    return this;
+  }
+
+  /**
+   * Sets the compensation of a function.
+   *
+   * @param compensation receives the step's result. If that is empty, the step may or may not have
+   *     been performed, or may still be in flight: find and block it by {@link SagaContext#stepId}
+   */
+  public FlowStep<T, R> undoneBy(
+      BiFunction<SagaContext<T>, Optional<R>, CompletionStage<?>> compensation) {
+    require(
+        step.participant().equals(LocalStep.CALLS),
+        "is not a function: use Step.undoneBy for a participant");
+    step =
+        step.undoneBy(
+            "undo " + name(),
+            flow.code(
+                it -> compensation.apply(it, it.find(this)).thenApply(any -> Facts.NONE), false));
+    return this;
+  }
+
+  /** Declares that the step needs no compensation. */
+  public FlowStep<T, R> leavingNothing() {
+    step = step.leavingNothing();
+    return this;
+  }
+
+  /** Makes this the pivot: once it is requested, only its refusal compensates the saga. */
+  public FlowStep<T, R> asPivot() {
+    require(
+        !step.participant().equals(LocalStep.WAITS), "only waits: make the next step the pivot");
+    isPivot = true;
+    return this;
+  }
+
+  /**
+   * Sets the retry policy and the timeout of one attempt, as {@link Step#retried(RetryPolicy,
+   * Duration)} does.
+   */
+  public FlowStep<T, R> retried(RetryPolicy policy, Duration timeout) {
+    step = step.retried(policy, timeout);
+    return this;
+  }
+
+  private void require(boolean holds, String problem) {
+    if (!holds) {
+      throw new IllegalArgumentException("The step '%s' %s".formatted(name(), problem));
+    }
+  }
+
+  String name() {
+    return step.name();
+  }
+
+  /**
+   * A condition is a step too, so it is evaluated outside the orchestrator, and its result stored.
+   */
+  void addTo(SagaDefinition.Builder definition) {
+    var holds = condition;
+    if (holds != null) {
+      var test =
+          flow.code(
+              it ->
+                  CompletableFuture.completedStage(holds.test(it) ? Facts.NONE : LocalStep.SKIPPED),
+              true);
+      definition.step(
+          Step.of(CONDITION + name(), LocalStep.CALLS, CONDITION + name(), test).leavingNothing());
+    }
+    if (isPivot) {
+      definition.pivot(step);
+    } else {
+      definition.step(step);
+    }
+  }
+
+  /** Ignores a signal that arrived before its step was skipped. */
+  Optional<R> result(ActorSystem<?> system, Function<String, Facts> results) {
+    return results
+        .apply(name())
+        .find(Sagas.DATA)
+        .filter(any -> !results.apply(CONDITION + name()).equals(LocalStep.SKIPPED))
+        .map(json -> JsonValues.of(system, type).readOfAnyBuild(json));
+  }
+}

@@ -1,0 +1,142 @@
+package dev.troupe.transactions.typedsaga;
+
+import dev.troupe.core.Wire;
+import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.core.idempotent.RequestKey;
+import dev.troupe.transactions.passivation.Pages;
+import dev.troupe.transactions.passivation.Passivation;
+import dev.troupe.transactions.passivation.Passivation.Item;
+import dev.troupe.transactions.saga.Saga;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.SequencedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/**
+ * Takes a partition's outcomes out of its heap. A parked saga can be resumed at any time, so its
+ * outcomes are evicted only a whole window after its orchestrator has reported it finished. Those
+ * of a saga that stays unfinished are passivated, with the idle states.
+ *
+ * @param passivatesOutcomes false for the original partition, which must know when it has none
+ */
+record OutcomeExpiry(
+    ActorContext<Object> context,
+    TimerScheduler<Object> timers,
+    SpreadParticipant participant,
+    Evaluator evaluator,
+    Duration window,
+    boolean passivatesOutcomes)
+    implements Passivation.Items<PartitionState> {
+
+  sealed interface Message {
+    String saga();
+  }
+
+  private record Check(String saga) implements Message {}
+
+  private record Checked(String saga, boolean isFinished) implements Message {}
+
+  private record Evict(String saga) implements Message {}
+
+  private static final Duration PASSIVATED_CHECK_INTERVAL = Duration.ofDays(1);
+  private static final int MAX_RESIDENT_FOR_CHECKS = 50_000;
+
+  void checkAfter(String saga, Duration delay) {
+    timers.startSingleTimer(saga, new Check(saga), delay);
+  }
+
+  void receive(PartitionState state, Message message) {
+    String saga = message.saga();
+    String item = PartitionState.OUTCOMES + saga;
+    switch (message) {
+      case Message it when !state.resident.outcomes().containsKey(saga) -> {}
+      case Check it ->
+          context.pipeToSelf(
+              isFinished(saga), (is, failure) -> new Checked(saga, failure == null && is));
+      case Checked it when it.isFinished() -> {
+        state.idle.remove(item);
+        timers.startSingleTimer(saga, new Evict(saga), window);
+      }
+      case Checked it -> {
+        if (passivatesOutcomes) {
+          state.idle.addFirst(item);
+        }
+        checkAfter(saga, window);
+      }
+      // An action that hangs needs the tombstone of its compensation when it returns.
+      case Evict it when evaluator.hasPending(saga) -> timers.startSingleTimer(saga, it, window);
+      // Not persisted: outcomes that a replay restores are evicted again.
+      case Evict it -> state.remove(item);
+    }
+  }
+
+  private CompletionStage<Boolean> isFinished(String saga) {
+    String definition = Failures.definitionOf(saga);
+    if (definition.isEmpty()) {
+      return CompletableFuture.completedStage(true);
+    }
+    var id = RequestKey.of(saga.replaceFirst("/1$", ""));
+    return Resender.call(
+            participant.placement(),
+            "saga-" + definition,
+            actor ->
+                actor.<Saga.GetReply>askOnce(
+                    it -> new Saga.Get(id, it),
+                    () -> new UnavailableException("No reply about " + saga)))
+        .thenApply(reply -> !(reply instanceof Saga.Standing it) || it.status().ended());
+  }
+
+  /** Adds jitter, to avoid a burst. */
+  void checkSoon(String saga) {
+    checkAfter(
+        saga,
+        Duration.ofMillis(Math.floorMod(saga.hashCode() * 0x9E3779B97F4A7C15L, window.toMillis())));
+  }
+
+  @Override
+  public Pages pages(PartitionState state) {
+    return state.pages;
+  }
+
+  @Override
+  public SequencedSet<String> idle(PartitionState state) {
+    return state.idle;
+  }
+
+  @Override
+  public Item encode(PartitionState state, String key) {
+    return state.encode(key, now().plus(PASSIVATED_CHECK_INTERVAL));
+  }
+
+  @Override
+  public Wire activation(Item item) {
+    return new PartitionState.Activated(item);
+  }
+
+  @Override
+  public boolean acceptsDue(PartitionState state) {
+    return state.resident.outcomes().size() < MAX_RESIDENT_FOR_CHECKS;
+  }
+
+  @Override
+  public void activated(PartitionState state, String key) {
+    if (key.startsWith(PartitionState.OUTCOMES)) {
+      checkSoon(key.substring(1));
+    }
+  }
+
+  @Override
+  public void passivating(PartitionState state, String key) {
+    if (key.startsWith(PartitionState.OUTCOMES)) {
+      timers.cancel(key.substring(1));
+    }
+  }
+
+  @Override
+  public Instant now() {
+    return participant.partitions().now();
+  }
+}
