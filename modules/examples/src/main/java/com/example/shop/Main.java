@@ -28,12 +28,13 @@ public final class Main {
         };
     var database = JdbcConnectionPool.create("jdbc:h2:mem:sales;DB_CLOSE_DELAY=-1", "", "");
     var shop = new Shop(system, database, mailer);
+    var wholesale = new Wholesale(system, new LoggedCards(log), mailer);
 
     String host = system.address().getHost().orElseThrow();
     int port = system.settings().config().getInt("shop.http-port");
     Http.get(system)
         .newServerAt(host, port)
-        .bind(new Routes(shop, new Returns(system, mailer)).all())
+        .bind(new Routes(shop, new Returns(system, mailer), wholesale).all())
         .whenComplete(
             (bound, failure) -> {
               if (failure == null) {

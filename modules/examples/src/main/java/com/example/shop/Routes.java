@@ -7,6 +7,7 @@ import dev.troupe.core.extension.OutcomeUnknownException;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.UnavailableException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.StatusCode;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.AllDirectives;
@@ -18,10 +19,12 @@ final class Routes extends AllDirectives {
 
   private final Shop shop;
   private final Returns returns;
+  private final Wholesale wholesale;
 
-  Routes(Shop shop, Returns returns) {
+  Routes(Shop shop, Returns returns, Wholesale wholesale) {
     this.shop = shop;
     this.returns = returns;
+    this.wholesale = wholesale;
   }
 
   Route all() {
@@ -36,7 +39,8 @@ final class Routes extends AllDirectives {
         errors,
         () ->
             concat(
-                path(segment("orders").slash(segment()), id -> put(() -> order(id))),
+                path(segment("orders").slash(segment()), id -> put(() -> order(id, this::place))),
+                pathPrefix(segment("wholesale").slash(segment()), this::wholesale),
                 path(
                     segment("returns").slash(segment()),
                     id -> put(() -> line(returns.request(id)))),
@@ -44,7 +48,15 @@ final class Routes extends AllDirectives {
                 path("revenue", () -> get(() -> line(shop.revenueCents())))));
   }
 
-  private Route order(String id) {
+  private Route wholesale(String id) {
+    return concat(
+        path("approve", () -> post(() -> line(wholesale.decide(id, true)))),
+        path("deny", () -> post(() -> line(wholesale.decide(id, false)))),
+        pathEnd(() -> put(() -> order(id, it -> line(wholesale.place(it))))),
+        pathEnd(() -> get(() -> line(wholesale.status(id)))));
+  }
+
+  private Route order(String id, Function<Order, Route> place) {
     return parameter(
         "customer",
         customer ->
@@ -54,7 +66,7 @@ final class Routes extends AllDirectives {
                     parameter(
                         INTEGER,
                         "quantity",
-                        quantity -> place(new Order(id, customer, item, quantity)))));
+                        quantity -> place.apply(new Order(id, customer, item, quantity)))));
   }
 
   private Route place(Order order) {

@@ -40,11 +40,17 @@ class ThreeJvmsTest {
       assertEquals("COMPENSATED charge was refused: ada has too little credit", order(2, "o2", 8));
       assertEquals("97", send(3, "GET", "/stock/anvil"));
 
+      send(1, "PUT", "/wholesale/w1?customer=ada&item=rope&quantity=30");
+
       cluster.kill("127.0.0.1");
 
       assertEquals("COMPLETED", order(2, "o3", 4));
       assertEquals("93", send(3, "GET", "/stock/anvil"));
       retry(() -> send(1, "GET", "/revenue"), "700"::equals); // restarted, with a rebuilt view
+
+      retry(() -> send(3, "GET", "/wholesale/w1"), it -> it.startsWith("RUNNING waits"));
+      assertEquals("ACCEPTED", send(2, "POST", "/wholesale/w1/approve"));
+      retry(() -> send(3, "GET", "/wholesale/w1"), it -> it.startsWith("COMPLETED payment-"));
 
       assertEquals("COMPLETED", send(2, "PUT", "/returns/o1"));
       port = management;

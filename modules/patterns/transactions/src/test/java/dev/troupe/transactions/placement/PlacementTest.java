@@ -98,7 +98,7 @@ class PlacementTest {
       sim.node(node)
           .call(
               "register",
-              system -> proxies.put(node, placements.get(node).once("work", work(node))));
+              system -> proxies.put(node, placements.get(node).oncePerJournal("work", work(node))));
     }
   }
 
