@@ -23,6 +23,7 @@
     <failsafe.version>3.3.2</failsafe.version>
     <leveldbjni.version>1.8</leveldbjni.version>
     <postgresql.version>42.7.7</postgresql.version>
+    <dbos.version>1.1.0-m6</dbos.version>
     <jetcd.version>0.8.7</jetcd.version>
     <netty.version>4.2.15.Final</netty.version>
     <protobuf.version>3.25.8</protobuf.version>
@@ -38,6 +39,12 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>2.0.17</version>
+      </dependency>
+      <!-- DBOS uses Jackson 3, which shares these annotations with Pekko's Jackson 2. -->
+      <dependency>
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-annotations</artifactId>
+        <version>2.22</version>
       </dependency>
       <!-- What jetcd needs; SOFAJRaft and ZooKeeper ask for older ones. -->
       <dependency>
@@ -60,6 +67,11 @@
       <groupId>dev.troupe</groupId>
       <artifactId>troupe-benchmarks</artifactId>
       <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.dbos</groupId>
+      <artifactId>transact</artifactId>
+      <version>${dbos.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jgroups</groupId>

@@ -73,7 +73,7 @@ class ExtensionStartupRaceTest {
     var placement = new Placement(system);
     for (int i = 0; i < 200; i++) {
       String name = "saga-" + i;
-      assertSharedResult(() -> placement.once(name, Behaviors.empty()));
+      assertSharedResult(() -> placement.oncePerJournal(name, Behaviors.empty()));
     }
   }
 

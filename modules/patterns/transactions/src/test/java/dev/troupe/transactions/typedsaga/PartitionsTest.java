@@ -122,7 +122,6 @@ class PartitionsTest {
       sim.runFor(ofSeconds(1));
       assertThat(sagasByNode.values()).hasSize(5).allMatch(it -> it <= 150);
       assertThat(keysByNode.values()).hasSize(5).allMatch(it -> it <= 150);
-      System.out.println("SHARE " + sagasByNode + keysByNode);
 
       sim.node("n4").stop();
       sim.eventually(ofMinutes(1), "an exit", () -> !sim.node("n4").isUp());

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A private PostgreSQL server from Debian's package, with an optional synchronous standby. */
-final class Postgres implements AutoCloseable {
+public final class Postgres implements AutoCloseable {
 
   private static final String USER = "troupe";
 
@@ -22,7 +22,7 @@ final class Postgres implements AutoCloseable {
   /**
    * @param copied whether a commit also waits until a standby has it on disk
    */
-  Postgres(boolean copied) throws IOException, InterruptedException {
+  public Postgres(boolean copied) throws IOException, InterruptedException {
     programs = programs();
     folder = Files.createTempDirectory(Path.of("/var/tmp"), "troupe-postgres");
     if (isRoot()) {
@@ -106,7 +106,7 @@ final class Postgres implements AutoCloseable {
     }
   }
 
-  String url() {
+  public String url() {
     return "jdbc:postgresql://127.0.0.1:%d/postgres?user=%s".formatted(port, USER);
   }
 
