@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads and formats the JSON values of a history. */
@@ -64,8 +63,9 @@ public final class Values {
 
   /** Groups the items by key. Keys and items keep the order of their first occurrence. */
   public static <K, T> Map<K, List<T>> grouped(List<T> items, Function<T, K> key) {
-    return items.stream()
-        .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+    var groups = new LinkedHashMap<K, List<T>>();
+    items.forEach(it -> groups.computeIfAbsent(key.apply(it), any -> new ArrayList<>()).add(it));
+    return groups;
   }
 
   /** Returns whether the call may have taken effect. */
