@@ -124,7 +124,7 @@ class CommandLineTest {
     assertThat(err.toString().lines())
         .containsExactly(
             "troupe: there is no command 'lst'; did you mean 'list'?; there are:"
-                + " check, detector, endpoints, group, journal, list, lock, log, mutants, node, package, patterns, run, saga, store, up",
+                + " check, detector, endpoints, force-new-cluster, jobs, journal, list, lock, log, mutants, node, outbox, package, patterns, run, saga, store, up, view",
             "See: scripts/troupe --help");
     err.getBuffer().setLength(0);
     assertThat(troupe("run", "zombie-leader", "--jsn", "x")).isEqualTo(2);

@@ -27,6 +27,9 @@ public final class NodeClient {
   /** Longer than a node's own timeouts. */
   static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+  /** Longer than the server's request timeout, whose response says that the outcome is unknown. */
+  public static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(70);
+
   /** A node's response. */
   public record Reply(int status, JsonNode body) {
     public boolean isOk() {

@@ -4,6 +4,7 @@ import static dev.troupe.cli.remote.NodeClient.encoded;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.troupe.cli.remote.JsonOption;
+import dev.troupe.cli.remote.NodeClient;
 import dev.troupe.cli.remote.NodeOption;
 import dev.troupe.cli.support.CommandGroup;
 import java.util.Map;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "saga",
     description =
-        "Lists and shows the sagas of a running cluster; resumes or abandons parked ones.",
+        "Lists, shows and cancels the sagas of a running cluster; resumes or abandons parked ones.",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {NodeOption.DONE, NodeOption.REFUSED, NodeOption.BAD})
 public final class SagaCommand extends CommandGroup {
@@ -93,11 +94,21 @@ public final class SagaCommand extends CommandGroup {
     return operate(saga, "abandon", Map.of("by", by, "reason", reason), "is abandoned");
   }
 
+  @Command(name = "cancel", description = "Compensates one that has not reached its pivot.")
+  int cancel(
+      @Parameters(paramLabel = ID) String saga,
+      @Option(names = "--reason", paramLabel = "TEXT", required = true) String reason,
+      @Option(names = "--by", paramLabel = "NAME", defaultValue = "${user.name}") String by) {
+    return operate(saga, "cancel", Map.of("by", by, "reason", reason), "is cancelled");
+  }
+
   private int operate(String saga, String what, Map<String, String> said, String done) {
     var body = JsonNodeFactory.instance.objectNode();
     said.forEach(body::put);
     return node.told(
-        node.client().post("/sagas/%s/%s".formatted(id(saga), what), body),
+        node.client()
+            .within(NodeClient.CHANGE_TIMEOUT)
+            .post("/sagas/%s/%s".formatted(id(saga), what), body),
         json.or(answer -> "%s %s%n".formatted(answer.path("saga").asText(), done)));
   }
 

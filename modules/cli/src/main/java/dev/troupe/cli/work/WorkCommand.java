@@ -11,7 +11,6 @@ import dev.troupe.cli.remote.NodeClient.Reply;
 import dev.troupe.cli.remote.NodeOption;
 import dev.troupe.cli.support.CommandGroup;
 import dev.troupe.cli.support.TextFormat;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
@@ -25,9 +24,6 @@ import picocli.CommandLine.Parameters;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {NodeOption.DONE, NodeOption.REFUSED, NodeOption.BAD})
 abstract class WorkCommand extends CommandGroup {
-
-  /** Longer than the server's request timeout, whose response says that the outcome is unknown. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(70);
 
   @Mixin NodeOption node;
 
@@ -103,7 +99,7 @@ abstract class WorkCommand extends CommandGroup {
   }
 
   final NodeClient client() {
-    return node.client().within(TIMEOUT);
+    return node.client().within(NodeClient.CHANGE_TIMEOUT);
   }
 
   final int print(Reply reply, Function<JsonNode, String> text) {

@@ -52,7 +52,10 @@ final class ExampleShop implements AutoCloseable {
             Supplier<CompletionStage<?>> mail) {
           var shop = new Shop(system, database, (id, text) -> mail.get());
           var returns = new Returns(system, (id, text) -> mail.get());
-          return id -> shop.place(new Order(id, "ada", "anvil", 1)).thenCompose(it -> returns.request(id));
+          var wholesale = new Wholesale(system, new LoggedCards(system.log()), (id, text) -> mail.get());
+          return id -> id.startsWith("large-")
+              ? wholesale.place(new Order(id, "ada", "rope", 30))
+              : shop.place(new Order(id, "ada", "anvil", 1)).thenCompose(it -> returns.request(id));
         }
       }
       """;
@@ -144,6 +147,11 @@ final class ExampleShop implements AutoCloseable {
           broken ? "ADD CONSTRAINT closed CHECK (cents < 0) NOCHECK" : "DROP CONSTRAINT closed";
       statement.execute("ALTER TABLE \"%s\".sales %s".formatted(schema.getString(1), change));
     }
+  }
+
+  /** Places the order {@code large-NUMBER}, which waits for an approval. */
+  void orderLarge(int number) throws Exception {
+    client.apply("large-" + number).toCompletableFuture().get();
   }
 
   /** Places an order and returns it. The result is the status of the return. */

@@ -174,6 +174,12 @@ class OperatingTheShopTest {
       sees(browser, "views", "Generation 2 is serving");
       awaitRepaired("o1", "completed");
 
+      shop.orderLarge(1);
+      sees(browser, "sagas", "waiting");
+      look(browser, "waiting", 1200, false);
+      act(browser, "Cancel wholesale:large-1/1");
+      sees(browser, "sagas", "1 compensated");
+
       String markup = "<img src=x>/é";
       outage(markup);
       sees(browser, "queues", markup);
@@ -205,7 +211,7 @@ class OperatingTheShopTest {
     assertThat(troupe("jobs drop other", job)).startsWith("1 troupe: 404");
     assertThat(troupe("jobs retry pickups")).startsWith("2").contains("--all");
     assertThat(troupe("view show typo")).startsWith("1").contains("[sales]");
-    assertThat(troupe("saga show typo:1")).startsWith("1").contains("[order, return]");
+    assertThat(troupe("saga show typo:1")).startsWith("1").contains("[order, return, wholesale]");
 
     assertThat(troupe("view drop sales", failingEvent())).isEqualTo("0 dropped\n");
     shop.setBroken(false);
@@ -217,6 +223,7 @@ class OperatingTheShopTest {
     awaitRepaired(ODD_KEY, "completed");
     assertThat(troupe("saga history", saga))
         .containsSubsequence("started", "refused", "parked", "by ada", "done", "completed");
+    assertThat(troupe("saga cancel --reason late", saga)).startsWith("1 troupe: 409");
   }
 
   @Test
@@ -233,5 +240,13 @@ class OperatingTheShopTest {
     assertThat(troupe("store get carts/ada --json")).contains("\"values\" : [ \"3\"");
     assertThat(troupe("store hints")).startsWith("0");
     assertThat(troupe("force-new-cluster --gone 127.0.0.3")).startsWith("1 troupe: rejected");
+  }
+
+  @Test
+  void waitingSagaIsShownAndCancelled() throws Exception {
+    shop.orderLarge(2);
+    await("approval +waiting", "saga show wholesale:large-2");
+    assertThat(troupe("saga cancel wholesale:large-2 --by ada --reason fraud")).startsWith("0");
+    await("(?s)ada: fraud.*reserve +compensated", "saga history wholesale:large-2");
   }
 }

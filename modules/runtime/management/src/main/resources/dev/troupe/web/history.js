@@ -53,6 +53,7 @@ function historyOf({ facts = {}, history: { error, complete, events } }) {
 
 function actions({ id, state }) {
   const post = (verb, body) => request(`${pathOf(id)}/${verb}`, 'POST', body);
+  if (state === 'running') return [action('Cancel', id, 'Its steps are compensated, unless it has reached its pivot.', reason => post('cancel', { by, reason }))];
   return state !== 'parked' ? [] : [
     action('Resume', id, 'Its failed steps are tried again. Fix the cause first.', () => post('resume', { by })),
     action('Abandon', id, 'It finishes as it is, without compensation. Repair its effects by hand first.', reason => post('abandon', { by, reason })),

@@ -4,7 +4,7 @@ import { part } from './parts.js';
 /** The symbol and colour for each status of a step. */
 const STATES = {
   'pending': ['○', ''], 'doing': ['…', 'open'], 'done': ['✓', 'good'], 'refused': ['✕', 'bad'], 'unknown': ['?', 'bad'],
-  'compensating': ['…', 'open'], 'compensation-failed': ['✕', 'bad'], 'compensated': ['↶', 'back'],
+  'waiting': ['…', 'open'], 'compensating': ['…', 'open'], 'compensation-failed': ['✕', 'bad'], 'compensated': ['↶', 'back'],
 };
 const TONES = { running: 'open', compensating: 'open', parked: 'bad', completed: 'good', compensated: 'back', abandoned: 'back' };
 const ENDED = ['completed', 'compensated', 'abandoned'];

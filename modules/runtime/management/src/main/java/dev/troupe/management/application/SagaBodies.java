@@ -1,11 +1,13 @@
 package dev.troupe.management.application;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.Saga.Page;
 import dev.troupe.transactions.saga.Saga.Standing;
 import dev.troupe.transactions.saga.Saga.StepStanding;
 import dev.troupe.transactions.saga.Saga.Summary;
 import dev.troupe.transactions.saga.SagaStatus;
+import dev.troupe.transactions.saga.StepStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -71,8 +73,11 @@ final class SagaBodies {
   record StepBody(String step, String at, String state, int attempts, Instant since, String note) {
 
     static StepBody of(StepStanding it) {
+      boolean isWaiting =
+          it.status() == StepStatus.DOING && it.participant().equals(LocalStep.WAITS);
+      String state = isWaiting ? "waiting" : name(it.status());
       return new StepBody(
-          it.name(), it.participant(), name(it.status()), it.attempts(), it.since(), it.note());
+          it.name(), participant(it.participant()), state, it.attempts(), it.since(), it.note());
     }
   }
 
@@ -94,5 +99,10 @@ final class SagaBodies {
 
   static String name(Enum<?> status) {
     return status.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** The steps of a flow have internal participants, which mean nothing to an operator. */
+  static String participant(String name) {
+    return LocalStep.isLocal(name) ? "" : name;
   }
 }

@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** The endpoints that show sagas, and that resume or abandon parked ones. */
+/** The endpoints that show and cancel sagas, and that resume or abandon parked ones. */
 public final class SagaEndpoints {
 
   private static final String ONE = "/sagas/{client}/{sequence}";
@@ -54,6 +54,10 @@ public final class SagaEndpoints {
           Endpoint.admin(
               Endpoint.post(
                   Changed.class, ONE + "/resume", ByOperator.class, SagaEndpoints::resume)),
+          Endpoint.admin(
+              Endpoint.idempotent(
+                  Endpoint.post(
+                      Changed.class, ONE + "/cancel", WithReason.class, SagaEndpoints::cancel))),
           Endpoint.admin(
               Endpoint.idempotent(
                   Endpoint.post(
@@ -179,6 +183,21 @@ public final class SagaEndpoints {
     String by = operator(body.by());
     String reason = text("reason", body.reason(), 500, "describe what was repaired by hand");
     return change(id, "abandoned", to -> new Saga.Abandon(id, by, reason, to));
+  }
+
+  private CompletionStage<Response> cancel(RequestParams params, WithReason body) {
+    RequestKey id = id(params);
+    String reason =
+        operator(body.by()) + ": " + text("reason", body.reason(), 500, "say why it is cancelled");
+    var handle = sagas.handle(id).filter(any -> id.sequence() == 1);
+    if (handle.isEmpty()) {
+      throw new BadRequest(
+          409, id + " cannot be cancelled: it is not a saga of this node's Transactions extension");
+    }
+    String tooLate = id + " cannot be cancelled: it has finished, or has requested its pivot";
+    return ActorClient.respond(
+        handle.get().cancel(id.client().split(":", 2)[1], reason),
+        isCancelled -> isCancelled ? accepted(id, "cancelled") : Response.error(409, tooLate));
   }
 
   private CompletionStage<Response> change(

@@ -1,5 +1,6 @@
 package dev.troupe.management.application;
 
+import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.StepStatus;
 import java.time.Instant;
@@ -36,13 +37,17 @@ record SagaHistory(boolean complete, List<Line> events) {
   private static Line line(Saga.Event event) {
     return switch (event) {
       case Saga.SagaStarted it -> line(it, "started", "version " + it.version());
-      case Saga.StepDecided it -> line(it, "requested", it.request().participant());
+      case Saga.StepDecided it when it.request().participant().equals(LocalStep.WAITS) ->
+          line(it, "waiting", "");
+      case Saga.StepDecided it ->
+          line(it, "requested", SagaBodies.participant(it.request().participant()));
       case Saga.StepRetried it -> line(it, "retried", "attempt " + it.attempt());
       case Saga.StepDone it -> line(it, "done", "");
       case Saga.StepRefused it -> line(it, "refused", it.reason());
       case Saga.StepUnknown it -> line(it, "unknown", it.reason());
       case Saga.SagaTurned it -> line(it, "compensating", it.reason());
-      case Saga.CompensationDecided it -> line(it, "compensating", it.request().participant());
+      case Saga.CompensationDecided it ->
+          line(it, "compensating", SagaBodies.participant(it.request().participant()));
       case Saga.CompensationDone it -> line(it, "compensated", "");
       case Saga.CompensationFailed it -> line(it, "compensation-failed", it.reason());
       case Saga.DeadlinePassed it -> line(it, "deadline-passed", "");
