@@ -121,6 +121,11 @@ public final class Placement {
     return new Placed(partitions.host, coordinator.get().location());
   }
 
+  /** Returns whether every member that has started this name has a build with partitions. */
+  public boolean isUpgraded(String name) {
+    return spread.containsKey(name) && spread.get(name).isUpgraded();
+  }
+
   /** Returns whether a partition of this name is known to have no reachable host. */
   public boolean isMoving(String name) {
     return isCluster

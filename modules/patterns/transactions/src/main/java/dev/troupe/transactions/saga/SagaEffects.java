@@ -107,7 +107,12 @@ final class SagaEffects {
       switch (event) {
         case StepDecided e -> requests.add(e.request().key());
         case CompensationDecided e -> requests.add(e.request().key());
-        case StepRetried e -> requests.add(state.table().request(e.saga(), e.step()));
+        case StepRetried e ->
+            state
+                .table()
+                .find(e.saga())
+                .flatMap(it -> it.step(e.step()).request())
+                .ifPresent(it -> requests.add(it.key()));
         case SagaResumed e -> requests.addAll(state.table().awaited(e.saga()));
         case SagaStarted e -> awaitDeadline(state, e.saga(), now);
         case SagaParked e -> waiting.notifyOf(state.table(), e.saga());
@@ -335,6 +340,13 @@ final class SagaEffects {
 
   void await(SagaState state, AwaitEnd request) {
     waiting.add(state.table(), request);
+  }
+
+  /**
+   * A caller resends {@link SpreadOrchestrator.Run} as a start, and then waits at another address.
+   */
+  void stopAwaiting(Saga.Start resent) {
+    waiting.remove(resent.id(), resent.replyTo());
   }
 
   private void end(SagaState state, RequestKey saga) {

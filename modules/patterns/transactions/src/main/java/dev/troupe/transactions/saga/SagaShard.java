@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonSubTypes.Type;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.troupe.core.Wire;
+import dev.troupe.core.effects.GroupCommit;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.retention.PersistentActor;
@@ -55,6 +56,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
       @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
           @JsonSubTypes({
             @Type(Saga.Start.class),
+            @Type(SpreadOrchestrator.Run.class),
             @Type(Saga.Get.class),
             @Type(Saga.AwaitEnd.class),
             @Type(Saga.ListSagas.class),
@@ -120,6 +122,10 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
   private final SagaEffects effects;
   private final SagaTimers timers;
   private final Duration permitTimeout;
+
+  /** For the extension's shards, whose journal needs a round trip between nodes for each write. */
+  private final Optional<GroupCommit<Wire, SagaState>> group;
+
   private final WaitingSagas waiting;
   private final Passivation<SagaState> passivation;
   private final int shard;
@@ -191,6 +197,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
             context.messageAdapter(Participant.Reply.class, Replied::new),
             timers);
     this.shard = shard;
+    this.group = host.map(it -> new GroupCommit<>(context, Effect(), SagaState::apply));
     this.layout = host.map(it -> it.partitions().layout()).orElse(List.of());
     this.waiting =
         new WaitingSagas(SerializationExtension.get(context.getSystem()), effects, this::now);
@@ -228,7 +235,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
 
   @Override
   protected EventHandler<SagaState, Wire> applyEvent() {
-    return SagaState::apply;
+    return group.map(GroupCommit::eventHandler).orElse(SagaState::apply);
   }
 
   @Override
@@ -253,7 +260,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
 
   @Override
   public CommandHandler<Message, Wire, SagaState> commandHandler() {
-    return this::handle;
+    return group.map(it -> it.<Message>commandHandler(this::handle)).orElse(this::handle);
   }
 
   private Effect<Wire, SagaState> handle(SagaState state, Message message) {
@@ -352,6 +359,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
             case Wire it when !found.isEmpty() -> passivation.activate(found, again);
             case Wire it when next.isPresent() ->
                 Effect().none().thenRun(() -> partitions.tell(next.get()));
+            case SpreadOrchestrator.Run(var it) -> run(state, it);
             case Intervention it ->
                 answer(
                     new Interventions(state, now()).decide(it, partitions.isUpgraded()),
@@ -359,6 +367,14 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
             default -> handleCommand(state, (Saga.Command) message.content(), now());
           };
         });
+  }
+
+  private Effect<Wire, SagaState> run(SagaState state, Start command) {
+    var decision = state.start(command, now());
+    var await = new AwaitEnd(command.id(), command.replyTo().unsafeUpcast());
+    return decision.events().isEmpty()
+        ? answer(decision, command.replyTo())
+        : persistAndRun(decision.events()).thenRun(s -> effects.await(s, await));
   }
 
   /** Pages are a format that commit 8d105fb8 cannot read. */
@@ -386,7 +402,10 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
   private Effect<Wire, SagaState> handleCommand(
       SagaState state, Saga.Command command, Instant now) {
     return switch (command) {
-      case Start c -> answer(state.start(c, now), c.replyTo());
+      case Start c -> {
+        effects.stopAwaiting(c);
+        yield answer(state.start(c, now), c.replyTo());
+      }
       case Resume c -> answer(state.resume(c, now), c.replyTo());
       case Abandon c -> answer(state.abandon(c, now), c.replyTo());
       case Get c -> Effect().none().thenRun(s -> c.replyTo().tell(s.table().get(c.id())));

@@ -123,11 +123,6 @@ final class SagaTable {
         .filter(asked -> asked.request().key().equals(key));
   }
 
-  /** Returns the key of the latest request of a step. */
-  RequestKey request(RequestKey saga, String step) {
-    return sagas.get(saga).step(step).request().orElseThrow().key();
-  }
-
   /** Returns the keys of the pending requests of a saga. */
   List<RequestKey> awaited(RequestKey saga) {
     return find(saga).stream()

@@ -17,8 +17,15 @@ import org.apiguardian.api.API;
 public record SpreadOrchestrator(SagaHost host, SagaSettings settings, Definitions definitions)
     implements Partitions.Work {
 
+  /** A start that, if it is new, is answered as {@link Saga.AwaitEnd} is. It saves a round trip. */
+  public record Run(Saga.Start start) implements Wire {}
+
   static RequestKey idOf(Wire command) {
-    return command instanceof Intervention it ? it.id() : ((Saga.OfOne) command).id();
+    return switch (command) {
+      case Intervention it -> it.id();
+      case Run it -> it.start().id();
+      default -> ((Saga.OfOne) command).id();
+    };
   }
 
   static List<Integer> shardsOf(Wire command, List<Integer> layout) {

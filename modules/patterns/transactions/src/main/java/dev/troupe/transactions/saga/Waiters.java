@@ -41,6 +41,10 @@ final class Waiters {
     }
   }
 
+  void remove(RequestKey saga, ActorRef<?> client) {
+    size -= clients.containsKey(saga) && clients.get(saga).remove(client) ? 1 : 0;
+  }
+
   /** Answers the waiters of a saga that has finished or is parked. */
   void notifyOf(SagaTable table, RequestKey saga) {
     Set<ActorRef<GetReply>> waiters =

@@ -10,11 +10,13 @@ import dev.troupe.transactions.placement.Placement;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -66,17 +68,20 @@ record Resender(Placement placement, String target, CompletableFuture<?> call) {
    */
   <R> CompletionStage<R> ask(
       Function<ActorRef<R>, ?> request, Duration timeout, Supplier<RuntimeException> onTimeout) {
-    return ask(request, true, timeout, onTimeout);
+    return ask(request, Optional.of(it -> it), timeout, onTimeout);
   }
 
   <R> CompletionStage<R> askOnce(
       Function<ActorRef<R>, ?> request, Supplier<RuntimeException> onTimeout) {
-    return ask(request, false, TIMEOUT, onTimeout);
+    return ask(request, Optional.empty(), TIMEOUT, onTimeout);
   }
 
-  private <R> CompletionStage<R> ask(
+  /**
+   * @param resent turns the request into the one to resend; empty to send it once
+   */
+  <R> CompletionStage<R> ask(
       Function<ActorRef<R>, ?> request,
-      boolean resends,
+      Optional<UnaryOperator<Object>> resent,
       Duration timeout,
       Supplier<RuntimeException> onTimeout) {
     var system = placement.system();
@@ -84,9 +89,9 @@ record Resender(Placement placement, String target, CompletableFuture<?> call) {
     Function<ActorRef<R>, Done> first =
         replyTo -> {
           Object message = request.apply(replyTo);
-          Runnable send = () -> placement.request(target, message, call);
-          send.run();
-          if (resends) {
+          placement.request(target, message, call);
+          if (resent.isPresent()) {
+            Runnable send = () -> placement.request(target, resent.get().apply(message), call);
             resending.complete(
                 system
                     .scheduler()

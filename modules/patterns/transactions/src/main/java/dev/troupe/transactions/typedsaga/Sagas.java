@@ -1,6 +1,7 @@
 package dev.troupe.transactions.typedsaga;
 
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.core.Wire;
 import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.Handles;
 import dev.troupe.core.extension.JsonValues;
@@ -96,8 +97,15 @@ public final class Sagas<T> {
    */
   public CompletionStage<Saga.Standing> run(String key, T data, Duration timeout) {
     var deadline = Deadline.in(placement.system(), Resender.bounded(timeout));
+    boolean awaits = placement.isUpgraded("saga-" + name);
     return call(
-        it -> start(it, key, data, deadline).thenCompose(started -> await(it, key, deadline)));
+        it ->
+            start(it, key, data, deadline, awaits)
+                .thenCompose(
+                    reply ->
+                        reply instanceof Saga.Standing saga && hasOutcome(saga)
+                            ? CompletableFuture.completedStage(saga)
+                            : await(it, key, deadline)));
   }
 
   /**
@@ -108,42 +116,52 @@ public final class Sagas<T> {
    *     many sagas run, and with {@link OutcomeUnknownException} after a minute
    */
   public CompletionStage<Done> start(String key, T data) {
-    return call(it -> start(it, key, data, Deadline.in(placement.system(), Resender.TIMEOUT)));
+    return call(
+        it ->
+            start(it, key, data, Deadline.in(placement.system(), Resender.TIMEOUT), false)
+                .thenApply(reply -> Done.done()));
   }
 
-  private CompletionStage<Done> start(Resender actor, String key, T data, Deadline deadline) {
+  private CompletionStage<Wire> start(
+      Resender actor, String key, T data, Deadline deadline, boolean awaits) {
     var firstAttempt = Deadline.in(placement.system(), Resender.INTERVAL);
-    return CompletableFuture.completedStage(key)
-        .thenApply(it -> facts(json, data))
-        .thenCompose(
-            facts -> {
-              var id = id(key);
-              return actor.<Saga.StartReply>ask(
-                  replyTo -> new Saga.Start(id, name, facts, replyTo),
-                  deadline.left(),
-                  () -> unknown(key, "may have started: its orchestrator did not reply in time"));
-            })
+    var facts = facts(json, data);
+    var id = id(key);
+    return actor
+        .<Wire>ask(
+            replyTo -> {
+              var start = new Saga.Start(id, name, facts, replyTo.narrow());
+              return awaits ? new SpreadOrchestrator.Run(start) : start;
+            },
+            Optional.of(it -> it instanceof SpreadOrchestrator.Run run ? run.start() : it),
+            deadline.left(),
+            () -> unknown(key, "may have started: its orchestrator did not reply in time"))
         .thenApply(
             reply ->
-                switch (reply) {
-                  case Saga.Started started -> Done.done();
-                  case Saga.AlreadyStarted started -> Done.done();
-                  // Equal sets and maps can have different JSON.
-                  case Saga.Conflict it when json.read(it.facts().text(DATA)).equals(data) ->
-                      Done.done();
-                  case Saga.Conflict it ->
-                      throw RejectedException.byTroupe(
-                          about(key, "exists with other data: use another key"));
-                  case Saga.StartExpired it ->
-                      throw unknown(key, "finished too long ago to be known");
-                  case Saga.NoSuchDefinition it ->
-                      throw RejectedException.byTroupe(about(key, "has no definition"));
-                  case Saga.Overloaded it when firstAttempt.hasPassed() ->
-                      throw unknown(key, "may yet start, but the orchestrator is at " + it.limit());
-                  case Saga.Overloaded it ->
-                      throw new UnavailableException(
-                          about(key, "was not started: reached " + it.limit()));
-                });
+                reply instanceof Saga.StartReply it ? checked(it, key, data, firstAttempt) : reply);
+  }
+
+  private static boolean hasOutcome(Saga.Standing saga) {
+    return saga.status().ended() || saga.status() == SagaStatus.PARKED;
+  }
+
+  private Saga.StartReply checked(
+      Saga.StartReply reply, String key, T data, Deadline firstAttempt) {
+    return switch (reply) {
+      case Saga.Started it -> it;
+      case Saga.AlreadyStarted it -> it;
+      // Equal sets and maps can have different JSON.
+      case Saga.Conflict it when json.read(it.facts().text(DATA)).equals(data) -> it;
+      case Saga.Conflict it ->
+          throw RejectedException.byTroupe(about(key, "exists with other data: use another key"));
+      case Saga.StartExpired it -> throw unknown(key, "finished too long ago to be known");
+      case Saga.NoSuchDefinition it ->
+          throw RejectedException.byTroupe(about(key, "has no definition"));
+      case Saga.Overloaded it when firstAttempt.hasPassed() ->
+          throw unknown(key, "may yet start, but the orchestrator is at " + it.limit());
+      case Saga.Overloaded it ->
+          throw new UnavailableException(about(key, "was not started: reached " + it.limit()));
+    };
   }
 
   private CompletionStage<Saga.Standing> await(Resender actor, String key, Deadline deadline) {
@@ -157,7 +175,7 @@ public final class Sagas<T> {
               if (!(reply instanceof Saga.Standing saga)) {
                 throw unknown(key, "has finished, and was evicted: see troupe.saga.finished-ttl");
               }
-              if (saga.status().ended() || saga.status() == SagaStatus.PARKED) {
+              if (hasOutcome(saga)) {
                 return CompletableFuture.completedStage(saga);
               }
               if (deadline.hasPassed()) {
