@@ -313,14 +313,15 @@ public final class Sagas<T> {
 
   /** Returns a saga's events, if the journal still has them: see {@link SagaEvents#read}. */
   @API(status = API.Status.INTERNAL)
-  public CompletionStage<List<Saga.Event>> history(RequestKey id) {
+  public static CompletionStage<List<Saga.Event>> history(Sagas<?> sagas, RequestKey id) {
     String key = "troupe.outbox.read-journal";
-    return call(
+    Placement placement = sagas.placement;
+    return sagas.call(
         any ->
             SagaEvents.read(
                 placement.system(),
                 placement.configWithReadJournal(key).getString(key),
-                "saga-" + name,
+                "saga-" + sagas.name,
                 id));
   }
 

@@ -27,6 +27,7 @@ import dev.troupe.transactions.saga.Saga.Page;
 import dev.troupe.transactions.saga.Saga.Standing;
 import dev.troupe.transactions.saga.Saga.Summary;
 import dev.troupe.transactions.saga.SagaStatus;
+import dev.troupe.transactions.typedsaga.Sagas;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -118,7 +119,7 @@ public final class SagaEndpoints {
     CompletionStage<List<Saga.Event>> events =
         sagas
             .handle(id)
-            .map(it -> it.history(id).exceptionally(unreadable -> List.of()))
+            .map(it -> Sagas.history(it, id).exceptionally(unreadable -> List.of()))
             .orElse(completedStage(List.of()));
     var response =
         get(id)
