@@ -328,6 +328,28 @@ class ArchitectureTest {
         .check(TROUPE);
   }
 
+  /** Scala's {@code private[pekko]} is public in bytecode, so the internal API is listed here. */
+  @Test
+  void onlyTheAdapterPackagesUsePekkosInternalsAndPersistenceSpis() {
+    var types =
+        nameMatching(
+            "org\\.apache\\.pekko\\.(.*\\.internal\\..*|.*\\.(JournalProtocol|SnapshotProtocol"
+                + "|IdentityEventAdapters|InternalActorRef|\\w*ActorRefProvider|\\w*Cell|ClusterReadView"
+                + "|Reachability|TcpConnection|Artery\\w*|ThisActorSystemQuarantinedEvent"
+                + "|AsyncWriteJournal|SnapshotStore)(\\$.*)?)");
+    var lookups = calls("org.apache.pekko.persistence.Persistence", "\\w+For");
+    var allowed =
+        resideInAnyPackage(
+            "dev.troupe.core.pekko", "dev.troupe.journal.pekko", "dev.troupe.simulation..");
+    for (var rule :
+        List.of(
+            noClasses().should().dependOnClassesThat(types),
+            noClasses().should().accessTargetWhere(lookups))) {
+      rule.check(TROUPE.that(DescribedPredicate.not(allowed)));
+      assertThat(rule.evaluate(TROUPE.that(allowed)).hasViolation()).isTrue();
+    }
+  }
+
   /** Pekko's ask can receive another request's reply; see the Javadoc of {@code core.ask}. */
   @Test
   void noCodeUsesPekkosAskPattern() {

@@ -110,6 +110,12 @@ final class Signatures {
 
   /** An internal base class passes its type arguments on, so it is listed as its own superclass. */
   private static String visibleName(Type parent) {
+    if (parent instanceof Class<?> adapter
+        && !adapter.isInterface()
+        && adapter.getSuperclass() != Object.class
+        && isInternal(adapter.getAnnotation(API.class))) {
+      return visibleName(adapter.getGenericSuperclass());
+    }
     return parent instanceof ParameterizedType generic
             && generic.getRawType() instanceof Class<?> base
             && !base.isInterface()

@@ -1,8 +1,8 @@
 package dev.troupe.journal;
 
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.journal.Committer.Command;
 import dev.troupe.journal.LiveQueries.Awaited;
+import dev.troupe.journal.pekko.PluginClient;
 import dev.troupe.journal.store.JournalRecord;
 import dev.troupe.journal.store.JournalRecord.Head.OfWrite;
 import dev.troupe.journal.store.Offsets;
@@ -121,8 +121,8 @@ public final class JournalReader {
   public JournalReader(ExtendedActorSystem system, String plugin, String dispatcher) {
     this(
         system,
-        Persistence.get(system).journalFor(plugin, ConfigFactory.empty()),
-        Persistence.get(system).adaptersFor(plugin, ConfigFactory.empty()),
+        PluginClient.journal(Persistence.get(system), plugin),
+        PluginClient.adapters(Persistence.get(system), plugin),
         dispatcher);
   }
 

@@ -1,6 +1,7 @@
 package dev.troupe.journal;
 
 import com.typesafe.config.Config;
+import dev.troupe.journal.pekko.JournalPlugin;
 import dev.troupe.journal.store.JournalRecord;
 import dev.troupe.journal.store.JournalStore;
 import dev.troupe.journal.store.StoreSettings;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -22,15 +24,11 @@ import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.event.Logging;
 import org.apache.pekko.event.LoggingAdapter;
-import org.apache.pekko.japi.pf.ReceiveBuilder;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
-import org.apache.pekko.persistence.journal.japi.AsyncWriteJournal;
-import scala.PartialFunction;
-import scala.concurrent.Future;
 import scala.concurrent.Promise;
 import scala.jdk.javaapi.CollectionConverters;
-import scala.runtime.BoxedUnit;
+import scala.jdk.javaapi.FutureConverters;
 
 /**
  * The journal plugin {@code troupe.journal}. It serializes events and passes them to the {@code
@@ -38,11 +36,10 @@ import scala.runtime.BoxedUnit;
  *
  * <p>See {@code reference.conf}. An invalid setting fails its start, naming the key.
  */
-public final class LogJournal extends AsyncWriteJournal {
+public final class LogJournal extends JournalPlugin {
 
   private final LoggingAdapter log = Logging.getLogger(context().system(), this);
   private final MovingActors moving = new MovingActors(log::warning);
-  private final EventCodec codec;
   private final ActorRef committer;
   private final Replay replay;
   private final boolean failsWhenDiskIsFull;
@@ -51,7 +48,6 @@ public final class LogJournal extends AsyncWriteJournal {
   public LogJournal(Config config, String path) {
     ExtendedActorSystem system = (ExtendedActorSystem) context().system();
     JournalSettings settings = readSettings(system, config, path, "journal-plugin-fallback");
-    codec = new EventCodec(system);
     failsWhenDiskIsFull = JournalSettings.failsWhenDiskIsFull(system.settings().config());
     committer =
         context()
@@ -120,16 +116,15 @@ public final class LogJournal extends AsyncWriteJournal {
 
   /** Forwards the requests of the read journal. */
   @Override
-  public PartialFunction<Object, BoxedUnit> receivePluginInternal() {
-    return ReceiveBuilder.create()
-        .match(Committer.Command.class, request -> committer.forward(request, context()))
-        .build()
-        .onMessage();
+  protected boolean intercepts(Object message, boolean isRecovery) {
+    if (message instanceof Committer.Command) {
+      committer.forward(message, context());
+    }
+    return message instanceof Committer.Command;
   }
 
   @Override
-  public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(
-      Iterable<AtomicWrite> messages) {
+  protected CompletionStage<Iterable<Optional<Exception>>> write(Iterable<AtomicWrite> messages) {
     List<JournalRecord.Write> writes = new ArrayList<>();
     List<Optional<Exception>> rejections = new ArrayList<>();
     long bytes = 0;
@@ -146,7 +141,7 @@ public final class LogJournal extends AsyncWriteJournal {
     Promise<Iterable<Optional<Exception>>> done = Futures.promise();
     Supplier<Iterable<Optional<Exception>>> refused = () -> diskFull(rejections.size());
     committer.tell(new Committer.Command.Write<>(writes, rejections, refused, done), self());
-    return done.future();
+    return FutureConverters.asJava(done.future());
   }
 
   private List<Optional<Exception>> diskFull(int writes) {
@@ -173,23 +168,24 @@ public final class LogJournal extends AsyncWriteJournal {
   }
 
   @Override
-  public Future<Void> doAsyncDeleteMessagesTo(String persistenceId, long toSequenceNr) {
+  protected CompletionStage<Void> delete(String persistenceId, long toSequenceNr) {
     Promise<Void> done = Futures.promise();
     committer.tell(new Committer.Command.Delete(persistenceId, toSequenceNr, done), self());
-    return done.future();
+    return FutureConverters.asJava(done.future());
   }
 
   @Override
-  public Future<Long> doAsyncReadHighestSequenceNr(String persistenceId, long fromSequenceNr) {
+  protected CompletionStage<Long> highest(String persistenceId) {
     moving.starts(persistenceId, sender());
     Promise<Long> answer = Futures.promise();
     committer.tell(new Committer.Command.Highest(persistenceId, answer), self());
-    return answer.future();
+    return FutureConverters.asJava(answer.future());
   }
 
   @Override
-  public Future<Void> doAsyncReplayMessages(
+  protected CompletionStage<Void> replay(
       String persistenceId, long from, long to, long max, Consumer<PersistentRepr> visitor) {
-    return replay.run(new Replay.Range(persistenceId, from, to, max), visitor);
+    return FutureConverters.asJava(
+        replay.run(new Replay.Range(persistenceId, from, to, max), visitor));
   }
 }

@@ -1,6 +1,7 @@
 package dev.troupe.journal;
 
 import com.typesafe.config.Config;
+import dev.troupe.journal.pekko.PluginClient;
 import dev.troupe.journal.store.JournalRecord;
 import java.util.Collections;
 import java.util.List;
@@ -13,7 +14,6 @@ import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.event.Logging;
 import org.apache.pekko.persistence.PersistentRepr;
-import org.apache.pekko.persistence.journal.IdentityEventAdapters$;
 import org.apache.pekko.persistence.journal.Tagged;
 import org.apiguardian.api.API;
 import scala.concurrent.Promise;
@@ -52,8 +52,7 @@ public final class StateLog {
                 .withDispatcher(settings.commitDispatcher()),
             path);
     this.reader =
-        new JournalReader(
-            system, committer, IdentityEventAdapters$.MODULE$, settings.replayDispatcher());
+        new JournalReader(system, committer, PluginClient.NO_ADAPTERS, settings.replayDispatcher());
   }
 
   /** Returns a reader that sees the latest state of each id as an event. */

@@ -3,7 +3,6 @@ package dev.troupe.clusterjournal;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.clusterjournal.client.ChunkReader.Owner;
-import dev.troupe.clusterjournal.client.Claims;
 import dev.troupe.clusterjournal.protocol.ChunkedValue;
 import dev.troupe.clusterjournal.protocol.Failures;
 import dev.troupe.clusterjournal.protocol.Journal;
@@ -19,6 +18,7 @@ import dev.troupe.clusterjournal.runtime.ChunkClient.Upload;
 import dev.troupe.clusterjournal.runtime.EncodedWrite;
 import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.journal.EventCodec;
+import dev.troupe.journal.pekko.JournalPlugin;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,36 +28,24 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
-import org.apache.pekko.actor.ActorRef;
-import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.persistence.AtomicWrite;
-import org.apache.pekko.persistence.JournalProtocol;
 import org.apache.pekko.persistence.PersistentRepr;
-import org.apache.pekko.persistence.journal.japi.AsyncWriteJournal;
 import org.apiguardian.api.API;
-import scala.PartialFunction;
-import scala.concurrent.Future;
 import scala.jdk.javaapi.CollectionConverters;
-import scala.jdk.javaapi.FutureConverters;
-import scala.runtime.BoxedUnit;
 
 /**
  * The journal plugin {@code troupe.cluster-journal}. It serializes events and sends them to the
  * group of their persistence id.
  */
-public final class ClusterJournal extends AsyncWriteJournal {
+public final class ClusterJournal extends JournalPlugin {
 
   private static final int MAX_ID_LENGTH = 512;
 
-  private final EventCodec codec = new EventCodec((ExtendedActorSystem) context().system());
   private final JournalRuntime groups = JournalRuntime.in(Adapter.toTyped(context().system()));
   private final int maxBytes = groups.maxBytes();
   private final ChunkClient chunks = new ChunkClient(groups);
   private final boolean isReadOnly;
-
-  /** The actor whose request is being handled. The plugin API does not pass it on. */
-  private ActorRef requester;
 
   /** Creates a journal that can write. */
   public ClusterJournal() {
@@ -80,28 +68,15 @@ public final class ClusterJournal extends AsyncWriteJournal {
   }
 
   @Override
-  public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
-    if (groups.restore().defers(message, self(), sender())) {
-      return;
-    }
-    switch (message) {
-      case Claims.Drain drain -> {
-        drain.forward();
-        return;
-      }
-      case JournalProtocol.WriteMessages it -> requester = it.persistentActor();
-      case JournalProtocol.ReplayMessages it -> requester = it.persistentActor();
-      case JournalProtocol.DeleteMessagesTo it -> requester = it.persistentActor();
-      default -> requester = sender();
-    }
-    super.aroundReceive(receive, message);
+  protected boolean intercepts(Object message, boolean isRecovery) {
+    return groups.intercepts(message, isRecovery, self(), sender());
   }
 
   /** An accepted write, and its index in the batch. */
   private record Accepted(int index, EncodedWrite write) {}
 
   @Override
-  public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(Iterable<AtomicWrite> writes) {
+  protected CompletionStage<Iterable<Optional<Exception>>> write(Iterable<AtomicWrite> writes) {
     if (isReadOnly) {
       return ReadOnly.failure();
     }
@@ -120,7 +95,7 @@ public final class ClusterJournal extends AsyncWriteJournal {
     for (var ofId : accepted.entrySet()) {
       done = done.thenCombine(write(ofId.getKey(), ofId.getValue(), results), (one, next) -> next);
     }
-    return FutureConverters.asScala(done.thenApply(all -> results));
+    return done.thenApply(all -> results);
   }
 
   /** Throws if the write has to be rejected. */
@@ -214,7 +189,7 @@ public final class ClusterJournal extends AsyncWriteJournal {
   }
 
   @Override
-  public Future<Void> doAsyncDeleteMessagesTo(String id, long upTo) {
+  protected CompletionStage<Void> delete(String id, long upTo) {
     if (isReadOnly) {
       return ReadOnly.failure();
     }
@@ -224,7 +199,7 @@ public final class ClusterJournal extends AsyncWriteJournal {
             .find(id, requester)
             .map(claim -> claim.deleteEvents(upTo, deletion -> groups.write(id, deletion)))
             .orElseGet(() -> deleteUnclaimed(id, upTo));
-    return FutureConverters.asScala(deleted.thenApply(done -> null));
+    return deleted.thenApply(done -> null);
   }
 
   /** Bounds the deletion as {@code ActorClaim.deleteEvents} does. */
@@ -237,20 +212,14 @@ public final class ClusterJournal extends AsyncWriteJournal {
   }
 
   @Override
-  public Future<Long> doAsyncReadHighestSequenceNr(String id, long from) {
-    return FutureConverters.asScala(
-        isReadOnly
-            ? groups.read(id, new ReadHighest(id), Highest.class).thenApply(Highest::number)
-            : groups.claims().beforeEvents(id, requester).thenApply(Journal.Claimed::highest));
+  protected CompletionStage<Long> highest(String id) {
+    return isReadOnly
+        ? groups.read(id, new ReadHighest(id), Highest.class).thenApply(Highest::number)
+        : groups.claims().beforeEvents(id, requester).thenApply(Journal.Claimed::highest);
   }
 
   @Override
-  public Future<Void> doAsyncReplayMessages(
-      String id, long from, long to, long most, Consumer<PersistentRepr> replay) {
-    return FutureConverters.asScala(replay(id, from, to, most, replay));
-  }
-
-  private CompletionStage<Void> replay(
+  protected CompletionStage<Void> replay(
       String id, long from, long to, long most, Consumer<PersistentRepr> replay) {
     if (from > to || most <= 0) {
       return CompletableFuture.completedStage(null);

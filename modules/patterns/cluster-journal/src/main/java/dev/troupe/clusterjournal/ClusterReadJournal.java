@@ -1,6 +1,5 @@
 package dev.troupe.clusterjournal;
 
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.clusterjournal.client.ChunkReader.Owner;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.protocol.Failures;
@@ -22,6 +21,7 @@ import dev.troupe.clusterjournal.state.Consumers;
 import dev.troupe.clusterjournal.watch.Wakeups.Interest;
 import dev.troupe.journal.EventCodec;
 import dev.troupe.journal.JournalReader;
+import dev.troupe.journal.pekko.PluginClient;
 import dev.troupe.journal.query.AbstractReadJournal;
 import dev.troupe.journal.query.ConsumerOffsets;
 import dev.troupe.journal.query.JournalStreams;
@@ -97,8 +97,7 @@ public final class ClusterReadJournal extends AbstractReadJournal
     this.groups = JournalRuntime.in(this.system);
     this.chunks = new ChunkClient(groups);
     this.streams = new OrderedStreams(this.system, pollEvery);
-    this.adapters =
-        Persistence.get(system).adaptersFor(ClusterJournalSettings.PATH, ConfigFactory.empty());
+    this.adapters = PluginClient.adapters(Persistence.get(system), ClusterJournalSettings.PATH);
     this.codec = new EventCodec(system);
   }
 

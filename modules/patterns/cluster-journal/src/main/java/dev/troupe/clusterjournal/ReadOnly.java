@@ -1,8 +1,7 @@
 package dev.troupe.clusterjournal;
 
 import com.typesafe.config.Config;
-import org.apache.pekko.dispatch.Futures;
-import scala.concurrent.Future;
+import java.util.concurrent.CompletableFuture;
 
 /** The setting {@code read-only} of a plugin, with which an actor recovers without a claim. */
 final class ReadOnly {
@@ -16,8 +15,8 @@ final class ReadOnly {
   }
 
   /** Returns the result of every write and deletion. */
-  static <T> Future<T> failure() {
-    return Futures.failed(
+  static <T> CompletableFuture<T> failure() {
+    return CompletableFuture.failedFuture(
         new UnsupportedOperationException(
             "this plugin is read-only: to write or delete, use troupe.cluster-journal and troupe.cluster-snapshot-store"));
   }

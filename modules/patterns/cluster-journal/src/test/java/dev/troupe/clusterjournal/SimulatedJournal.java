@@ -114,7 +114,11 @@ final class SimulatedJournal {
   private void askForStatus(ActorSystem<?> system, int groups) {
     for (int i = 0; i < groups; i++) {
       int group = i;
-      var members = JournalRuntime.in(system).members(ClusterJournalSettings.group(group));
+      var members =
+          JournalRuntime.in(system)
+              .node()
+              .discovery()
+              .peers(ReplicatedLog.key(ClusterJournalSettings.group(group)));
       for (SimulatedNode node : sim.nodes()) {
         members
             .find(new NodeId("node-" + node.id()))
@@ -169,7 +173,7 @@ final class SimulatedJournal {
             "transfer",
             system ->
                 JournalRuntime.in(system)
-                    .members(ClusterJournalSettings.group(0))
+                    .node().discovery().peers(ReplicatedLog.key(ClusterJournalSettings.group(0)))
                     .tell(
                         from, new ReplicatedLog.TransferLeadership(0, target, system.ignoreRef())));
     sim.runFor(Duration.ofSeconds(1));

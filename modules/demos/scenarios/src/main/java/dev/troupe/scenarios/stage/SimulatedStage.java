@@ -2,6 +2,7 @@ package dev.troupe.scenarios.stage;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.core.pekko.PluginAccess;
 import dev.troupe.harness.cluster.NodeSpec;
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.simulated.SimulatedWorld;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import org.apache.pekko.persistence.typed.internal.JournalFailureException;
 
 /**
  * Runs nodes in the simulation. Each has the guardian of a real node, but no HTTP server, and joins
@@ -107,7 +107,7 @@ public final class SimulatedStage implements Stage {
     }
     if (side.nodes().stream().anyMatch(node -> node.roles().contains("shop"))) {
       // A service that cannot reach a majority of its journal nodes stops, and is restarted.
-      world.allowFailure(JournalFailureException.class);
+      world.allowFailure(PluginAccess.FAILURE);
     }
     if (side.faults().stream().anyMatch(SimulatedStage::isBitRot)) {
       world.allowFailure(IOException.class); // refusing damaged data is the correct reaction

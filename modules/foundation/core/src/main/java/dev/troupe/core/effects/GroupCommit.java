@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.persistence.typed.internal.SideEffect;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EffectFactories;
@@ -47,7 +46,7 @@ public final class GroupCommit<E, S> {
   private final EffectFactories<E, S> effects;
   private final EventHandler<S, E> applyEvent;
   private final List<E> events = new ArrayList<>();
-  private final List<SideEffect<S>> sideEffects = new ArrayList<>();
+  private final List<EffectParts<S>> handled = new ArrayList<>();
   private int bytes;
   private boolean isFlushQueued;
 
@@ -104,7 +103,7 @@ public final class GroupCommit<E, S> {
     if (events.isEmpty()) {
       return effect;
     }
-    sideEffects.addAll(parts.sideEffects());
+    handled.add(parts);
     if (events.size() >= MAX_EVENTS || bytes >= MAX_BYTES || parts.stops()) {
       return flush();
     }
@@ -123,11 +122,10 @@ public final class GroupCommit<E, S> {
 
   @SuppressWarnings("unchecked") // the write has only the actor's events
   private Effect<E, S> flush() {
-    var write = EffectParts.of(effects.persist(List.copyOf(events)));
-    var all = new EffectParts<>(write.base(), List.copyOf(sideEffects)).effect();
+    var all = EffectParts.combine(effects.persist(List.copyOf(events)), handled);
     appliedAhead = events.size();
     events.clear();
-    sideEffects.clear();
+    handled.clear();
     bytes = 0;
     return (Effect<E, S>) all;
   }

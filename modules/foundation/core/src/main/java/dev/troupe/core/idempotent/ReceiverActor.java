@@ -22,15 +22,12 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.BackoffSupervisorStrategy;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.PreRestart;
 import org.apache.pekko.actor.typed.Signal;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.persistence.typed.EventAdapter;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
-import org.apache.pekko.persistence.typed.internal.Callback;
-import org.apache.pekko.persistence.typed.internal.EventSourcedBehaviorImpl;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EffectBuilder;
@@ -109,7 +106,7 @@ final class ReceiverActor<C, E, S> extends EventSourcedBehavior<C, Object, S> {
       WallClock clock,
       SessionSettings settings,
       boolean groupsCommits) {
-    super(receiver.persistenceId(), onPersistFailure(receiver));
+    super(receiver.persistenceId(), EffectParts.onPersistFailure(receiver));
     this.receiver = receiver;
     this.commands = receiver.commandHandler();
     this.empty = receiver.emptyState();
@@ -135,17 +132,9 @@ final class ReceiverActor<C, E, S> extends EventSourcedBehavior<C, Object, S> {
   private static <E, S> EventHandler<S, E> protectingEmptyState(
       S empty, EventSourcedBehavior<?, E, S> receiver) {
     var own = receiver.eventHandler();
-    return onPersistFailure(receiver).isEmpty()
+    return EffectParts.onPersistFailure(receiver).isEmpty()
         ? own
         : (state, event) -> own.apply(state == empty ? receiver.emptyState() : state, event);
-  }
-
-  private static Optional<BackoffSupervisorStrategy> onPersistFailure(
-      EventSourcedBehavior<?, ?, ?> receiver) {
-    var described = (EventSourcedBehaviorImpl<?, ?, ?>) receiver.createEventSourcedBehavior();
-    return described.supervisionStrategy() instanceof BackoffSupervisorStrategy backoff
-        ? Optional.of(backoff)
-        : Optional.empty();
   }
 
   @Override
@@ -210,16 +199,15 @@ final class ReceiverActor<C, E, S> extends EventSourcedBehavior<C, Object, S> {
     }
     S last = applyAhead(state, parts.events());
     // Only a reply to the client may be computed early: nobody sees it until it is released.
-    var early = replyTo.first().isEmpty() ? parts.replyTo(replyTo) : Optional.<Callback<S>>empty();
-    early.ifPresent(reply -> reply.sideEffect().apply(last));
+    boolean isEarly = replyTo.first().isEmpty() && parts.runReply(replyTo, last);
     Optional<R> answer = replyTo.first();
     var taken = FirstAnswer.none(command, now);
     var all = new ArrayList<>(parts.events());
     all.add(answer.map(it -> taken.with(it, now, system())).orElse(taken));
     var persist = Effect().persist(all);
-    if (early.isPresent() && answer.isPresent()) {
+    if (isEarly && answer.isPresent()) {
       replyTo.discard(); // It is sent in its place among the side effects.
-      parts = parts.replacing(early.get(), () -> replyTo.tell(answer.get()));
+      parts = parts.replacingReply(replyTo, () -> replyTo.tell(answer.get()));
     }
     if (answer.isPresent()) {
       persist = persist.thenRun(replyTo::release);

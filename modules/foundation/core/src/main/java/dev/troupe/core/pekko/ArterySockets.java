@@ -18,7 +18,7 @@ import org.apache.pekko.remote.artery.tcp.ArteryTcpTransport;
 import org.apiguardian.api.API;
 import scala.jdk.javaapi.CollectionConverters;
 
-/** Finds Artery's sockets. Only this class uses Pekko's internals, and it only reads them. */
+/** Finds Artery's sockets. It only reads Pekko's internals. */
 @API(status = API.Status.INTERNAL)
 public final class ArterySockets {
 

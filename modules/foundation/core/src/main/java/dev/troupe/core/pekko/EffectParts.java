@@ -7,15 +7,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.BackoffSupervisorStrategy;
 import org.apache.pekko.persistence.typed.internal.Callback;
 import org.apache.pekko.persistence.typed.internal.CompositeEffect;
 import org.apache.pekko.persistence.typed.internal.EffectImpl;
+import org.apache.pekko.persistence.typed.internal.EventSourcedBehaviorImpl;
 import org.apache.pekko.persistence.typed.internal.ReplyEffectImpl;
 import org.apache.pekko.persistence.typed.internal.SideEffect;
 import org.apache.pekko.persistence.typed.internal.Stash$;
 import org.apache.pekko.persistence.typed.internal.Stop$;
 import org.apache.pekko.persistence.typed.internal.Unhandled$;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apiguardian.api.API;
 import scala.jdk.javaapi.CollectionConverters;
 import scala.runtime.BoxedUnit;
@@ -61,7 +64,7 @@ public record EffectParts<S>(EffectImpl<Object, S> base, List<SideEffect<S>> sid
   }
 
   /** Returns the first {@code thenReply} that is addressed to this very reference. */
-  public Optional<Callback<S>> replyTo(ActorRef<?> recipient) {
+  Optional<Callback<S>> replyTo(ActorRef<?> recipient) {
     for (SideEffect<S> sideEffect : sideEffects) {
       if (sideEffect instanceof Callback<S> callback && isReply(callback, recipient)) {
         return Optional.of(callback);
@@ -89,8 +92,20 @@ public record EffectParts<S>(EffectImpl<Object, S> base, List<SideEffect<S>> sid
     }
   }
 
-  /** Returns these parts with an action in the place of one side effect. */
-  public EffectParts<S> replacing(SideEffect<S> old, Runnable action) {
+  /** Runs the first {@code thenReply} to this reference, and returns whether there is one. */
+  public boolean runReply(ActorRef<?> recipient, S state) {
+    return replyTo(recipient).map(reply -> reply.sideEffect().apply(state)).isPresent();
+  }
+
+  /** Returns a write that is followed by the side effects of all these parts, in order. */
+  public static <S> Effect<Object, S> combine(Effect<?, S> write, List<EffectParts<S>> all) {
+    var sideEffects = all.stream().flatMap(it -> it.sideEffects.stream()).toList();
+    return new EffectParts<>(of(write).base, sideEffects).effect();
+  }
+
+  /** Returns these parts with an action in the place of the reply that {@link #runReply} ran. */
+  public EffectParts<S> replacingReply(ActorRef<?> recipient, Runnable action) {
+    SideEffect<S> old = replyTo(recipient).orElseThrow();
     return new EffectParts<>(
         base, sideEffects.stream().map(it -> it == old ? callback(action) : it).toList());
   }
@@ -122,5 +137,14 @@ public record EffectParts<S>(EffectImpl<Object, S> base, List<SideEffect<S>> sid
 
   public Effect<Object, S> effect() {
     return after(base);
+  }
+
+  /** Returns how the actor restarts after a failed write; empty if it stops. */
+  public static Optional<BackoffSupervisorStrategy> onPersistFailure(
+      EventSourcedBehavior<?, ?, ?> receiver) {
+    var described = (EventSourcedBehaviorImpl<?, ?, ?>) receiver.createEventSourcedBehavior();
+    return described.supervisionStrategy() instanceof BackoffSupervisorStrategy backoff
+        ? Optional.of(backoff)
+        : Optional.empty();
   }
 }

@@ -1,14 +1,8 @@
 package dev.troupe.core.retention;
 
-import com.typesafe.config.ConfigFactory;
+import dev.troupe.core.pekko.PluginAccess;
 import java.util.function.LongConsumer;
-import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.apache.pekko.persistence.JournalProtocol.DeleteMessagesTo;
-import org.apache.pekko.persistence.Persistence;
-import org.apache.pekko.persistence.SnapshotProtocol.DeleteSnapshots;
-import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.SnapshotCompleted;
@@ -26,11 +20,8 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class Retention {
 
-  private final String id;
   private final ActorContext<?> context;
-  private final ActorRef self;
-  private final ActorRef journal;
-  private final ActorRef snapshots;
+  private final PluginAccess plugins;
   private final boolean keepsEvents;
 
   /** The number of events since the last intact snapshot, which gives that snapshot's position. */
@@ -48,12 +39,8 @@ public final class Retention {
       String snapshots,
       boolean keepsEvents) {
     this.keepsEvents = keepsEvents;
-    this.id = id.id();
     this.context = context;
-    this.self = Adapter.toClassic(context.getSelf());
-    var persistence = Persistence.get(context.getSystem());
-    this.journal = persistence.journalFor(journal, ConfigFactory.empty());
-    this.snapshots = persistence.snapshotStoreFor(snapshots, ConfigFactory.empty());
+    this.plugins = PluginAccess.of(context, id.id(), journal, snapshots);
   }
 
   /** Wraps an event handler to count the events that are replayed or persisted. */
@@ -106,10 +93,9 @@ public final class Retention {
           .error(
               "Snapshot {} of {} cannot be read back, so it is deleted and the events are kept. The journal grows until its serializer is fixed.",
               snapshot,
-              id,
+              plugins.id(),
               e);
-      var only = SnapshotSelectionCriteria.create(snapshot, Long.MAX_VALUE, snapshot, 0);
-      snapshots.tell(new DeleteSnapshots(id, only), self);
+      plugins.deleteSnapshots(snapshot, snapshot);
       return false;
     }
   }
@@ -131,14 +117,13 @@ public final class Retention {
 
   /** Deletes all events up to this sequence number. The actor receives the result as a signal. */
   public void deleteEvents(long upTo) {
-    journal.tell(new DeleteMessagesTo(id, upTo, self), self);
+    plugins.deleteEvents(upTo);
   }
 
   /**
    * Deletes all snapshots up to this sequence number. The actor receives the result as a signal.
    */
   public void deleteSnapshots(long upTo) {
-    var older = SnapshotSelectionCriteria.create(upTo, Long.MAX_VALUE);
-    snapshots.tell(new DeleteSnapshots(id, older), self);
+    plugins.deleteSnapshots(0, upTo);
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.journal.pekko;
 
+import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.apache.pekko.persistence.DeleteMessagesSuccess;
 import org.apache.pekko.persistence.DeleteSnapshotsFailure;
 import org.apache.pekko.persistence.DeleteSnapshotsSuccess;
 import org.apache.pekko.persistence.JournalProtocol;
+import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.PersistentEnvelope;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.SaveSnapshotFailure;
@@ -27,6 +29,8 @@ import org.apache.pekko.persistence.SaveSnapshotSuccess;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotProtocol;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
+import org.apache.pekko.persistence.journal.EventAdapters;
+import org.apache.pekko.persistence.journal.IdentityEventAdapters$;
 import org.apiguardian.api.API;
 import scala.jdk.javaapi.CollectionConverters;
 import scala.jdk.javaapi.OptionConverters;
@@ -49,6 +53,8 @@ public final class PluginClient {
 
   private record Replies(List<Object> all) {}
 
+  public static final EventAdapters NO_ADAPTERS = IdentityEventAdapters$.MODULE$;
+
   private static final AtomicLong CLIENTS = new AtomicLong();
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
@@ -61,6 +67,18 @@ public final class PluginClient {
         system.systemActorOf(
             Props.create(Collector.class, Collector::new),
             "plugin-client-" + CLIENTS.incrementAndGet());
+  }
+
+  public static ActorRef journal(Persistence persistence, String plugin) {
+    return persistence.journalFor(plugin, ConfigFactory.empty());
+  }
+
+  public static ActorRef snapshotStore(Persistence persistence, String plugin) {
+    return persistence.snapshotStoreFor(plugin, ConfigFactory.empty());
+  }
+
+  public static EventAdapters adapters(Persistence persistence, String plugin) {
+    return persistence.adaptersFor(plugin, ConfigFactory.empty());
   }
 
   public CompletionStage<Replayed> replay(ActorRef journal, String id, long from, int max) {

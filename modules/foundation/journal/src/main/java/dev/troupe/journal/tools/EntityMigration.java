@@ -1,6 +1,5 @@
 package dev.troupe.journal.tools;
 
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.journal.pekko.PluginClient;
 import dev.troupe.journal.pekko.PluginClient.Replayed;
 import dev.troupe.journal.tools.JournalMigration.Plugins;
@@ -42,8 +41,8 @@ final class EntityMigration {
   private record Side(ActorRef journal, ActorRef snapshots) {
     static Side of(Plugins plugins, Persistence persistence) {
       return new Side(
-          persistence.journalFor(plugins.journal(), ConfigFactory.empty()),
-          persistence.snapshotStoreFor(plugins.snapshotStore(), ConfigFactory.empty()));
+          PluginClient.journal(persistence, plugins.journal()),
+          PluginClient.snapshotStore(persistence, plugins.snapshotStore()));
     }
   }
 

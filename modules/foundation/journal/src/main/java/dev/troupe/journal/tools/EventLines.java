@@ -1,6 +1,5 @@
 package dev.troupe.journal.tools;
 
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.journal.EventCodec;
 import dev.troupe.journal.pekko.PluginClient;
 import java.io.IOException;
@@ -112,7 +111,7 @@ public final class EventLines {
       String plugin, ClassicActorSystemProvider system) {
     var classic = (ExtendedActorSystem) system.classicSystem();
     var codec = new EventCodec(classic);
-    ActorRef journal = Persistence.get(classic).journalFor(plugin, ConfigFactory.empty());
+    ActorRef journal = PluginClient.journal(Persistence.get(classic), plugin);
     var client = new PluginClient(classic);
     Set<String> started = new TreeSet<>();
     return Flow.of(String.class)

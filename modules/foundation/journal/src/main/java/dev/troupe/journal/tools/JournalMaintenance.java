@@ -1,7 +1,6 @@
 package dev.troupe.journal.tools;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.journal.JournalReader;
 import dev.troupe.journal.LogJournal;
 import dev.troupe.journal.pekko.PluginClient;
@@ -75,7 +74,7 @@ public final class JournalMaintenance {
       logs.add(
           new JournalReader(system, plugin, config.getString("troupe.journal.replay-dispatcher")));
     } else if (type.equals(FileSnapshotStore.class.getName())) {
-      snapshotStores.add(Persistence.get(system).snapshotStoreFor(plugin, ConfigFactory.empty()));
+      snapshotStores.add(PluginClient.snapshotStore(Persistence.get(system), plugin));
     } else if (type.equals(LogDurableStateStoreProvider.class.getName())) {
       logs.add(
           DurableStateStoreRegistry.get(system)

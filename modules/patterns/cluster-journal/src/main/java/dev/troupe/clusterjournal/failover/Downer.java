@@ -24,6 +24,7 @@ import dev.troupe.core.cluster.Lasting;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
+import dev.troupe.core.pekko.BrokenLink;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -31,19 +32,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.eventstream.EventStream;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
-import org.apache.pekko.cluster.Reachability;
 import org.apache.pekko.cluster.UniqueAddress;
-import org.apache.pekko.remote.artery.ThisActorSystemQuarantinedEvent;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
@@ -116,10 +113,7 @@ final class Downer {
     this.state = new DowningState(self, settings, now());
     this.majoritySeenAt = now();
     this.nextProposalAt = now();
-    var type = ThisActorSystemQuarantinedEvent.class;
-    var quarantines =
-        context.messageAdapter(type, it -> new QuarantinedBy(it.remoteAddress().uid()));
-    context.getSystem().eventStream().tell(new EventStream.Subscribe<>(type, quarantines));
+    BrokenLink.onQuarantine(context, QuarantinedBy::new);
   }
 
   private Behavior<Message> receive(Message message) {
@@ -162,21 +156,15 @@ final class Downer {
             .sorted(Member.ageOrdering())
             .toList();
     var suspicions =
-        brokenLinks()
+        BrokenLink.all(cluster)
             .map(it -> new Suspicion(it.observer().longUid(), it.subject().longUid()))
             .toList();
     var up = live.stream().filter(it -> it.status() == MemberStatus.up()).toList();
     state.observe(new DowningState.View(uids(live), uids(up), suspicions), now());
   }
 
-  /** Pekko's public API says who is unreachable, but not from where. */
-  private Stream<Reachability.Record> brokenLinks() {
-    return CollectionConverters.asJava(cluster.readView().reachability().records()).stream()
-        .filter(it -> it.status() != Reachability.Reachable$.MODULE$);
-  }
-
   private String brokenLinksOf(UniqueAddress member) {
-    return brokenLinks()
+    return BrokenLink.all(cluster)
         .filter(it -> it.observer().equals(member) || it.subject().equals(member))
         .map(
             it ->

@@ -37,13 +37,11 @@ import dev.troupe.clusterjournal.replica.Registrar;
 import dev.troupe.clusterjournal.state.EntityKeys;
 import dev.troupe.clusterjournal.watch.Wakeups;
 import dev.troupe.consensus.extension.MovableGroups;
-import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.live.LiveNode;
 import dev.troupe.core.monitoring.Monitoring;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.core.node.Peers;
 import dev.troupe.core.trace.Trace;
 import java.time.Duration;
 import java.util.List;
@@ -53,7 +51,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
-import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
@@ -86,7 +84,7 @@ public final class JournalRuntime {
   private final StartupRestore restore;
 
   /** Null until the first use. */
-  private ActorRef<Wakeups.Message> wakeups;
+  private org.apache.pekko.actor.typed.ActorRef<Wakeups.Message> wakeups;
 
   public JournalRuntime(ActorSystem<?> system, ClusterJournalSettings settings) {
     this.system = system;
@@ -151,8 +149,17 @@ public final class JournalRuntime {
     return claims;
   }
 
+  /** Takes a plugin's message if it is a drain, or a recovery that must wait for a restore. */
+  public boolean intercepts(Object message, boolean isRecovery, ActorRef plugin, ActorRef sender) {
+    if (message instanceof Claims.Drain drain) {
+      drain.forward();
+      return true;
+    }
+    return isRecovery && restore.defers(message, plugin, sender);
+  }
+
   /** Returns the actor at which this node's live queries wait. */
-  synchronized ActorRef<Wakeups.Message> wakeups() {
+  synchronized org.apache.pekko.actor.typed.ActorRef<Wakeups.Message> wakeups() {
     if (wakeups == null) {
       var actor =
           Behaviors.supervise(Wakeups.create(node, settings, placement))
@@ -214,11 +221,6 @@ public final class JournalRuntime {
       done = done.thenCompose(any -> request.apply(group));
     }
     return done;
-  }
-
-  /** Returns the members of a group, by node. */
-  public Peers<ReplicatedLog.Command> members(String group) {
-    return node.discovery().peers(ReplicatedLog.key(group));
   }
 
   /** Returns the number of groups, as {@link Placement#groups} does. */

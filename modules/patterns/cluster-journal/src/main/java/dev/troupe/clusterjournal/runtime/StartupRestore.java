@@ -32,8 +32,6 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.pattern.Patterns;
-import org.apache.pekko.persistence.JournalProtocol.ReplayMessages;
-import org.apache.pekko.persistence.SnapshotProtocol.LoadSnapshot;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apiguardian.api.API;
 
@@ -145,9 +143,8 @@ public final class StartupRestore implements LocalNode.Restores {
    *
    * @return whether the request will be sent to the plugin again later
    */
-  public boolean defers(Object request, ActorRef plugin, ActorRef sender) {
-    if (!defersRecoveries
-        || !(request instanceof LoadSnapshot || request instanceof ReplayMessages)) {
+  boolean defers(Object request, ActorRef plugin, ActorRef sender) {
+    if (!defersRecoveries) {
       return false;
     }
     synchronized (this) {

@@ -1,8 +1,8 @@
 package dev.troupe.consensus.extension;
 
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.consensus.replicatedlog.Incarnation;
 import dev.troupe.core.extension.Troupe;
+import dev.troupe.core.pekko.PluginAccess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -13,14 +13,9 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.DeleteMessagesSuccess;
 import org.apache.pekko.persistence.DeleteSnapshotsSuccess;
-import org.apache.pekko.persistence.JournalProtocol.DeleteMessagesTo;
-import org.apache.pekko.persistence.Persistence;
-import org.apache.pekko.persistence.SnapshotProtocol.DeleteSnapshots;
-import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 
 /** Erases this node's logs and snapshots of deleted groups, again after each start. Thread-safe. */
 final class DeletedLogs {
@@ -61,21 +56,15 @@ final class DeletedLogs {
     return Behaviors.setup(
         context -> {
           String id = former.persistenceId(Troupe.get(system).node().id().name()).id();
-          var persistence = Persistence.get(system);
-          var journal = persistence.journalFor(RaftGroup.PLUGINS.journal(), ConfigFactory.empty());
-          var snapshots =
-              persistence.snapshotStoreFor(RaftGroup.PLUGINS.snapshots(), ConfigFactory.empty());
-          var self = Adapter.toClassic(context.getSelf());
+          var ids = RaftGroup.PLUGINS;
+          var plugins = PluginAccess.of(context, id, ids.journal(), ids.snapshots());
           context.setReceiveTimeout(RETRY_INTERVAL, new Attempt());
           context.getSelf().tell(new Attempt());
           return Behaviors.receiveMessage(
               message -> {
                 switch (message) {
-                  case Attempt() ->
-                      journal.tell(new DeleteMessagesTo(id, Long.MAX_VALUE, self), self);
-                  case DeleteMessagesSuccess done ->
-                      snapshots.tell(
-                          new DeleteSnapshots(id, SnapshotSelectionCriteria.latest()), self);
+                  case Attempt() -> plugins.deleteEvents(Long.MAX_VALUE);
+                  case DeleteMessagesSuccess done -> plugins.deleteSnapshots(0, Long.MAX_VALUE);
                   case DeleteSnapshotsSuccess done -> {
                     erased.add(former.id());
                     return Behaviors.stopped();

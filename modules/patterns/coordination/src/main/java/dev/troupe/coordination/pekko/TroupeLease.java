@@ -73,8 +73,7 @@ public final class TroupeLease extends Lease {
   }
 
   private static TroupeLease of(ActorSystem<?> system, String lease) {
-    var provider = ((ExtendedActorSystem) Adapter.toClassic(system)).provider();
-    String owner = provider.getDefaultAddress().hostPort(); // the owner name that Pekko uses
+    String owner = system.address().hostPort(); // the owner name that Pekko uses
     return (TroupeLease) LeaseProvider.get(system).getLease(lease, "troupe.lease", owner);
   }
 

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.TroupeException;
+import dev.troupe.core.pekko.PluginAccess;
 import dev.troupe.core.settings.SettingsException;
 import java.time.Duration;
 import java.util.Map;
@@ -31,7 +32,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
-import org.apache.pekko.persistence.typed.internal.JournalFailureException;
 import org.apiguardian.api.API;
 
 /** Starts named actors, each once, and restarts them when they stop. Thread-safe. */
@@ -287,7 +287,7 @@ public final class Placement {
   /** Logs the failure, unless it is the journal's, which Pekko has logged with its cause. */
   static void logFailure(ActorSystem<?> system, String name, Throwable failure) {
     if (Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-        .noneMatch(JournalFailureException.class::isInstance)) {
+        .noneMatch(PluginAccess.FAILURE::isInstance)) {
       system.log().error("{} has failed, and restarts with backoff", name, failure);
     }
   }

@@ -5,6 +5,7 @@ import dev.troupe.consensus.replicatedlog.Entry;
 import dev.troupe.consensus.replicatedlog.Event;
 import dev.troupe.consensus.replicatedlog.Internal.Loaded;
 import dev.troupe.consensus.replicatedlog.StoredLog;
+import dev.troupe.core.pekko.PluginAccess;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -12,10 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.persistence.JournalProtocol.ReplayMessages;
-import org.apache.pekko.persistence.JournalProtocol.ReplayedMessage;
 
 /**
  * A sparse index from log indexes to the journal's events, through which lagging members are served
@@ -84,10 +82,7 @@ final class LogPages {
 
   /** Returns an actor that reads the requested entries up to the end of their page, and replies. */
   Behavior<Object> reader(
-      Effect.Load load,
-      String persistenceId,
-      org.apache.pekko.actor.ActorRef journal,
-      ActorRef<? super Loaded> replyTo) {
+      Effect.Load load, PluginAccess plugins, ActorRef<? super Loaded> replyTo) {
     var page = pages.floorEntry(load.from());
     long end =
         Math.min(
@@ -101,16 +96,12 @@ final class LogPages {
             return Behaviors.stopped();
           }
           Page events = page.getValue();
-          var self = Adapter.toClassic(context.getSelf());
-          journal.tell(
-              new ReplayMessages(
-                  events.firstEvent(), events.lastEvent(), Long.MAX_VALUE, persistenceId, self),
-              self);
+          plugins.replyingTo(context).replay(events.firstEvent(), events.lastEvent());
           var read = new ArrayList<Entry>();
           return Behaviors.receiveMessage(
               message -> {
-                if (message instanceof ReplayedMessage replayed) {
-                  if (replayed.persistent().payload() instanceof Event.Appended(var entries)) {
+                if (PluginAccess.translate(message) instanceof PluginAccess.Replayed(var event)) {
+                  if (event.payload() instanceof Event.Appended(var entries)) {
                     entries.stream().filter(it -> it.index() < end).forEach(read::add);
                   }
                   return Behaviors.same();

@@ -1,8 +1,5 @@
 package dev.troupe.consensus.replicatedlog.storage;
 
-import static scala.jdk.javaapi.CollectionConverters.asScala;
-
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.consensus.replicatedlog.Effect;
 import dev.troupe.consensus.replicatedlog.Event;
 import dev.troupe.consensus.replicatedlog.Incarnation;
@@ -16,11 +13,13 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.Snapshot;
 import dev.troupe.consensus.replicatedlog.StoredLog;
 import dev.troupe.consensus.replicatedlog.Taken;
+import dev.troupe.core.pekko.PluginAccess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
@@ -28,29 +27,10 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.persistence.AtomicWrite;
-import org.apache.pekko.persistence.JournalProtocol.DeleteMessagesTo;
-import org.apache.pekko.persistence.JournalProtocol.RecoverySuccess;
-import org.apache.pekko.persistence.JournalProtocol.ReplayMessages;
-import org.apache.pekko.persistence.JournalProtocol.ReplayMessagesFailure;
-import org.apache.pekko.persistence.JournalProtocol.ReplayedMessage;
-import org.apache.pekko.persistence.JournalProtocol.WriteMessageFailure;
-import org.apache.pekko.persistence.JournalProtocol.WriteMessageRejected;
-import org.apache.pekko.persistence.JournalProtocol.WriteMessageSuccess;
-import org.apache.pekko.persistence.JournalProtocol.WriteMessages;
-import org.apache.pekko.persistence.Persistence;
-import org.apache.pekko.persistence.PersistentEnvelope;
 import org.apache.pekko.persistence.PersistentRepr;
-import org.apache.pekko.persistence.SnapshotProtocol.DeleteSnapshots;
-import org.apache.pekko.persistence.SnapshotProtocol.LoadSnapshot;
-import org.apache.pekko.persistence.SnapshotProtocol.LoadSnapshotFailed;
-import org.apache.pekko.persistence.SnapshotProtocol.LoadSnapshotResult;
-import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.apache.pekko.persistence.typed.EventRejectedException;
 import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.internal.JournalFailureException;
 import org.apiguardian.api.API;
 
 /**
@@ -98,12 +78,10 @@ public final class LogStore {
   private static final String READER = "reader-";
 
   private final PersistenceId id;
-  private final String snapshotPlugin;
+
   private final ActorContext<Object> context;
   private final ActorRef<ReplicatedLog.Command> replicator;
-  private final org.apache.pekko.actor.ActorRef self;
-  private final org.apache.pekko.actor.ActorRef journal;
-  private final org.apache.pekko.actor.ActorRef snapshots;
+  private final PluginAccess plugins;
 
   private final LogPages pages = new LogPages();
   private Retain retain = Retain.NOTHING;
@@ -150,7 +128,7 @@ public final class LogStore {
               return Behaviors.receive(Object.class).onMessage(Open.class, open -> store).build();
             });
     return Behaviors.supervise(incarnation.isDone() ? store : waiting)
-        .onFailure(JournalFailureException.class, SupervisorStrategy.stop())
+        .onFailure(PluginAccess.FAILURE, SupervisorStrategy.stop())
         .narrow();
   }
 
@@ -160,38 +138,30 @@ public final class LogStore {
       String journalPlugin,
       String snapshotPlugin,
       ActorRef<ReplicatedLog.Command> replicator) {
-    var persistence = Persistence.get(context.getSystem());
     this.id = id;
-    this.snapshotPlugin = snapshotPlugin;
     this.context = context;
     this.replicator = replicator;
-    this.self = Adapter.toClassic(context.getSelf());
-    this.journal = persistence.journalFor(journalPlugin, ConfigFactory.empty());
-    this.snapshots = persistence.snapshotStoreFor(snapshotPlugin, ConfigFactory.empty());
-    var config = persistence.journalConfigFor(journalPlugin, ConfigFactory.empty());
+    this.plugins = PluginAccess.of(context, id.id(), journalPlugin, snapshotPlugin);
+    var config = PluginAccess.journalConfig(context, journalPlugin);
     context.setReceiveTimeout(config.getDuration("recovery-event-timeout"), new TimedOut());
-    snapshots.tell(
-        new LoadSnapshot(id.id(), SnapshotSelectionCriteria.latest(), Long.MAX_VALUE), self);
+    plugins.loadSnapshot();
   }
 
   private Behavior<Object> recover(Object message) {
-    switch (message) {
-      case LoadSnapshotResult loaded -> {
-        if (loaded.snapshot().isDefined()) {
+    switch (PluginAccess.translate(message)) {
+      case PluginAccess.SnapshotLoaded loaded -> {
+        if (loaded.snapshot().isPresent()) {
           log = StoredLog.of((StoredLog.Image) loaded.snapshot().get().snapshot());
           snapshotNr = loaded.snapshot().get().metadata().sequenceNr();
           sequenceNr = snapshotNr;
         }
-        journal.tell(
-            new ReplayMessages(sequenceNr + 1, Long.MAX_VALUE, Long.MAX_VALUE, id.id(), self),
-            self);
+        plugins.replay(sequenceNr + 1, Long.MAX_VALUE);
       }
-      case ReplayedMessage replayed -> replay(replayed.persistent());
-      case RecoverySuccess done -> {
+      case PluginAccess.Replayed replayed -> replay(replayed.event());
+      case PluginAccess.ReplayCompleted done -> {
         return recovered(done.highestSequenceNr());
       }
-      case LoadSnapshotFailed failed -> throw failure("load the snapshot of", failed.cause());
-      case ReplayMessagesFailure failed -> throw failure("replay", failed.cause());
+      case PluginAccess.Failed failed -> throw failure(failed.action(), failed.cause());
       case TimedOut() ->
           throw failure("recover", new TimeoutException("no reply within recovery-event-timeout"));
       default -> {
@@ -237,25 +207,24 @@ public final class LogStore {
   }
 
   private Behavior<Object> receive(Object message) {
-    switch (message) {
+    switch (PluginAccess.translate(message)) {
       case Store batch -> store(batch);
       case Read(var range, var replyTo) ->
-          context.watch(
-              context.spawn(pages.reader(range, id.id(), journal, replyTo), READER + ++reads));
+          context.watch(context.spawn(pages.reader(range, plugins, replyTo), READER + ++reads));
       case Retain next -> {
         retain = next;
         deleteEvents();
       }
-      case WriteMessageSuccess written -> written(written.persistent());
+      case PluginAccess.Written written -> written(written.event());
       case Saved saved when writing != null -> deferred.add(saved);
       case Saved saved -> {
         log.compactTo(saved.snapshot());
         deleteBefore(saved.sequenceNr());
         replicator.tell(new SnapshotSaved(saved.snapshot().index()));
       }
-      case WriteMessageFailure failed -> throw failure("write", failed.cause());
-      case WriteMessageRejected rejected ->
-          throw new EventRejectedException(id, rejected.message().sequenceNr(), rejected.cause());
+      case PluginAccess.Failed failed -> throw failure(failed.action(), failed.cause());
+      case PluginAccess.Rejected rejected ->
+          throw new EventRejectedException(id, rejected.sequenceNr(), rejected.cause());
       default -> {
         // The summary of a write, or the result of a deletion. The next one covers a failed one.
       }
@@ -263,8 +232,8 @@ public final class LogStore {
     return Behaviors.same();
   }
 
-  private JournalFailureException failure(String action, Throwable cause) {
-    return new JournalFailureException(
+  private RuntimeException failure(String action, Throwable cause) {
+    return PluginAccess.failure(
         "Could not %s the Raft log %s: %s".formatted(action, id.id(), cause.getMessage()), cause);
   }
 
@@ -276,8 +245,7 @@ public final class LogStore {
       loss = Loss.NONE;
     }
     batch.events().forEach(event -> events.add(numbered(event)));
-    List<PersistentEnvelope> write = List.of(new AtomicWrite(asScala(events).toList()));
-    journal.tell(new WriteMessages(asScala(write).toList(), self, 1), self);
+    plugins.writeAtomically(events);
   }
 
   private PersistentRepr numbered(Event event) {
@@ -300,8 +268,7 @@ public final class LogStore {
    */
   private void deleteBefore(long saved) {
     if (saved > snapshotNr && snapshotNr > 0) {
-      var older = SnapshotSelectionCriteria.create(snapshotNr - 1, Long.MAX_VALUE);
-      snapshots.tell(new DeleteSnapshots(id.id(), older), self);
+      plugins.deleteSnapshots(0, snapshotNr - 1);
       fallbackNr = snapshotNr;
       deleteEvents();
     }
@@ -312,7 +279,7 @@ public final class LogStore {
     long upTo = pages.release(fallbackNr, retain.needed(), retain.maxBytes());
     if (upTo > deletedTo) {
       deletedTo = upTo;
-      journal.tell(new DeleteMessagesTo(id.id(), upTo, self), self);
+      plugins.deleteEvents(upTo);
     }
   }
 
@@ -331,15 +298,9 @@ public final class LogStore {
   private void save(Taken snapshot) {
     long covered = sequenceNr;
     pages.closePage();
-    var saving =
-        SnapshotSaver.create(
-            id,
-            snapshotPlugin,
-            covered,
-            log.image(),
-            snapshot,
-            saved -> self.tell(new Saved(covered, saved), self),
-            replicator);
+    ActorRef<Object> self = context.getSelf();
+    Consumer<Snapshot> onSaved = saved -> self.tell(new Saved(covered, saved));
+    var saving = SnapshotSaver.create(plugins, covered, log.image(), snapshot, onSaved, replicator);
     context.watch(context.spawnAnonymous(saving, DispatcherSelector.blocking()));
   }
 

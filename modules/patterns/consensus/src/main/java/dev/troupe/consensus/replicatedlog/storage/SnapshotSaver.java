@@ -1,22 +1,16 @@
 package dev.troupe.consensus.replicatedlog.storage;
 
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.consensus.replicatedlog.Internal.SnapshotFailed;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.Snapshot;
 import dev.troupe.consensus.replicatedlog.StoredLog;
 import dev.troupe.consensus.replicatedlog.Taken;
+import dev.troupe.core.pekko.PluginAccess;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.SaveSnapshotFailure;
-import org.apache.pekko.persistence.SnapshotMetadata;
-import org.apache.pekko.persistence.SnapshotProtocol.Response;
-import org.apache.pekko.persistence.SnapshotProtocol.SaveSnapshot;
-import org.apache.pekko.persistence.typed.PersistenceId;
 
 /**
  * Serializes, verifies and saves one snapshot while the log store goes on writing. An {@code
@@ -27,15 +21,13 @@ final class SnapshotSaver {
   private SnapshotSaver() {}
 
   /**
-   * @param snapshotPlugin the id of the snapshot store; empty for the system's default
    * @param sequenceNr the sequence number of the last event in the image
    * @param image the stored state, including the log before the snapshot
    * @param onSaved receives the snapshot once it is durable
    * @param replicator is notified of failure
    */
-  static Behavior<Response> create(
-      PersistenceId id,
-      String snapshotPlugin,
+  static Behavior<Object> create(
+      PluginAccess plugins,
       long sequenceNr,
       StoredLog.Image image,
       Taken taken,
@@ -53,12 +45,8 @@ final class SnapshotSaver {
                         + e));
             return Behaviors.stopped();
           }
-          var metadata = SnapshotMetadata.apply(id.id(), sequenceNr);
           var form = StoredLog.of(image).compactTo(snapshot).image();
-          var self = Adapter.toClassic(context.getSelf());
-          Persistence.get(context.getSystem())
-              .snapshotStoreFor(snapshotPlugin, ConfigFactory.empty())
-              .tell(new SaveSnapshot(metadata, form), self);
+          plugins.replyingTo(context).saveSnapshot(sequenceNr, form);
           return Behaviors.receiveMessage(
               response -> {
                 if (response instanceof SaveSnapshotFailure failure) {

@@ -1,0 +1,90 @@
+package dev.troupe.journal.pekko;
+
+import dev.troupe.journal.EventCodec;
+import dev.troupe.journal.store.ByteSink;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.persistence.SaveSnapshotFailure;
+import org.apache.pekko.persistence.SelectedSnapshot;
+import org.apache.pekko.persistence.SnapshotMetadata;
+import org.apache.pekko.persistence.SnapshotProtocol.LoadSnapshot;
+import org.apache.pekko.persistence.SnapshotSelectionCriteria;
+import org.apache.pekko.persistence.snapshot.japi.SnapshotStore;
+import org.apiguardian.api.API;
+import scala.Option;
+import scala.PartialFunction;
+import scala.concurrent.Future;
+import scala.jdk.javaapi.FutureConverters;
+import scala.runtime.BoxedUnit;
+
+/** Adapts Pekko's snapshot store SPI to Java's stages, and serializes the snapshots. */
+@API(status = API.Status.INTERNAL)
+public abstract class SnapshotPlugin extends SnapshotStore {
+
+  private final EventCodec codec = new EventCodec((ExtendedActorSystem) context().system());
+
+  /** Returns the newest matching snapshot, as {@link #decode} makes it. */
+  protected abstract CompletionStage<Optional<SelectedSnapshot>> load(
+      String id, SnapshotSelectionCriteria criteria);
+
+  protected abstract CompletionStage<Void> save(SnapshotMetadata metadata, ByteBuffer content);
+
+  protected abstract CompletionStage<Void> delete(String id, SnapshotSelectionCriteria criteria);
+
+  /** Returns whether the subclass has taken this message, which Pekko then does not see. */
+  protected boolean intercepts(Object message, boolean isRecovery) {
+    return false;
+  }
+
+  @Override
+  public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
+    if (message instanceof SaveSnapshotFailure) {
+      // Pekko would delete every snapshot of this sequence number, including an acknowledged one.
+      // A failed save leaves nothing incomplete to load, so there is nothing to delete.
+      sender().tell(message, self());
+    } else if (!intercepts(message, message instanceof LoadSnapshot)) {
+      super.aroundReceive(receive, message);
+    }
+  }
+
+  @Override
+  public Future<Optional<SelectedSnapshot>> doLoadAsync(
+      String id, SnapshotSelectionCriteria criteria) {
+    return FutureConverters.asScala(load(id, criteria));
+  }
+
+  @Override
+  public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object state) {
+    var sink = new ByteSink();
+    codec.putObject(sink, state);
+    Option<Object> extra = metadata.metadata();
+    sink.putByte(extra.isDefined() ? 1 : 0);
+    if (extra.isDefined()) {
+      codec.putObject(sink, extra.get());
+    }
+    return FutureConverters.asScala(save(metadata, sink.bytes()));
+  }
+
+  protected final SelectedSnapshot decode(String id, long sequenceNr, long at, ByteBuffer content) {
+    Object state = codec.object(content);
+    var metadata = SnapshotMetadata.apply(id, sequenceNr, at);
+    return SelectedSnapshot.create(
+        content.get() == 0 ? metadata : metadata.withMetadata(codec.object(content)), state);
+  }
+
+  /** Timestamp 0 matches any, as in Pekko's own stores. */
+  @Override
+  public Future<Void> doDeleteAsync(SnapshotMetadata it) {
+    long earliest = it.timestamp() == 0 ? Long.MIN_VALUE : it.timestamp();
+    long latest = it.timestamp() == 0 ? Long.MAX_VALUE : it.timestamp();
+    var only = SnapshotSelectionCriteria.create(it.sequenceNr(), latest, it.sequenceNr(), earliest);
+    return doDeleteAsync(it.persistenceId(), only);
+  }
+
+  @Override
+  public Future<Void> doDeleteAsync(String id, SnapshotSelectionCriteria criteria) {
+    return FutureConverters.asScala(delete(id, criteria));
+  }
+}
