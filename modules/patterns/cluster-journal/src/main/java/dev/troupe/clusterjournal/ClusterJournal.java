@@ -220,8 +220,8 @@ public final class ClusterJournal extends JournalPlugin {
 
   @Override
   protected CompletionStage<Void> replay(
-      String id, long from, long to, long most, Consumer<PersistentRepr> replay) {
-    if (from > to || most <= 0) {
+      String id, long from, long to, long max, Consumer<PersistentRepr> replay) {
+    if (from > to || max <= 0) {
       return CompletableFuture.completedStage(null);
     }
     var query = new ReadEvents(id, from, to);
@@ -231,12 +231,12 @@ public final class ClusterJournal extends JournalPlugin {
         .thenCompose(
             page -> {
               List<Event> events = page.events();
-              int count = (int) Math.min(events.size(), most);
+              int count = (int) Math.min(events.size(), max);
               var delivered = deliver(id, events.subList(0, count), replay);
               return page.isLast()
                   ? delivered
                   : delivered.thenCompose(
-                      done -> replay(id, events.getLast().number() + 1, to, most - count, replay));
+                      done -> replay(id, events.getLast().number() + 1, to, max - count, replay));
             });
   }
 

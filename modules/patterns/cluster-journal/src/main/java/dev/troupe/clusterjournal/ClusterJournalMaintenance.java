@@ -58,7 +58,7 @@ public final class ClusterJournalMaintenance {
   private final ActorSystem<?> system;
   private final JournalRuntime groups;
 
-  private ClusterJournalMaintenance(ActorSystem<?> system) {
+  ClusterJournalMaintenance(ActorSystem<?> system) {
     this.system = system;
     this.groups = JournalRuntime.in(system);
   }
@@ -67,7 +67,9 @@ public final class ClusterJournalMaintenance {
    * Returns the maintenance of this system's cluster journal.
    *
    * @throws IllegalArgumentException if {@code troupe.cluster-journal.nodes} is empty
+   * @deprecated use {@link JournalAdmin#maintenance}
    */
+  @Deprecated
   public static ClusterJournalMaintenance of(ClassicActorSystemProvider system) {
     return new ClusterJournalMaintenance(Adapter.toTyped(system.classicSystem()));
   }

@@ -3,7 +3,6 @@ package dev.troupe.clusterjournal;
 import dev.troupe.clusterjournal.client.ChunkReader.Owner;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.protocol.Failures;
-import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Event;
 import dev.troupe.clusterjournal.protocol.Journal.Highest;
 import dev.troupe.clusterjournal.protocol.Journal.Kind;
@@ -13,6 +12,8 @@ import dev.troupe.clusterjournal.protocol.Journal.ReadEvents;
 import dev.troupe.clusterjournal.protocol.Journal.ReadHighest;
 import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
 import dev.troupe.clusterjournal.protocol.Journal.Wanted;
+import dev.troupe.clusterjournal.protocol.RefusedException;
+import dev.troupe.clusterjournal.protocol.RefusedException.Code;
 import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.runtime.ChunkClient;
 import dev.troupe.clusterjournal.runtime.JournalRuntime;
@@ -249,7 +250,8 @@ public final class ClusterReadJournal extends AbstractReadJournal
         .changeEach(Slices.ALL, slices -> new SetConsumer(name, position, slices, only))
         .handle(
             (done, failure) -> {
-              if (failure != null && Journal.EVICTED.equals(Failures.cause(failure).getMessage())) {
+              if (Failures.cause(failure) instanceof RefusedException no
+                  && no.code() == Code.EVICTED) {
                 throw new CompletionException(new ConsumerCutOffException(name, "was evicted"));
               }
               if (failure != null && !Failures.isOlderBuild(failure)) {

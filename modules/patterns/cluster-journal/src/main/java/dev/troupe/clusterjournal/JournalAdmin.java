@@ -305,9 +305,14 @@ public final class JournalAdmin implements Extension {
         reason -> new OutcomeUnknownException("the restore is incomplete: repeat it. " + reason));
   }
 
+  /** Returns the operations that erase entities and manage consumers. */
+  public ClusterJournalMaintenance maintenance() {
+    return new ClusterJournalMaintenance(system);
+  }
+
   /** Rewrites the files of all replicas, as {@link ClusterJournalMaintenance#compact} does. */
   public CompletionStage<Done> compact() {
-    return classified(ClusterJournalMaintenance.of(system).compact(), UnavailableException::new);
+    return classified(maintenance().compact(), UnavailableException::new);
   }
 
   private static Coverage described(Path path, Chain.Verified it) {

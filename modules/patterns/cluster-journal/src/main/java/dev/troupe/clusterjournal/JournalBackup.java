@@ -64,7 +64,9 @@ public final class JournalBackup {
    * @param system the actor system of any node of the cluster
    * @param file a path on this node that does not exist yet; it appears once it is complete
    * @param progress called about once a second
+   * @deprecated use {@link JournalAdmin#backup}, which verifies the file, but reports no progress
    */
+  @Deprecated
   public static CompletionStage<Content> write(
       ActorSystem<?> system, Path file, Consumer<Content> progress) {
     return write(new BackupFile(file, system), 0, progress);
@@ -121,7 +123,9 @@ public final class JournalBackup {
    * @param system the actor system of any node of the cluster
    * @param file a path on this node: a file, or the folder of a continuous backup
    * @param progress called about once a second
+   * @deprecated use {@link JournalAdmin#restore(Path)}, which reports no progress
    */
+  @Deprecated
   public static CompletionStage<Content> restore(
       ActorSystem<?> system, Path file, Consumer<Content> progress) {
     return Blocking.call(system, () -> Chain.select(file, Optional.empty()))

@@ -13,7 +13,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** Replaces a node of the cluster journal that is permanently lost. See {@link JournalAdmin}. */
+/**
+ * Replaces a node of the cluster journal that is permanently lost. See {@link JournalAdmin}.
+ *
+ * @deprecated use {@link JournalAdmin#replace} once the new node runs
+ */
+@Deprecated
 public final class JournalNodes {
 
   private JournalNodes() {}

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Actors that stop, restart or are replaced with requests in flight, and requests that are large.
  */
+@SuppressWarnings("deprecation") // the released entry points must keep working
 class ActorLifecycleTest implements SwarmEntity.Listener {
 
   private static final Duration SECOND = Duration.ofSeconds(1);

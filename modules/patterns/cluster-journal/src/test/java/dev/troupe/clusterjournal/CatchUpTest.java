@@ -48,9 +48,9 @@ class CatchUpTest {
       journal.awaitHealth(1, TIMEOUT);
       sim.network().cut(journal.leader().id(), journal.follower().id());
       write(journal, "secret");
-      journal.await("app", on -> ClusterJournalMaintenance.of(on).erase("secret"));
+      journal.await("app", on -> JournalAdmin.get(on).maintenance().erase("secret"));
       assertThat(SimulatedJournal.filesContaining(journal.leader(), 1, "secret")).isNotEmpty();
-      sim.node("app").call("compact", on -> ClusterJournalMaintenance.of(on).compact());
+      sim.node("app").call("compact", on -> JournalAdmin.get(on).maintenance().compact());
       sim.runFor(Duration.ofSeconds(10));
       assertThat(SimulatedJournal.filesContaining(journal.leader(), 1, "secret")).isEmpty();
     }

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * workload continues, and disk use must shrink to the live data.
  */
 @Tag("swarm")
+@SuppressWarnings("deprecation") // the released entry points must keep working
 class ClusterJournalSwarmTest {
 
   private static final Duration HEALTH_TIMEOUT = Duration.ofMinutes(1);
@@ -350,7 +351,7 @@ class ClusterJournalSwarmTest {
 
     private void eraseEntities() throws IOException {
       for (String id : workload.ordinaryIds()) {
-        journal.await("app", on -> ClusterJournalMaintenance.of(on).erase(id));
+        journal.await("app", on -> JournalAdmin.get(on).maintenance().erase(id));
       }
       sim.runFor(Duration.ofSeconds(3)); // a split that has just started completes
       compact();
@@ -365,7 +366,7 @@ class ClusterJournalSwarmTest {
     /** A compaction can be the first to read a damaged Raft log. Its error names the node. */
     private void compact() {
       try {
-        journal.await("app", on -> ClusterJournalMaintenance.of(on).compact());
+        journal.await("app", on -> JournalAdmin.get(on).maintenance().compact());
       } catch (CompletionException failure) {
         SimulatedNode damaged =
             sim.damagedNodes().stream()
@@ -377,7 +378,7 @@ class ClusterJournalSwarmTest {
         damaged.disk().replace();
         damaged.restart();
         awaitHealth();
-        journal.await("app", on -> ClusterJournalMaintenance.of(on).compact());
+        journal.await("app", on -> JournalAdmin.get(on).maintenance().compact());
       }
     }
 

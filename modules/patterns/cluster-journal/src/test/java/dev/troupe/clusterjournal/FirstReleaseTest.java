@@ -148,8 +148,8 @@ class FirstReleaseTest {
     assertThat(journal.await("app", on -> SwarmStates.store(on).getObject(MOVED)).value())
         .contains("state");
     if (golden == null) {
-      journal.await("app", on -> ClusterJournalMaintenance.of(on).erase(MOVED));
-      journal.await("app", on -> ClusterJournalMaintenance.of(on).compact());
+      journal.await("app", on -> JournalAdmin.get(on).maintenance().erase(MOVED));
+      journal.await("app", on -> JournalAdmin.get(on).maintenance().compact());
       assertThat(after(Offset.noOffset()))
           .extracting(EventEnvelope::persistenceId)
           .hasSize(EVENTS + 1)

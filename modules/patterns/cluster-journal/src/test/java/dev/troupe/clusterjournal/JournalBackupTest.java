@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** From a node with two groups, whose actors write meanwhile, to three nodes with four. */
 @Tag("cluster")
 @Timeout(240)
+@SuppressWarnings("deprecation") // the released entry points must keep working
 class JournalBackupTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Events and states that exceed one command, with the default limits; and read-only recovery. */
+@SuppressWarnings("deprecation") // the released entry points must keep working
 class LargeValuesTest {
 
   private static final String READ_ONLY = "-read-only";

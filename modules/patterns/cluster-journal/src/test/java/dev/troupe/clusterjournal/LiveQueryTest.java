@@ -163,7 +163,7 @@ class LiveQueryTest {
       var stale = journal.follower().id();
       var others = Stream.of("n1", "n2", "n3").map(NodeId::new).filter(it -> !it.equals(stale));
       sim.network().partition(List.of(stale), others.toList());
-      journal.await("app", on -> ClusterJournalMaintenance.of(on).erase(LOW));
+      journal.await("app", on -> JournalAdmin.get(on).maintenance().erase(LOW));
       var found = followId(LOW);
       sim.runFor(POLL_INTERVAL);
       assertThat(found).isEmpty();

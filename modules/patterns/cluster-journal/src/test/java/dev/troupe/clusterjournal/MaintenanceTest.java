@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Erasure, compaction, consumers and offsets across a restore, on real files. */
 @Timeout(120)
+@SuppressWarnings("deprecation") // the released entry points must keep working
 class MaintenanceTest {
 
   private final List<ActorTestKit> kits = new ArrayList<>();
@@ -52,7 +53,7 @@ class MaintenanceTest {
       queries =
           PersistenceQuery.get(kit.system())
               .getReadJournalFor(ClusterReadJournal.class, ClusterReadJournal.IDENTIFIER);
-      maintenance = ClusterJournalMaintenance.of(kit.system());
+      maintenance = JournalAdmin.get(kit.system()).maintenance();
     }
 
     /** The actor deletes all but its last ten to twenty events. */

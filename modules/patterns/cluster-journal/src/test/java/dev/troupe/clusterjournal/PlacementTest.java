@@ -107,7 +107,7 @@ class PlacementTest {
   void renamedNodesAndEmptyDisksStartNoSecondJournal() {
     try (var sim = builder(0, "").start()) {
       var journal = withOneState(sim, 1);
-      long id = journal.await("app", on -> ClusterJournalMaintenance.of(on).journalId());
+      long id = journal.await("app", on -> JournalAdmin.get(on).maintenance().journalId());
       Stream.of("n2", "n3").map(sim::node).forEach(SimulatedNode::kill);
       restart(
           sim,

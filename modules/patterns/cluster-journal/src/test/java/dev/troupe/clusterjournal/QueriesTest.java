@@ -147,7 +147,7 @@ class QueriesTest {
         .hasRootCauseInstanceOf(IllegalArgumentException.class);
     Offset aheadOfTheOtherGroup = now(journal.loadEnvelope(HIGH, 3)).offset();
     now(journal.seen("view", aheadOfTheOtherGroup));
-    assertThat(now(ClusterJournalMaintenance.of(kit.system()).consumers()))
+    assertThat(now(JournalAdmin.get(kit.system()).maintenance().consumers()))
         .containsEntry("view", aheadOfTheOtherGroup);
   }
 

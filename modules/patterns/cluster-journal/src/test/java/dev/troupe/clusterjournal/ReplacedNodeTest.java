@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** On real nodes, since their settings differ. */
 @Tag("cluster")
 @Timeout(240)
+@SuppressWarnings("deprecation") // the released entry points must keep working
 class ReplacedNodeTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@SuppressWarnings("deprecation") // the released entry points must keep working
 class ResizingTest {
 
   private static final String FIVE = SimulatedJournal.nodes("n1", "n2", "n3", "n4", "n5");

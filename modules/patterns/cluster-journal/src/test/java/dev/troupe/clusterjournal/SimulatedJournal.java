@@ -173,7 +173,9 @@ final class SimulatedJournal {
             "transfer",
             system ->
                 JournalRuntime.in(system)
-                    .node().discovery().peers(ReplicatedLog.key(ClusterJournalSettings.group(0)))
+                    .node()
+                    .discovery()
+                    .peers(ReplicatedLog.key(ClusterJournalSettings.group(0)))
                     .tell(
                         from, new ReplicatedLog.TransferLeadership(0, target, system.ignoreRef())));
     sim.runFor(Duration.ofSeconds(1));

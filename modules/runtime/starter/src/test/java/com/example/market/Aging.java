@@ -3,7 +3,6 @@ package com.example.market;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
-import dev.troupe.clusterjournal.JournalAdmin;
 import java.util.Map;
 
 /** Compares heap and disk after a period of traffic that fills all caches, and after two more. */
@@ -44,7 +43,7 @@ record Aging(Run run) {
       run.sim.runFor(ofMillis(300));
     }
     run.sim.runFor(ofSeconds(30));
-    run.operator.admin(JournalAdmin::compact);
+    run.operator.admin(it -> it.maintenance().compact());
     run.sim.runFor(ofSeconds(10));
   }
 

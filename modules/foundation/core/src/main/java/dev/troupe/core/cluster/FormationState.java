@@ -90,10 +90,10 @@ final class FormationState {
     }
     // It can take a long time until all members know of one that just joined. If the member that
     // admitted it has failed, they never will.
-    Duration patience = stable.multipliedBy(reachable.size() < self.members().size() ? 3 : 10);
+    Duration timeout = stable.multipliedBy(reachable.size() < self.members().size() ? 3 : 10);
     boolean end =
         apart.lasts(isLesser(self, reachable, Greeting::isKnownToEither), stable, now)
-            | ignored.lasts(isLesser(self, reachable, Greeting::isKnownToBoth), patience, now);
+            | ignored.lasts(isLesser(self, reachable, Greeting::isKnownToBoth), timeout, now);
     return end ? Step.END : Step.NOTHING;
   }
 

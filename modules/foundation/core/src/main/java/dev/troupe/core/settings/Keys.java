@@ -34,20 +34,20 @@ public final class Keys {
     return value;
   }
 
-  /** Reads an integer from {@code least} to {@code most}, inclusive. */
-  public int integer(String key, int least, int most) {
+  /** Reads an integer from {@code least} to {@code max}, inclusive. */
+  public int integer(String key, int least, int max) {
     int value = read(key, config::getInt);
-    if (value < least || value > most) {
-      throw SettingsException.of(config, key, "use a whole number from " + least + " to " + most);
+    if (value < least || value > max) {
+      throw SettingsException.of(config, key, "use a whole number from " + least + " to " + max);
     }
     return value;
   }
 
-  /** Reads a number from {@code least} to {@code most}, inclusive. */
-  public double number(String key, double least, double most) {
+  /** Reads a number from {@code least} to {@code max}, inclusive. */
+  public double number(String key, double least, double max) {
     double value = read(key, config::getDouble);
-    if (!(value >= least && value <= most)) {
-      throw SettingsException.of(config, key, "use a number from " + least + " to " + most);
+    if (!(value >= least && value <= max)) {
+      throw SettingsException.of(config, key, "use a number from " + least + " to " + max);
     }
     return value;
   }

@@ -3,6 +3,8 @@ package dev.troupe.clusterjournal.client;
 import dev.troupe.clusterjournal.protocol.ClusterJournalSettings;
 import dev.troupe.clusterjournal.protocol.GroupRequests;
 import dev.troupe.clusterjournal.protocol.Journal;
+import dev.troupe.clusterjournal.protocol.RefusedException;
+import dev.troupe.clusterjournal.protocol.RefusedException.Code;
 import dev.troupe.clusterjournal.replica.Placement;
 import dev.troupe.consensus.replicatedlog.ReadPolicy;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
@@ -293,8 +295,8 @@ public final class GroupClient {
       case Value tooOld -> retryLinearizably(tooOld.id());
       case ReplicatedLog.Refused no when pending.get(no.id()).ask().allowsAnyMember() ->
           retryLinearizably(no.id());
-      case ReplicatedLog.Refused no when no.lasting() && !no.why().contains(Journal.DAMAGED) ->
-          end(no.id()).completeExceptionally(new IllegalArgumentException(no.why()));
+      case ReplicatedLog.Refused no when no.lasting() && Code.of(no.why()) != Code.DAMAGED ->
+          end(no.id()).completeExceptionally(new RefusedException(no.why()));
       case NotLeader(long id, var other)
           when other.isPresent() && !other.equals(pending.get(id).target()) -> {
         leader = other;

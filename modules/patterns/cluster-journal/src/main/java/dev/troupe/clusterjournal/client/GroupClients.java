@@ -9,6 +9,8 @@ import dev.troupe.clusterjournal.protocol.Journal.Change;
 import dev.troupe.clusterjournal.protocol.Journal.Changes;
 import dev.troupe.clusterjournal.protocol.Journal.Query;
 import dev.troupe.clusterjournal.protocol.Journal.Refused;
+import dev.troupe.clusterjournal.protocol.RefusedException;
+import dev.troupe.clusterjournal.protocol.RefusedException.Code;
 import dev.troupe.clusterjournal.protocol.Split.NotYet;
 import dev.troupe.clusterjournal.replica.Placement;
 import dev.troupe.core.Bytes;
@@ -136,7 +138,9 @@ public final class GroupClients implements GroupRequests {
         .thenApply(
             answer -> {
               if (answer instanceof Refused(String why)) {
-                throw new IllegalStateException(why);
+                throw Code.of(why) == Code.EVICTED
+                    ? new RefusedException(why)
+                    : new IllegalStateException(why);
               }
               return answer;
             });

@@ -1,5 +1,6 @@
 package dev.troupe.clusterjournal.protocol;
 
+import dev.troupe.clusterjournal.protocol.RefusedException.Code;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -29,9 +30,8 @@ public final class Failures {
 
   /** Returns whether a request was refused only because some member runs an older build. */
   public static boolean isOlderBuild(Throwable failure) {
-    return cause(failure) instanceof IllegalArgumentException no
-        && (no.getMessage().contains("is not known to this build")
-            || no.getMessage().contains(Journal.NEEDS_UPGRADE));
+    return cause(failure) instanceof RefusedException no
+        && (no.code() == Code.UNKNOWN_REQUEST || no.code() == Code.NEEDS_UPGRADE);
   }
 
   /** Replaces a refusal that is due to an older build with a default. */

@@ -20,8 +20,6 @@ import dev.troupe.clusterjournal.protocol.Journal.Claimed;
 import dev.troupe.clusterjournal.protocol.Journal.DeleteEvents;
 import dev.troupe.clusterjournal.protocol.Journal.DeleteSnapshots;
 import dev.troupe.clusterjournal.protocol.Journal.Done;
-import dev.troupe.clusterjournal.protocol.Journal.Event;
-import dev.troupe.clusterjournal.protocol.Journal.Fenced;
 import dev.troupe.clusterjournal.protocol.Journal.Files;
 import dev.troupe.clusterjournal.protocol.Journal.FindSnapshot;
 import dev.troupe.clusterjournal.protocol.Journal.GroupsBegun;
@@ -48,7 +46,6 @@ import dev.troupe.clusterjournal.protocol.Journal.SaveState;
 import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
 import dev.troupe.clusterjournal.protocol.Split;
 import dev.troupe.clusterjournal.state.EntityKeys.Head;
-import dev.troupe.clusterjournal.state.EntityKeys.StoredEvent;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.StateMachine;
@@ -60,7 +57,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
@@ -86,6 +82,7 @@ public final class JournalMachine implements StateMachine {
   private final Consumers consumers;
   private final SliceOwnership shares;
   private final Restoring restoring;
+  private final EntityWrites writes;
   private final StoredLayout layout;
   private final Erasure erasure;
   private final DownedMembers downed;
@@ -112,6 +109,7 @@ public final class JournalMachine implements StateMachine {
     this.helper = helper;
     this.shares = new SliceOwnership(tree, order, () -> applied);
     this.restoring = new Restoring(tree, order, copies, shares, writers);
+    this.writes = new EntityWrites(tree, order, writers, events, snapshots, restoring);
     this.files = new GroupFiles(storage, tree, helper);
     this.spareLag = spareLag;
   }
@@ -251,17 +249,8 @@ public final class JournalMachine implements StateMachine {
     }
     return switch (change) {
       case Claim claim -> claim(claim);
-      case Append append -> append(append);
-      case DeleteEvents(var id, long writer, long upTo) -> {
-        var keys = new EntityKeys(id);
-        Head head = events.head(keys);
-        if (!writers.allows(head, writer)) {
-          yield new Fenced();
-        }
-        long deletedTo = Math.max(head.deletedTo(), Math.min(upTo, head.highest()));
-        tree.put(keys.head(), head.with(head.highest(), deletedTo).bytes());
-        yield new Done();
-      }
+      case Append append -> writes.append(append);
+      case DeleteEvents(var id, long writer, long upTo) -> writes.deleteEvents(id, writer, upTo);
       case SaveState state when chunks.wereErased(state) ->
           new Refused(state.id() + " was erased while its state was being written");
       case SaveState state -> {
@@ -273,22 +262,9 @@ public final class JournalMachine implements StateMachine {
         yield new Done();
       }
       case SaveChunk chunk -> chunks.save(chunk, restoring.isInProgress());
-      case SavePart part -> {
-        var keys = new EntityKeys(part.id());
-        if (!writers.allows(events.head(keys), part.writer()) && !restoring.isInProgress()) {
-          yield new Fenced();
-        }
-        snapshots.save(keys, part);
-        yield new Done();
-      }
-      case DeleteSnapshots(var id, long writer, var range) -> {
-        var keys = new EntityKeys(id);
-        if (!writers.allows(events.head(keys), writer)) {
-          yield new Fenced();
-        }
-        snapshots.delete(keys, range);
-        yield new Done();
-      }
+      case SavePart part -> writes.save(part);
+      case DeleteSnapshots(var id, long writer, var range) ->
+          writes.deleteSnapshots(id, writer, range);
       case SetConsumer it -> consumers.apply(it, featureLevel);
       case Restoration part -> restoring.apply(part);
       case Split.Expect first -> {
@@ -364,34 +340,6 @@ public final class JournalMachine implements StateMachine {
     Head head = events.head(keys);
     long token = writers.grant(claim, keys, head, featureLevel);
     return new Claimed(head.highest(), snapshots.newest(keys, Range.ANY), applied, token);
-  }
-
-  private Object append(Append append) throws IOException {
-    var keys = new EntityKeys(append.id());
-    Head head = events.head(keys);
-    if (!writers.allows(head, append.writer())) {
-      return new Fenced();
-    }
-    Event first = append.events().getFirst();
-    if (first.number() <= head.highest()) {
-      Optional<byte[]> there = tree.get(keys.event(first.number()));
-      return there.isPresent() // a retry after a lost reply
-              && Arrays.equals(StoredEvent.of(there.get()).bytes(), first.bytes())
-          ? new Done()
-          : new Refused(
-              "%s already has a different event %d".formatted(append.id(), first.number()));
-    }
-    if (head.highest() == 0) {
-      order.list(Kind.IDS, append.id());
-    }
-    for (Event event : append.events()) {
-      long position = order.next(append.id());
-      tree.put(keys.event(event.number()), new StoredEvent(position, event.bytes()).stored());
-      order.put(Kind.EVENTS, position, append.id(), event.number(), event.tags());
-    }
-    long highest = append.events().getLast().number();
-    tree.put(keys.head(), head.with(highest, head.deletedTo()).bytes());
-    return new Done();
   }
 
   @Override

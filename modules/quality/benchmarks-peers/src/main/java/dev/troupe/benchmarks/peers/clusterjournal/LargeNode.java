@@ -10,6 +10,7 @@ import java.util.List;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** One node in a {@link ChildJvm} JVM. Each of its entities writes one large event and stops. */
+@SuppressWarnings("deprecation") // the released entry points must keep working
 public final class LargeNode {
 
   static final int BYTES = 10_000;
