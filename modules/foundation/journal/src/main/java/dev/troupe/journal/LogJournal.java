@@ -2,6 +2,7 @@ package dev.troupe.journal;
 
 import com.typesafe.config.Config;
 import dev.troupe.journal.pekko.JournalPlugin;
+import dev.troupe.journal.pekko.MovingActors;
 import dev.troupe.journal.store.JournalRecord;
 import dev.troupe.journal.store.JournalStore;
 import dev.troupe.journal.store.StoreSettings;

@@ -1,9 +1,10 @@
-package dev.troupe.journal;
+package dev.troupe.journal.pekko;
 
 import java.util.List;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorRefWithCell;
+import org.apiguardian.api.API;
 
 /**
  * Warns once about a persistent actor that Cluster Sharding or Cluster Singleton has placed on this
@@ -12,7 +13,8 @@ import org.apache.pekko.actor.ActorRefWithCell;
  * <p>Both are recognized by the class names of the ancestors, so the journal depends on neither
  * module.
  */
-final class MovingActors {
+@API(status = API.Status.INTERNAL)
+public final class MovingActors {
 
   private static final List<String> PLACERS =
       List.of("org.apache.pekko.cluster.sharding.", "org.apache.pekko.cluster.singleton.");
@@ -20,12 +22,12 @@ final class MovingActors {
   private final Consumer<String> warnings;
   private boolean warned;
 
-  MovingActors(Consumer<String> warnings) {
+  public MovingActors(Consumer<String> warnings) {
     this.warnings = warnings;
   }
 
   /** A persistent actor starts. */
-  void starts(String persistenceId, ActorRef actor) {
+  public void starts(String persistenceId, ActorRef actor) {
     if (!warned && isPlaced(actor)) {
       warned = true;
       warnings.accept(
