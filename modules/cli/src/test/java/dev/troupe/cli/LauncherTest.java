@@ -148,6 +148,9 @@ class LauncherTest {
         .contains("<-XX:+UseG1GC>", "<-XX:MaxGCPauseMillis=50>", "<-XX:+ExitOnOutOfMemoryError>")
         .doesNotContain("TieredStopAtLevel", "SerialGC", "AgentLoading");
     assertThat(troupe("list").out()).contains("<-XX:TieredStopAtLevel=1>", "<-XX:+UseSerialGC>");
+    assertThat(troupe("run", "gc-pause", "--seeds", "1..9").out())
+        .contains("<-XX:+UseParallelGC>", "AgentLoading")
+        .doesNotContain("TieredStopAtLevel");
   }
 
   @Test

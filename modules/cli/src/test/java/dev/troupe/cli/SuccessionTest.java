@@ -11,6 +11,7 @@ import dev.troupe.mutants.ProjectCopy;
 import dev.troupe.scenarios.ScenarioRunner;
 import dev.troupe.scenarios.Scripts;
 import dev.troupe.scenarios.stage.SimulatedStage;
+import dev.troupe.simulation.fault.ProcessFault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +75,7 @@ class SuccessionTest {
             node ->
                 new Fault(
                     new Fault.At(Duration.ofSeconds(3L * node)),
-                    new Fault.Pause(new Target.Node(node)),
+                    new Fault.OnNodes(new Target.Node(node), ProcessFault.PAUSE),
                     Optional.of(Duration.ofSeconds(2)),
                     0))
         .toList();

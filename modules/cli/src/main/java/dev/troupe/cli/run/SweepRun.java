@@ -52,22 +52,22 @@ final class SweepRun {
   int run(SeedRange range, Path folder, Consumer<String> json) {
     var kept = KeptSeeds.read(script);
     Runtime machine = Runtime.getRuntime();
-    var options =
-        SeedSweep.Options.of(
-            flags.swarm(), machine.availableProcessors(), machine.maxMemory() >> 20, folder);
+    int threads = SeedSweep.threads(machine.availableProcessors(), machine.maxMemory() >> 20);
+    Path results = folder.resolve("seeds.jsonl");
     out.printf(
         "%nsimulating seeds %s%s, %d at a time; each seed chooses %s%n",
         range,
         kept.isEmpty() ? "" : " and %d kept seeds".formatted(kept.size()),
-        options.atOnce(),
+        threads,
         flags.swarm() ? "the schedule and additional faults" : "the schedule");
     long begin = System.nanoTime();
     int total = range.countWith(kept);
     var seeds = range.after(kept, () -> isWithinBudget(since(begin)));
     var outcome =
-        SeedSweep.play(script, seeds, options, new ProgressBar(out, total, Ansi.AUTO.enabled()));
+        new SeedSweep(script, flags.swarm())
+            .run(seeds, threads, results, new ProgressBar(out, total, Ansi.AUTO.enabled()));
     var took = since(begin);
-    json.accept(outcome.toJson(flags.swarm(), took, options.results()));
+    json.accept(outcome.toJson(flags.swarm(), took, results));
     if (outcome.seeds() < total) {
       out.printf("%ntime budget used up: %d of %d seeds were run%n", outcome.seeds(), total);
     }
@@ -78,7 +78,7 @@ final class SweepRun {
       Script failed = flags.swarm() ? JobRegistry.swarmed(script, seed) : script;
       new ShrinkRun(failed, seed, folder, out).ofPattern();
     }
-    out.println("outcome of each seed: " + options.results().toAbsolutePath());
+    out.println("outcome of each seed: " + results.toAbsolutePath());
     return outcome.exitCode();
   }
 

@@ -25,7 +25,7 @@ final class SweepKiller {
       Path root, Killer.OfSweep killer, List<Path> mutated, Duration limit, Path folder)
       throws IOException {
     Path script = root.resolve("conf/scenarios").resolve(killer.script() + ".conf");
-    var main = List.of(SweepWorker.class.getName(), script.toString(), "true", "1");
+    var main = List.of(SweepWorker.class.getName(), script.toString());
     var scenarios = new BuiltModule(root, "scenarios");
     var java = ChildJvm.java(scenarios, mutated, main, folder.resolve("log"));
     try (var child = ChildJvm.start(java, limit)) {

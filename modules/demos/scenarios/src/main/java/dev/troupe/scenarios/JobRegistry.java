@@ -2,7 +2,7 @@ package dev.troupe.scenarios;
 
 import dev.troupe.checkers.Checker;
 import dev.troupe.harness.cluster.NodeSpec;
-import dev.troupe.harness.run.Swarm;
+import dev.troupe.harness.run.RandomFaults;
 import dev.troupe.harness.script.Script;
 import dev.troupe.harness.script.Vocabulary;
 import dev.troupe.scenarios.clocks.Dating;
@@ -119,7 +119,7 @@ public final class JobRegistry {
 
   /** Returns the script with this seed's random faults added. */
   public static Script swarmed(Script script, long seed) {
-    return Swarm.over(script, others(job(script)), seed);
+    return RandomFaults.over(script, others(job(script)), seed);
   }
 
   /** Returns the job that the script's workload names. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.Target;
 import dev.troupe.scenarios.gossip.Gossiping;
+import dev.troupe.simulation.fault.ProcessFault;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +27,7 @@ class GossipClusterTest {
     var crash =
         new Fault(
             new Fault.At(Duration.ofSeconds(1)),
-            new Fault.Crash(new Target.Node(3)),
+            new Fault.OnNodes(new Target.Node(3), ProcessFault.CRASH),
             Optional.of(Duration.ofSeconds(11)),
             0);
     var script = Scripts.named("poison", ScriptsTest.FOLDER).withFaults(List.of(crash));

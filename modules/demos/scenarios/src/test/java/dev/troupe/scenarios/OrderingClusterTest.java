@@ -1,4 +1,5 @@
 package dev.troupe.scenarios;
+import dev.troupe.simulation.fault.ProcessFault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,7 +27,7 @@ class OrderingClusterTest {
   private static Fault crash(String point, int nth, Target target) {
     return new Fault(
         new Fault.When(point, nth),
-        new Fault.Crash(target),
+        new Fault.OnNodes(target, ProcessFault.CRASH),
         Optional.of(Duration.ofMillis(500)),
         0);
   }

@@ -8,6 +8,7 @@ import dev.troupe.reports.outcome.RunVerdict;
 import dev.troupe.scenarios.stage.NodeProgram;
 import dev.troupe.scenarios.stage.SimulatedStage;
 import dev.troupe.scenarios.stage.Stage;
+import dev.troupe.simulation.fault.ProcessFault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ class SimulatedClusteringTest {
     faults.add(
         new Fault(
             new Fault.At(Duration.ofSeconds(1)),
-            new Fault.Crash(new Target.Node(3)),
+            new Fault.OnNodes(new Target.Node(3), ProcessFault.CRASH),
             Optional.of(Duration.ofMillis(700)),
             0));
     var restarted = script.withFaults(faults);

@@ -1,4 +1,5 @@
 package dev.troupe.scenarios;
+import dev.troupe.simulation.fault.ProcessFault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,8 +29,8 @@ class WatchingClusterTest {
 
   @Test
   void pausedNodeIsNotFailedAndAKilledOneIsFoundByAllWithinThePromise() {
-    var pause = new Fault.Pause(new Target.Node(1));
-    var crash = new Fault.Crash(new Target.Node(3));
+    var pause = new Fault.OnNodes(new Target.Node(1), ProcessFault.PAUSE);
+    var crash = new Fault.OnNodes(new Target.Node(3), ProcessFault.CRASH);
     var script =
         Scripts.named("gc-pause", ScriptsTest.FOLDER)
             .withNodes(3)

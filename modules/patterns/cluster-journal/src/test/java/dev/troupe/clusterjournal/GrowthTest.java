@@ -44,7 +44,7 @@ class GrowthTest {
       }
       sim.nemesis(
           Nemesis.chaos()
-              .with(Fault.CRASH, Fault.PARTITION, Fault.PAUSE)
+              .with(Fault.POWER_CUT, Fault.PARTITION, Fault.PAUSE)
               .every(Duration.ofSeconds(8))
               .lasting(Duration.ofSeconds(4))
               .until(Duration.ofSeconds(140)));

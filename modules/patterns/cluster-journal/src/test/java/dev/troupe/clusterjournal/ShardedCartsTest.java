@@ -35,7 +35,7 @@ class ShardedCartsTest {
       sim.runFor(Duration.ofSeconds(30));
       sim.nemesis(
           Nemesis.chaos()
-              .with(Fault.CRASH, Fault.PARTITION, Fault.PAUSE)
+              .with(Fault.POWER_CUT, Fault.PARTITION, Fault.PAUSE)
               .every(Duration.ofSeconds(40))
               .lasting(Duration.ofSeconds(20))
               .until(Duration.ofSeconds(150)));

@@ -1,6 +1,7 @@
 package dev.troupe.simulation;
 
 import dev.troupe.simulation.explain.FaultShrinker.Plan;
+import dev.troupe.simulation.sweep.SweepProperties;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

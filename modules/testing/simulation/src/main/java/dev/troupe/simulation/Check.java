@@ -1,5 +1,6 @@
 package dev.troupe.simulation;
 
+import dev.troupe.simulation.sweep.SweepProperties;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Set;
@@ -41,7 +42,7 @@ public enum Check {
    */
   RESTART_LOOP;
 
-  static final String PROPERTY = "troupe.simulation.checks";
+  static final String PROPERTY = SweepProperties.CHECKS;
 
   /** The checks that the system property turns on. */
   static Set<Check> defaults() {

@@ -2,6 +2,8 @@ package dev.troupe.simulation;
 
 import dev.troupe.simulation.disk.DiskImage;
 import dev.troupe.simulation.disk.SimulatedDisk;
+import dev.troupe.simulation.fault.FaultAction.ClockJump;
+import dev.troupe.simulation.fault.ProcessFault;
 import dev.troupe.simulation.pekko.Incarnation;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -9,6 +11,7 @@ import java.util.Deque;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** Injects {@link EnvironmentFault}s, on the schedule and within the limits of one nemesis. */
@@ -119,18 +122,8 @@ final class EnvironmentFaultInjector {
       }
       case CHANGED_SETTINGS -> deploy(time, choice % 3 == 0, record);
       case WRONG_CLOCK -> setClockWrong(victim, time, fraction, choice, record);
-      case CALLBACK_THROWS ->
-          once(
-              kind + " " + victim,
-              time,
-              () -> code.startThrowing(record),
-              () -> code.throwing(false));
-      case CALLBACK_HANGS ->
-          once(
-              kind + " " + victim,
-              time,
-              () -> code.startHanging(record),
-              () -> code.hanging(false));
+      case CALLBACK_THROWS -> once(kind + " " + victim, time, () -> code.startThrowing(record));
+      case CALLBACK_HANGS -> once(kind + " " + victim, time, () -> code.startHanging(record));
       case SUPERVISOR_RESTART -> code.failActor(choice, record);
       case IDLE_PERIOD -> pause(List.of(), simulation.settings().idlePeriod, record);
       case LONG_ABSENCE ->
@@ -147,8 +140,8 @@ final class EnvironmentFaultInjector {
   }
 
   /** All nemeses share the active faults: a second one would save the faulty state as the usual. */
-  private void once(String place, Duration time, Runnable fault, Runnable remedy) {
-    faults.once(simulation.nemeses().activeEnvironmentFaults(), place, time, fault, remedy);
+  private void once(String place, Duration time, Supplier<Runnable> fault) {
+    faults.once(simulation.nemeses().activeEnvironmentFaults(), place, time, fault);
   }
 
   private boolean mayDamage(SimulatedNode victim) {
@@ -169,25 +162,19 @@ final class EnvironmentFaultInjector {
           record.run();
           disk.settings(
               disk.settings().withCapacity(Math.min(capacity, disk.usedBytes() + freeBytes)));
-        },
-        () -> {
-          disk.settings(disk.settings().withCapacity(capacity));
-          faults.restartUnlessHeldDown(victim);
+          return () -> {
+            disk.settings(disk.settings().withCapacity(capacity));
+            faults.restartUnlessHeldDown(victim);
+          };
         });
   }
 
   private void swapDisk(SimulatedNode victim, Duration time, DiskImage image, Runnable record) {
-    if (mayDamage(victim)) {
-      faults.outage(
-          victim,
-          time,
-          () -> {
-            victim.crash();
-            victim.disk().restore(image);
-            simulation.nemeses().damaged(victim);
-            record.run();
-          },
-          () -> {});
+    if (mayDamage(victim) && faults.mayStop(victim)) {
+      faults.outage(victim, time, ProcessFault.POWER_CUT);
+      victim.disk().restore(image);
+      simulation.nemeses().damaged(victim);
+      record.run();
     }
   }
 
@@ -223,7 +210,7 @@ final class EnvironmentFaultInjector {
         .findFirst()
         .ifPresentOrElse(
             node -> {
-              faults.outage(node, downtime, node::kill, () -> {});
+              faults.outage(node, downtime, ProcessFault.KILL);
               faults.later(downtime.plusSeconds(1), () -> restartNext(outdated, downtime, finish));
             },
             finish);
@@ -238,15 +225,15 @@ final class EnvironmentFaultInjector {
         time,
         () -> {
           record.run();
-          victim.clocks().jump(error);
+          Runnable correct = faults.apply(victim, new ClockJump(error));
           if ((choice & 4) == 0) {
             // Back before the correction or after it, so that either incarnation can see the error.
             Duration downtime = (choice & 8) == 0 ? Duration.ZERO : time;
             faults.later(
-                time.dividedBy(2), () -> faults.outage(victim, downtime, victim::kill, () -> {}));
+                time.dividedBy(2), () -> faults.outage(victim, downtime, ProcessFault.KILL));
           }
-        },
-        () -> victim.clocks().jump(error.negated()));
+          return correct;
+        });
   }
 
   private void pause(List<SimulatedNode> down, Duration time, Runnable record) {

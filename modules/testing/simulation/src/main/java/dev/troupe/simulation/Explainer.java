@@ -3,6 +3,7 @@ package dev.troupe.simulation;
 import dev.troupe.simulation.explain.Explanation;
 import dev.troupe.simulation.explain.FaultShrinker;
 import dev.troupe.simulation.explain.FaultShrinker.Outcome;
+import dev.troupe.simulation.sweep.SweepProperties;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

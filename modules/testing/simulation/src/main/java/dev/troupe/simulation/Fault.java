@@ -5,7 +5,13 @@ package dev.troupe.simulation;
  * unless noted. See also {@link EnvironmentFault}.
  */
 public enum Fault {
-  /** A node loses power, and restarts with the data that survived on its disk. */
+  /**
+   * A node loses power, and restarts with the data that survived on its disk.
+   *
+   * @deprecated The name suggests that only the process dies. Use {@link #POWER_CUT}, which is this
+   *     same constant, or {@link #KILL}.
+   */
+  @Deprecated
   CRASH,
   /** A node's process is killed, and restarts with everything that it wrote. */
   KILL,
@@ -64,6 +70,12 @@ public enum Fault {
    * @see dev.troupe.simulation.network.Network#blackhole
    */
   BLACKHOLE;
+
+  /**
+   * A node loses power, and restarts with the data that survived on its disk. Its name in failure
+   * reports and replay flags is {@code CRASH}, so that existing seeds replay unchanged.
+   */
+  public static final Fault POWER_CUT = CRASH;
 
   boolean needsCluster() {
     return this == ROLLING_RESTART || this == SINGLETON_LOST || this == SEEDS_RESTART;

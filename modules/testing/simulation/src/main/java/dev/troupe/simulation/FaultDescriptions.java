@@ -9,7 +9,7 @@ final class FaultDescriptions {
 
   private static final Set<Fault> EVIDENT =
       Set.of(
-          Fault.CRASH,
+          Fault.POWER_CUT,
           Fault.KILL,
           Fault.PAUSE,
           Fault.PARTITION,
@@ -27,6 +27,7 @@ final class FaultDescriptions {
     return EVIDENT.contains(kind);
   }
 
+  @SuppressWarnings("deprecation") // a case label cannot be the alias POWER_CUT
   static String of(Fault kind, SimulatedNode node, NodeId other, Duration time) {
     String link = "the link from " + node + " to " + other;
     String lasting = " for " + FaultLog.seconds(time);

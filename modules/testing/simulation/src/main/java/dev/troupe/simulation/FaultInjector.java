@@ -1,9 +1,16 @@
 package dev.troupe.simulation;
 
 import dev.troupe.core.node.NodeId;
+import dev.troupe.simulation.fault.BlackholeScope;
+import dev.troupe.simulation.fault.DiskCondition;
+import dev.troupe.simulation.fault.FaultAction;
+import dev.troupe.simulation.fault.FaultAction.ClockJump;
+import dev.troupe.simulation.fault.FaultAction.SlowCpu;
+import dev.troupe.simulation.fault.FaultAction.SlowDisk;
+import dev.troupe.simulation.fault.FaultAction.TornWrite;
+import dev.troupe.simulation.fault.LinkRule;
+import dev.troupe.simulation.fault.ProcessFault;
 import dev.troupe.simulation.network.Cut;
-import dev.troupe.simulation.network.Latency;
-import dev.troupe.simulation.network.LinkSettings;
 import dev.troupe.simulation.network.Network;
 import dev.troupe.simulation.pekko.Incarnation;
 import java.time.Duration;
@@ -31,6 +38,7 @@ final class FaultInjector {
   private final Set<String> activeFaults = new HashSet<>(); // never iterated
   private final Set<NodeId> unavailable = new HashSet<>(); // never iterated
   private final Set<Runnable> undoActions = new LinkedHashSet<>();
+  private final FaultExecutor executor;
   private Duration end;
   private Duration suspendedFor = Duration.ZERO;
   private Duration suspendedUntil = Duration.ZERO;
@@ -40,6 +48,7 @@ final class FaultInjector {
   FaultInjector(Nemesis nemesis, Simulation simulation) {
     this.nemesis = nemesis;
     this.simulation = simulation;
+    this.executor = new FaultExecutor(simulation.network());
     this.end = simulation.time().plus(nemesis.until());
   }
 
@@ -156,6 +165,7 @@ final class FaultInjector {
             });
   }
 
+  @SuppressWarnings("deprecation") // a case label cannot be the alias POWER_CUT
   private void inject(Fault kind, SimulatedNode victim, NodeId other, Duration time, long detail) {
     List<SimulatedNode> nodes = simulation.nodes();
     String at = kind + " " + victim;
@@ -165,54 +175,47 @@ final class FaultInjector {
       return;
     }
     switch (kind) {
-      case CRASH -> outage(victim, time, victim::crash, () -> {});
-      case KILL -> outage(victim, time, victim::kill, () -> {});
-      case TORN_WRITE ->
-          outage(
-              victim,
-              time,
-              () -> victim.disk().crashAtWrite(1 + Math.floorMod(detail, 20)),
-              () -> victim.disk().crashAtNoWrite());
-      case FAILING_FORCE ->
-          outage(
-              victim,
-              time,
-              () -> victim.disk().failForces(true),
-              () -> victim.disk().failForces(false));
-      case FULL_DISK ->
-          outage(victim, time, () -> victim.disk().full(true), () -> victim.disk().full(false));
-      case PAUSE -> outage(victim, time, victim::pause, victim::resume);
-      case SLOW_DISK ->
-          once(at, time, () -> victim.disk().slow(SLOW_DISK), () -> victim.disk().slow(1));
+      case CRASH -> outage(victim, time, ProcessFault.POWER_CUT);
+      case KILL -> outage(victim, time, ProcessFault.KILL);
+      case TORN_WRITE -> outage(victim, time, new TornWrite(1 + Math.floorMod(detail, 20)));
+      case FAILING_FORCE -> outage(victim, time, DiskCondition.FAILING);
+      case FULL_DISK -> outage(victim, time, DiskCondition.FULL);
+      case PAUSE -> outage(victim, time, ProcessFault.PAUSE);
+      case SLOW_DISK -> once(at, time, () -> apply(victim, new SlowDisk(SLOW_DISK)));
       case SLOW_CPU -> {
         Duration step = Duration.ofNanos(Math.floorMod(detail, SLOWEST_STEP_NANOS));
-        once(at, time, () -> victim.slowCpu(step), () -> victim.slowCpu(Duration.ZERO));
+        once(at, time, () -> apply(victim, new SlowCpu(step)));
       }
       case PARTITION -> partition(nodes, detail, time);
-      case ONE_WAY_CUT -> during(time, network.cut(victim.id(), other)::heal);
-      case SLOW_LINK -> slow(link, victim.id(), other, detail, time);
+      case ONE_WAY_CUT -> during(time, executor.link(victim.id(), other, new LinkRule.Drop()));
+      case SLOW_LINK -> {
+        long nanos = Math.floorMod(detail, SLOWEST_LINK_NANOS);
+        once(link, time, () -> executor.delay(victim.id(), other, nanos));
+      }
       case HELD_LINK ->
-          once(
-              link,
-              time,
-              () -> network.hold(victim.id(), other),
-              () -> network.release(victim.id(), other));
-      case CLOCK_JUMP -> victim.clocks().jump(Duration.ofMillis(detail % 60_000));
+          once(link, time, () -> executor.link(victim.id(), other, new LinkRule.Stall()));
+      case CLOCK_JUMP -> apply(victim, new ClockJump(Duration.ofMillis(detail % 60_000)));
       case ROLLING_RESTART -> startRollingRestart(time);
       case SINGLETON_LOST -> loseSingleton(detail, time);
       case SEEDS_RESTART -> restartSeeds(time);
       case BLACKHOLE -> {
-        var scope = BlackholeScope.choose(nodes, detail);
+        var scope = BlackholeScope.choose(nodes.stream().map(SimulatedNode::id).toList(), detail);
         during(time, network.blackhole(scope.one(), scope.other())::heal);
       }
     }
   }
 
+  /** Injects a fault, and returns the action that heals it. */
+  Runnable apply(SimulatedNode node, FaultAction action) {
+    executor.apply(node, action, true);
+    return () -> executor.apply(node, action, false);
+  }
+
   /** Injects a fault that stops its node or may do so, unless too many nodes are down already. */
-  void outage(SimulatedNode victim, Duration time, Runnable fault, Runnable undoAction) {
+  void outage(SimulatedNode victim, Duration time, FaultAction action) {
     if (mayStop(victim)) {
       unavailable.add(victim.id());
-      fault.run();
+      Runnable undoAction = apply(victim, action);
       during(
           time,
           () -> {
@@ -224,7 +227,7 @@ final class FaultInjector {
   }
 
   boolean mayStop(SimulatedNode node) {
-    return isAvailable(node) && unavailableServers().size() < mostDown();
+    return isAvailable(node) && unavailableServers().size() < maxDown();
   }
 
   /** Returns the servers that are down, paused or about to stop. Clients never count. */
@@ -307,8 +310,8 @@ final class FaultInjector {
     }
     SimulatedNode host = hosts.get(Math.floorMod(detail, hosts.size()));
     switch (Math.floorMod(detail >> 8, 3)) {
-      case 0 -> outage(host, time, host::kill, () -> {});
-      case 1 -> outage(host, time, host::pause, host::resume);
+      case 0 -> outage(host, time, ProcessFault.KILL);
+      case 1 -> outage(host, time, ProcessFault.PAUSE);
       default -> {
         List<NodeId> others =
             new ArrayList<>(simulation.nodes().stream().map(it -> it.id()).toList());
@@ -339,7 +342,7 @@ final class FaultInjector {
     return node.isUp() && !node.isPaused() && !unavailable.contains(node.id());
   }
 
-  private int mostDown() {
+  private int maxDown() {
     return nemesis.maxDownOf(simulation.registry().servers().size());
   }
 
@@ -353,26 +356,17 @@ final class FaultInjector {
     during(time, cut::heal);
   }
 
-  private void slow(String link, NodeId from, NodeId to, long detail, Duration time) {
-    LinkSettings usual = simulation.network().settings(from, to);
-    long more = Math.floorMod(detail, SLOWEST_LINK_NANOS);
-    Latency slow = random -> usual.latency().nanos(random) + more;
-    once(
-        link,
-        time,
-        () -> simulation.network().link(from, to, usual.withLatency(slow)),
-        () -> simulation.network().link(from, to, usual));
-  }
-
   /** Skips a fault that is already active at this place: undoing the first would undo both. */
-  private void once(String place, Duration time, Runnable fault, Runnable undoAction) {
-    once(activeFaults, place, time, fault, undoAction);
+  private void once(String place, Duration time, Supplier<Runnable> fault) {
+    once(activeFaults, place, time, fault);
   }
 
-  /** Skips a fault whose place is in the set of active faults. */
-  void once(Set<String> active, String place, Duration time, Runnable fault, Runnable undoAction) {
+  /**
+   * Skips a fault whose place is in the set of active faults. The fault returns its undo action.
+   */
+  void once(Set<String> active, String place, Duration time, Supplier<Runnable> fault) {
     if (active.add(place)) {
-      fault.run();
+      Runnable undoAction = fault.get();
       during(
           time,
           () -> {

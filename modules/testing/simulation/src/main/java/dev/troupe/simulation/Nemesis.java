@@ -26,7 +26,7 @@ public record Nemesis(
    */
   public static Nemesis chaos() {
     return new Nemesis(
-        EnumSet.range(Fault.CRASH, Fault.CLOCK_JUMP),
+        EnumSet.range(Fault.POWER_CUT, Fault.CLOCK_JUMP),
         Duration.ofSeconds(5),
         Duration.ofSeconds(2),
         Duration.ofSeconds(30),

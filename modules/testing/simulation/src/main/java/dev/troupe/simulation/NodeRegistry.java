@@ -3,6 +3,7 @@ package dev.troupe.simulation;
 import com.typesafe.config.Config;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.simulation.pekko.NodeNames;
 import dev.troupe.simulation.pekko.SystemConfig;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -27,7 +28,7 @@ final class NodeRegistry {
   NodeRegistry(Simulation simulation, SimulationBuilder settings) {
     this.simulation = simulation;
     var ids = settings.guardians.keySet();
-    common = SystemConfig.of(settings.config, ids.stream().map(SimulatedNode::systemName).toList());
+    common = SystemConfig.of(settings.config, ids.stream().map(NodeNames::systemName).toList());
     isCluster = SystemConfig.isCluster(common);
     seedHosts = isCluster() ? SystemConfig.seedHosts(common) : List.of();
     names = new NodeNames(common);
@@ -39,7 +40,7 @@ final class NodeRegistry {
   }
 
   private SimulatedNode create(NodeId id, Function<NodeContext, Behavior<?>> guardian) {
-    if (byHost.containsKey(SimulatedNode.systemName(id))) {
+    if (byHost.containsKey(NodeNames.systemName(id))) {
       throw new IllegalArgumentException(
           "the id %s equals another node's id, or differs from it only in punctuation: rename one of them"
               .formatted(id));
@@ -62,7 +63,7 @@ final class NodeRegistry {
   /** Gives a node a host name that no node has had. */
   String newHost(SimulatedNode node) {
     for (int number = 2; ; number++) {
-      String host = SimulatedNode.systemName(node.id()) + "-at" + number;
+      String host = NodeNames.systemName(node.id()) + "-at" + number;
       if (byHost.putIfAbsent(host, node) == null) {
         return host;
       }

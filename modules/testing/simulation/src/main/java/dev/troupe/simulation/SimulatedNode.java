@@ -11,6 +11,7 @@ import dev.troupe.core.trace.Trace;
 import dev.troupe.simulation.disk.SimulatedDisk;
 import dev.troupe.simulation.kernel.Task;
 import dev.troupe.simulation.pekko.Incarnation;
+import dev.troupe.simulation.pekko.NodeNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ public final class SimulatedNode implements NodeContext {
       Config config) {
     this.simulation = simulation;
     this.id = id;
-    this.systemName = systemName(id);
+    this.systemName = NodeNames.systemName(id);
     this.guardian = guardian;
     this.config = config;
     this.restartLoop = new RestartLoop(simulation, this);
@@ -74,14 +75,6 @@ public final class SimulatedNode implements NodeContext {
             id.name(),
             simulation.settings().disks,
             this::crash);
-  }
-
-  /**
-   * Returns a name that is valid both for an ActorSystem and as the host of a {@link java.net.URI}.
-   */
-  static String systemName(NodeId id) {
-    String plain = id.name().replaceAll("[^A-Za-z0-9]", "-");
-    return "node-" + plain + (plain.endsWith("-") ? "0" : "");
   }
 
   String systemName() {

@@ -1,6 +1,10 @@
 package dev.troupe.simulation;
 
 import dev.troupe.simulation.explain.FaultShrinker.Plan;
+import dev.troupe.simulation.sweep.Progress;
+import dev.troupe.simulation.sweep.SeedRunner;
+import dev.troupe.simulation.sweep.SweepProperties;
+import dev.troupe.simulation.sweep.SweepResults;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -140,8 +144,8 @@ public final class Sweep {
     Optional<Explainer> explainer =
         timelines.filter(it -> SweepProperties.explains()).map(it -> new Explainer(test, it));
     try (var attempts = attempts(test)) {
-      while (attempts.hasNext()) {
-        Attempt attempt = attempts.next();
+      for (Attempt attempt : attempts) {
+
         coverage.add(attempt.reached());
         attempt.swarms().forEach(swarm -> features.addAll(swarm.features()));
         if (attempt.failure().isPresent()) {
@@ -182,8 +186,8 @@ public final class Sweep {
     List<SimulationFailure> failures = new ArrayList<>();
     Progress progress = progress();
     try (var attempts = attempts(test)) {
-      while (attempts.hasNext()) {
-        Throwable failure = attempts.next().failure().orElse(null);
+      for (Attempt attempt : attempts) {
+        Throwable failure = attempt.failure().orElse(null);
         if (failure instanceof IllegalStateException broken) {
           throw broken;
         }
@@ -196,12 +200,12 @@ public final class Sweep {
     return failures;
   }
 
-  private ParallelSeeds attempts(LongConsumer test) {
+  private SeedRunner<Attempt> attempts(LongConsumer test) {
     Optional<Plan> plan = SweepProperties.plan();
     long breakAt = SweepProperties.breakAt();
-    return new ParallelSeeds(
-        chosen(),
-        SweepProperties.threads(),
+    return new SeedRunner<>(
+        chosen().iterator(),
+        Math.min(SweepProperties.threads(), chosen().size()),
         seed -> {
           Attempt attempt = new Attempt(seed, replay, plan).breakingAt(breakAt);
           boolean isExactReplay = plan.isPresent() || breakAt > 0;
@@ -212,16 +216,18 @@ public final class Sweep {
   private void failed(Attempt attempt, Optional<Explainer> explainer, SweepResults results) {
     long seed = attempt.seed();
     Throwable failure = attempt.failure().orElseThrow();
+    String what =
+        SweepResults.summary(
+            failure instanceof SimulationFailure run ? run.what() : failure.getCause().toString());
     if (timeBudget.isPresent()) {
-      System.out.printf(
-          "Failed: seed %d: %s%n%s%n", seed, SweepResults.whatOf(failure), attempt.replay(seed));
+      System.out.printf("Failed: seed %d: %s%n%s%n", seed, what, attempt.replay(seed));
     }
     Throwable explained =
         failure instanceof SimulationFailure found && explainer.isPresent()
             ? explainer.get().explain(attempt, found)
             : failure;
     if (toTheEnd) {
-      results.failed(seed, failure, explained);
+      results.failed(seed, what, failure, explained);
     } else if (explained instanceof SimulationFailure found) {
       throw found;
     } else {

@@ -128,14 +128,16 @@ public final class UserCode {
     return node.call("fail an actor", system -> actor.tell(new Fail(onEffect)));
   }
 
-  void startThrowing(Runnable onEffect) {
+  Runnable startThrowing(Runnable onEffect) {
     throwing = true;
     onFirstThrow = onEffect;
+    return () -> throwing(false);
   }
 
-  void startHanging(Runnable onEffect) {
+  Runnable startHanging(Runnable onEffect) {
     hanging = true;
     onFirstHang = onEffect;
+    return () -> hanging(false);
   }
 
   void nodeRestarted() {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.troupe.core.node.NodeId;
+import dev.troupe.simulation.fault.BlackholeScope;
 import dev.troupe.simulation.network.Cut;
 import dev.troupe.simulation.network.Packet;
 import java.nio.file.Path;

@@ -132,7 +132,7 @@ class EnvironmentFaultTest {
             .nodes(3, node -> reportingVersion(node, versions));
     try (Simulation sim = world.start()) {
       sim.nemesis(
-          Nemesis.chaos().with(Fault.CRASH).until(Duration.ofSeconds(12)),
+          Nemesis.chaos().with(Fault.POWER_CUT).until(Duration.ofSeconds(12)),
           Set.of(CHANGED_SETTINGS));
       for (int second = 0; second < 13; second++) {
         sim.runFor(SECOND);
@@ -226,7 +226,7 @@ class EnvironmentFaultTest {
   @SimulationTest(seeds = 5)
   void noFaultStartsDuringAnIdlePeriod(long seed) {
     try (Simulation sim = three(seed).start()) {
-      sim.nemesis(Nemesis.chaos().with(Fault.CRASH).every(SECOND), Set.of(IDLE_PERIOD));
+      sim.nemesis(Nemesis.chaos().with(Fault.POWER_CUT).every(SECOND), Set.of(IDLE_PERIOD));
       sim.eventually(Duration.ofSeconds(30), "idle", sim::isIdle);
       long crashes = sim.timesReached("crash");
       sim.runFor(Duration.ofMinutes(59));
@@ -271,7 +271,7 @@ class EnvironmentFaultTest {
   void stoppedClientDoesNotCountAsANodeThatIsDown() {
     try (Simulation sim = three(1).client("client", node -> Behaviors.empty()).start()) {
       sim.node("client").kill();
-      sim.nemesis(Nemesis.chaos().with(Fault.CRASH)).runUntilFaultsEnd().mustReach("crash");
+      sim.nemesis(Nemesis.chaos().with(Fault.POWER_CUT)).runUntilFaultsEnd().mustReach("crash");
     }
   }
 

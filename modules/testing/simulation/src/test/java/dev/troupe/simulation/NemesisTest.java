@@ -124,9 +124,9 @@ class NemesisTest {
 
   @Test
   void omittingAFaultKindDoesNotShiftTheOthers() {
-    assertThat(crashes(EnumSet.of(Fault.CRASH)))
+    assertThat(crashes(EnumSet.of(Fault.POWER_CUT)))
         .isNotEmpty()
-        .isEqualTo(crashes(EnumSet.of(Fault.CRASH, Fault.PARTITION, Fault.SLOW_LINK)));
+        .isEqualTo(crashes(EnumSet.of(Fault.POWER_CUT, Fault.PARTITION, Fault.SLOW_LINK)));
   }
 
   @Test

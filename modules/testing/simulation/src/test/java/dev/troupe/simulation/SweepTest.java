@@ -3,6 +3,7 @@ package dev.troupe.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.simulation.sweep.Progress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

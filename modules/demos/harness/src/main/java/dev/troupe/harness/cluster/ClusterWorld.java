@@ -1,19 +1,23 @@
 package dev.troupe.harness.cluster;
 
-import com.typesafe.config.Config;
 import dev.troupe.core.trace.TraceEvent;
 import dev.troupe.harness.injection.FaultyClocks.Change;
 import dev.troupe.harness.injection.FaultyDisk;
 import dev.troupe.harness.proxy.Endpoint;
 import dev.troupe.harness.proxy.FaultProxy;
 import dev.troupe.harness.proxy.LinkCounters;
-import dev.troupe.harness.world.DiskChange;
-import dev.troupe.harness.world.DiskCondition;
-import dev.troupe.harness.world.LinkRule;
+import dev.troupe.harness.world.FaultEvent;
 import dev.troupe.harness.world.Traffic;
-import dev.troupe.harness.world.UserCodeFault;
 import dev.troupe.harness.world.World;
 import dev.troupe.harness.world.WorldException;
+import dev.troupe.simulation.fault.DiskChange;
+import dev.troupe.simulation.fault.DiskCondition;
+import dev.troupe.simulation.fault.FaultAction;
+import dev.troupe.simulation.fault.FaultAction.ClockDrift;
+import dev.troupe.simulation.fault.FaultAction.ClockJump;
+import dev.troupe.simulation.fault.FaultAction.Reconfigure;
+import dev.troupe.simulation.fault.LinkRule;
+import dev.troupe.simulation.fault.ProcessFault;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -150,67 +154,73 @@ public final class ClusterWorld implements World {
   }
 
   @Override
-  public void crash(String node) {
+  public void apply(String node, FaultAction action, boolean active) {
     Member member = member(node);
-    NodeProcess process =
-        member.release(); // released first, so that the supervisor does not restart it
-    if (process != null) {
-      process.kill();
-      member.trace.writerDied(this::report);
+    Runnable report = () -> report(FaultEvent.of(traceMicros(), node, action, active));
+    switch (action) {
+      case ProcessFault fault -> {
+        applyToProcess(member, fault, active, report);
+        return;
+      }
+      case ClockJump(var by) -> change(member, new Change(by, member.clocks.sum().rate()));
+      case ClockDrift(var rate) -> change(member, new Change(Duration.ZERO, rate));
+      case DiskCondition condition -> {
+        member.disk(condition);
+        tell(member, member.disk());
+      }
+      case DiskChange change -> changeDisk(member, change);
+      case Reconfigure(var settings) -> member.settings = settings.withFallback(member.settings);
+      default -> throw WorldException.needsSimulation(action);
     }
-    report(event(node, "crashed"));
+    report.run();
   }
 
-  /** Changes of file names survive, as they mostly do on real file systems. */
-  @Override
-  public void cutPower(String node) {
-    crash(node);
-    try {
-      FaultyDisk.cutPower(member(node).folder.data(), random);
-    } catch (IOException e) {
-      throw new WorldException(
-          "Cannot discard the data that %s had not fsynced: %s".formatted(node, e), e);
-    }
-  }
-
-  @Override
-  public void leave(String node) {
-    Member member = member(node);
-    if (member.up()) {
-      report(event(node, "asked-to-leave"));
-      member.process.terminate();
-    }
-  }
-
-  @Override
-  public void restart(String node) {
-    Member member = member(node);
-    if (!member.up()) {
-      report(event(node, "restarted"));
+  private void applyToProcess(Member member, ProcessFault fault, boolean active, Runnable report) {
+    if (fault == ProcessFault.PAUSE) {
+      setPaused(member, active, report);
+    } else if (fault == ProcessFault.LEAVE) {
+      if (member.up()) {
+        report.run();
+        member.process.terminate();
+      }
+    } else if (active) {
+      NodeProcess process = member.release(); // first, so that the supervisor does not restart it
+      if (process != null) {
+        process.kill();
+        member.trace.writerDied(this::report);
+      }
+      report.run();
+      if (fault == ProcessFault.POWER_CUT) {
+        discardUnsynced(member);
+      }
+    } else if (!member.up()) {
+      report.run();
       supervisor.spawn(member);
     }
   }
 
-  @Override
-  public void pause(String node) {
-    Member member = member(node);
-    if (!member.up()) {
-      throw new WorldException(node + " cannot be paused: it is down");
-    }
-    if (!member.paused) {
-      member.process.pause();
-      member.paused = true;
-      member.trace.poll(this::report); // report its earlier events before the pause
-      report(event(node, "paused"));
+  /** Changes of file names survive, as they mostly do on real file systems. */
+  private void discardUnsynced(Member member) {
+    try {
+      FaultyDisk.cutPower(member.folder.data(), random);
+    } catch (IOException e) {
+      throw new WorldException(
+          "Cannot discard the data that %s had not fsynced: %s".formatted(member.id(), e), e);
     }
   }
 
-  @Override
-  public void resume(String node) {
-    Member member = member(node);
-    if (member.paused) {
+  private void setPaused(Member member, boolean paused, Runnable report) {
+    if (paused && !member.up()) {
+      throw new WorldException(member.id() + " cannot be paused: it is down");
+    }
+    if (paused && !member.paused) {
+      member.process.pause();
+      member.paused = true;
+      member.trace.poll(this::report); // report its earlier events before the pause
+      report.run();
+    } else if (!paused && member.paused) {
       member.paused = false;
-      report(event(node, "resumed"));
+      report.run();
       member.process.resume();
     }
   }
@@ -218,38 +228,7 @@ public final class ClusterWorld implements World {
   @Override
   public void link(String from, String to, LinkRule rule) {
     proxy.link(from, to, rule);
-    report(
-        switch (rule) {
-          case LinkRule.Pass pass -> event(from, "link", "to", to, "rule", "pass");
-          case LinkRule.Stall stall -> event(from, "link", "to", to, "rule", "stall");
-          case LinkRule.Drop drop -> event(from, "link", "to", to, "rule", "drop");
-          case LinkRule.Refuse refuse -> event(from, "link", "to", to, "rule", "refuse");
-          case LinkRule.Reset reset -> event(from, "link", "to", to, "rule", "reset");
-          case LinkRule.Slow slow ->
-              event(
-                  from,
-                  "link",
-                  "to",
-                  to,
-                  "rule",
-                  "slow",
-                  "latency-ms",
-                  slow.latency().toMillis(),
-                  "jitter-ms",
-                  slow.jitter().toMillis());
-        });
-  }
-
-  @Override
-  public void jumpClock(String node, Duration by) {
-    change(member(node), new Change(by, member(node).clocks.sum().rate()));
-    report(event(node, "clock-jumped", "by-ms", by.toMillis()));
-  }
-
-  @Override
-  public void driftClocks(String node, double rate) {
-    change(member(node), new Change(Duration.ZERO, rate));
-    report(event(node, "clocks-drift", "rate", Double.toString(rate)));
+    report(event(from, "link", rule.details(to)));
   }
 
   private static void change(Member member, Change clocks) {
@@ -264,18 +243,8 @@ public final class ClusterWorld implements World {
     }
   }
 
-  @Override
-  public void disk(String node, DiskCondition condition) {
-    Member member = member(node);
-    member.disk(condition);
-    tell(member, member.disk());
-    report(event(node, "disk", condition.details()));
-  }
-
   /** A running process is stopped meanwhile, so that a backup shows its files at one moment. */
-  @Override
-  public void changeDisk(String node, DiskChange change) {
-    Member member = member(node);
+  private void changeDisk(Member member, DiskChange change) {
     boolean running = member.up() && !member.paused;
     if (running) {
       member.process.pause();
@@ -287,19 +256,6 @@ public final class ClusterWorld implements World {
         member.process.resume();
       }
     }
-    report(event(node, "disk-changed", "change", change.key()));
-  }
-
-  @Override
-  public void reconfigure(String node, Config settings) {
-    Member member = member(node);
-    member.settings = settings.withFallback(member.settings);
-    report(event(node, "reconfigured"));
-  }
-
-  @Override
-  public void failUserCode(String node, UserCodeFault fault, boolean on) {
-    throw fault.needsSimulation();
   }
 
   @Override

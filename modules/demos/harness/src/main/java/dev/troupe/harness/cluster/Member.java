@@ -3,7 +3,7 @@ package dev.troupe.harness.cluster;
 import com.typesafe.config.Config;
 import dev.troupe.harness.injection.FaultyClocks;
 import dev.troupe.harness.injection.FaultyDisk;
-import dev.troupe.harness.world.DiskCondition;
+import dev.troupe.simulation.fault.DiskCondition;
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -25,7 +25,7 @@ final class Member {
   final FaultyClocks clocks = new FaultyClocks();
 
   /** The disk condition that its next incarnation starts with. */
-  private DiskCondition disk = DiskCondition.SOUND;
+  private DiskCondition disk = DiskCondition.HEALTHY;
 
   /** The settings of its next start, besides those that the launcher chooses. */
   Config settings;

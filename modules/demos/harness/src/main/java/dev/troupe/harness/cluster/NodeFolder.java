@@ -4,8 +4,9 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import dev.troupe.harness.injection.FaultyDisk;
-import dev.troupe.harness.world.DiskChange;
+import dev.troupe.harness.support.Tooling;
 import dev.troupe.harness.world.WorldException;
+import dev.troupe.simulation.fault.DiskChange;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -116,7 +117,7 @@ final class NodeFolder {
           }
         }
         case BACKUP -> replace(backup, data());
-        case EMPTY_DISK -> delete(data());
+        case EMPTY_DISK -> Tooling.deleteFolder(data());
         case OLD_DISK -> replace(data(), backup);
       }
     } catch (IOException e) {
@@ -125,15 +126,9 @@ final class NodeFolder {
   }
 
   private static void replace(Path target, Path source) throws IOException {
-    delete(target);
+    Tooling.deleteFolder(target);
     for (Path file : tree(source)) {
       Files.copy(file, target.resolve(source.relativize(file)));
-    }
-  }
-
-  private static void delete(Path root) throws IOException {
-    for (Path file : tree(root).reversed()) {
-      Files.delete(file);
     }
   }
 

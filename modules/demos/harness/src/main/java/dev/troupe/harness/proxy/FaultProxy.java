@@ -1,7 +1,7 @@
 package dev.troupe.harness.proxy;
 
-import dev.troupe.harness.world.LinkRule;
 import dev.troupe.harness.world.WorldException;
+import dev.troupe.simulation.fault.LinkRule;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package dev.troupe.harness.proxy;
 
-import dev.troupe.harness.world.LinkRule;
+import dev.troupe.simulation.fault.LinkRule;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -3,8 +3,8 @@
  * needs no root privileges.
  *
  * <p>Every byte between two nodes passes the {@link dev.troupe.harness.proxy.FaultProxy}, and the
- * {@link dev.troupe.harness.world.LinkRule} of that link decides what happens to it. A rule is in
- * force when {@link dev.troupe.harness.proxy.FaultProxy#link} returns. The bytes of a connection
+ * {@link dev.troupe.simulation.fault.LinkRule} of that link decides what happens to it. A rule is
+ * in force when {@link dev.troupe.harness.proxy.FaultProxy#link} returns. The bytes of a connection
  * are never reordered, and are lost only if the rule says so. Buffers are bounded, so a slow
  * receiver or a stalled link applies backpressure to the sender, as TCP does. Errors are {@link
  * dev.troupe.harness.world.WorldException}s that name the address or the node.

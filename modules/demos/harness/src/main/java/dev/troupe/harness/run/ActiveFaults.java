@@ -1,19 +1,24 @@
 package dev.troupe.harness.run;
 
-import com.typesafe.config.Config;
-import dev.troupe.harness.world.DiskChange;
-import dev.troupe.harness.world.DiskCondition;
-import dev.troupe.harness.world.LinkRule;
-import dev.troupe.harness.world.UserCodeFault;
 import dev.troupe.harness.world.World;
 import dev.troupe.harness.world.WorldException;
+import dev.troupe.simulation.fault.DiskChange;
+import dev.troupe.simulation.fault.DiskCondition;
+import dev.troupe.simulation.fault.FaultAction;
+import dev.troupe.simulation.fault.FaultAction.ClockDrift;
+import dev.troupe.simulation.fault.FaultAction.ClockJump;
+import dev.troupe.simulation.fault.FaultAction.Reconfigure;
+import dev.troupe.simulation.fault.LinkRule;
+import dev.troupe.simulation.fault.ProcessFault;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.BinaryOperator;
 
 /**
  * Applies the combined effect of all active faults to each node and link. Each method injects a
@@ -27,115 +32,130 @@ import java.util.TreeSet;
  */
 final class ActiveFaults {
 
-  private enum Condition {
-    RUNNING,
-    PAUSED,
-    DOWN,
-    /** Down, and its machine has lost power. */
-    POWERLESS
-  }
+  /** The active faults of one kind, by the place that they affect. */
+  private static final class Overlap<T> {
 
-  private record Wire(String from, String to) {}
+    private final Map<String, Map<Object, T>> byPlace = new TreeMap<>();
+    private final BinaryOperator<T> combine;
 
-  /** Not a record, because two equal faults must be distinguishable. */
-  private static final class Hold<T> {
-    final T what;
+    /**
+     * @param combine returns the effect of an older and a newer fault together
+     */
+    Overlap(BinaryOperator<T> combine) {
+      this.combine = combine;
+    }
 
-    Hold(T what) {
-      this.what = what;
+    Optional<T> effect(String place) {
+      return byPlace.getOrDefault(place, Map.of()).values().stream().reduce(combine);
+    }
+
+    /**
+     * @param onChange receives the old and the new effect; if it throws, the fault is not active
+     */
+    Runnable add(String place, T fault, BiConsumer<Optional<T>, Optional<T>> onChange) {
+      Map<Object, T> faults = byPlace.computeIfAbsent(place, any -> new LinkedHashMap<>());
+      var id = new Object(); // two equal faults must be distinguishable
+      try {
+        change(place, () -> faults.put(id, fault), onChange);
+      } catch (WorldException e) {
+        faults.remove(id);
+        throw e;
+      }
+      return () -> change(place, () -> faults.remove(id), onChange);
+    }
+
+    private void change(String place, Runnable change, BiConsumer<Optional<T>, Optional<T>> then) {
+      Optional<T> before = effect(place);
+      change.run();
+      if (!before.equals(effect(place))) {
+        then.accept(before, effect(place));
+      }
     }
   }
 
-  private record FailingCode(String node, UserCodeFault fault) {}
+  private static final Runnable NO_HEALING = () -> {};
 
   private final World world;
   private final Set<String> backedUp = new TreeSet<>();
-  private final List<FailingCode> failingCode = new ArrayList<>();
-  private int idlers;
-  private final Map<String, List<Condition>> nodes = new LinkedHashMap<>();
-  private final Map<Wire, List<Hold<LinkRule>>> wires = new LinkedHashMap<>();
-  private final Map<String, List<Hold<Double>>> clocks = new LinkedHashMap<>();
-  private final Map<String, List<Hold<DiskCondition>>> disks = new LinkedHashMap<>();
+  private final Overlap<ProcessFault> processes =
+      new Overlap<>(BinaryOperator.maxBy(ProcessFault::compareTo));
+  private final Overlap<LinkRule> links =
+      new Overlap<>((older, newer) -> severity(newer) >= severity(older) ? newer : older);
+  private final Overlap<DiskCondition> disks = new Overlap<>(DiskCondition::and);
+  private final Overlap<ClockDrift> clocks = new Overlap<>((older, newer) -> newer);
+  private final Overlap<Boolean> switches = new Overlap<>(Boolean::logicalOr);
 
   ActiveFaults(World world) {
     this.world = world;
   }
 
   /**
-   * @throws WorldException if the node cannot be paused; the fault is then not active
+   * To get new settings or another disk, the node is crashed, and restarted by the healing.
+   *
+   * @throws WorldException if the fault is impossible; it is then not active
    */
-  Runnable pause(String node) {
-    return hold(node, Condition.PAUSED);
-  }
-
-  Runnable crash(String node) {
-    return hold(node, Condition.DOWN);
-  }
-
-  Runnable cutPower(String node) {
-    return hold(node, Condition.POWERLESS);
-  }
-
-  /** Needs no healing: the world restarts a node that exits. */
-  Runnable leave(String node) {
-    world.leave(node);
-    return () -> {};
-  }
-
-  Runnable disk(String node, DiskCondition condition) {
-    List<Hold<DiskCondition>> holds = disks.computeIfAbsent(node, any -> new ArrayList<>());
-    var hold = new Hold<>(condition);
-    diskChanged(node, holds, () -> holds.add(hold));
-    return () -> diskChanged(node, holds, () -> holds.remove(hold));
-  }
-
-  /** Is never healed: the clock keeps its offset. */
-  Runnable jump(String node, Duration by) {
-    world.jumpClock(node, by);
-    return () -> {};
-  }
-
-  Runnable drift(String node, double rate) {
-    List<Hold<Double>> holds = clocks.computeIfAbsent(node, any -> new ArrayList<>());
-    var hold = new Hold<>(rate);
-    holds.add(hold);
-    world.driftClocks(node, rate);
-    return () -> {
-      boolean counts = holds.getLast() == hold;
-      holds.remove(hold);
-      if (counts) {
-        world.driftClocks(node, holds.isEmpty() ? 1 : holds.getLast().what);
+  Runnable inject(String node, FaultAction action) {
+    return switch (action) {
+      case ProcessFault.LEAVE -> once(node, action); // the world restarts a node that exits
+      case ClockJump jump -> once(node, action); // the clock keeps its offset
+      case ProcessFault fault ->
+          processes.add(node, fault, (old, now) -> changeProcess(node, old, now));
+      case DiskCondition disk ->
+          disks.add(
+              node, disk, (old, now) -> world.inject(node, now.orElse(DiskCondition.HEALTHY)));
+      case ClockDrift drift ->
+          clocks.add(node, drift, (old, now) -> world.inject(node, now.orElse(new ClockDrift(1))));
+      case DiskChange change -> changeDisk(node, change);
+      case Reconfigure settings -> {
+        world.inject(node, settings);
+        yield inject(node, ProcessFault.CRASH);
       }
+      default ->
+          switches.add(
+              node + " " + action, true, (old, now) -> world.apply(node, action, now.isPresent()));
     };
   }
 
   /** A reset is instantaneous, and leaves the link's other faults in force. */
   Runnable link(String from, String to, LinkRule rule) {
-    List<Hold<LinkRule>> holds =
-        wires.computeIfAbsent(new Wire(from, to), any -> new ArrayList<>());
+    String link = from + ">" + to;
     if (rule instanceof LinkRule.Reset) {
       world.link(from, to, rule);
-      if (!holds.isEmpty()) {
-        world.link(from, to, inForce(holds));
-      }
-      return () -> {};
+      links.effect(link).ifPresent(inForce -> world.link(from, to, inForce));
+      return NO_HEALING;
     }
-    var hold = new Hold<>(rule);
-    changed(from, to, holds, () -> holds.add(hold));
-    return () -> changed(from, to, holds, () -> holds.remove(hold));
+    return links.add(
+        link, rule, (old, now) -> world.link(from, to, now.orElse(new LinkRule.Pass())));
   }
 
   /**
-   * @return restarts the node if its disk was replaced
-   * @throws WorldException if the change is impossible; the node is then left running
+   * @return restarts the node
    */
-  Runnable changeDisk(String node, DiskChange change) {
+  Runnable outage(String node, Duration skipped) {
+    Runnable restart = inject(node, ProcessFault.POWER_CUT);
+    world.inject(node, new ClockJump(skipped));
+    return restart;
+  }
+
+  /**
+   * @return lets the clients continue, unless an overlapping idle period still holds
+   */
+  Runnable idle() {
+    return switches.add("idle", true, (old, now) -> world.idle(now.isPresent()));
+  }
+
+  private Runnable once(String node, FaultAction action) {
+    world.inject(node, action);
+    return NO_HEALING;
+  }
+
+  private Runnable changeDisk(String node, DiskChange change) {
     if (change == DiskChange.OLD_DISK && !backedUp.contains(node)) {
       throw new WorldException(node + " has no backup: add an earlier 'backup-disk' for it");
     }
-    Runnable restart = change.replacesDisk() ? crash(node) : () -> {};
+    Runnable restart = change.replacesDisk() ? inject(node, ProcessFault.CRASH) : NO_HEALING;
     try {
-      world.changeDisk(node, change);
+      world.inject(node, change);
     } catch (WorldException e) {
       restart.run();
       throw e;
@@ -146,132 +166,13 @@ final class ActiveFaults {
     return restart;
   }
 
-  /**
-   * @return restarts the node
-   */
-  Runnable reconfigure(String node, Config settings) {
-    world.reconfigure(node, settings);
-    return crash(node);
-  }
-
-  /**
-   * @return restarts the node
-   */
-  Runnable outage(String node, Duration skipped) {
-    Runnable restart = cutPower(node);
-    world.jumpClock(node, skipped);
-    return restart;
-  }
-
-  /**
-   * @return heals it, unless an overlapping fault of the same kind still holds
-   */
-  Runnable failUserCode(String node, UserCodeFault fault) {
-    var failing = new FailingCode(node, fault);
-    world.failUserCode(node, fault, true);
-    failingCode.add(failing);
-    return () -> {
-      failingCode.remove(failing);
-      if (!failingCode.contains(failing)) {
-        world.failUserCode(node, fault, false);
-      }
-    };
-  }
-
-  /**
-   * @return lets the clients continue, unless an overlapping idle period still holds
-   */
-  Runnable idle() {
-    if (idlers++ == 0) {
-      world.idle(true);
+  private void changeProcess(String node, Optional<ProcessFault> old, Optional<ProcessFault> now) {
+    if (now.isEmpty() || now.get() == ProcessFault.PAUSE) {
+      old.ifPresent(fault -> world.apply(node, fault, false));
+      now.ifPresent(pause -> world.inject(node, pause));
+    } else if (old.isEmpty() || now.get().compareTo(old.get()) > 0) {
+      world.inject(node, now.get());
     }
-    return () -> {
-      if (--idlers == 0) {
-        world.idle(false);
-      }
-    };
-  }
-
-  private Runnable hold(String node, Condition condition) {
-    List<Condition> holds = nodes.computeIfAbsent(node, any -> new ArrayList<>());
-    try {
-      changed(node, holds, () -> holds.add(condition));
-    } catch (WorldException e) {
-      holds.remove(condition);
-      throw e;
-    }
-    return () -> changed(node, holds, () -> holds.remove(condition));
-  }
-
-  private void changed(String node, List<Condition> holds, Runnable change) {
-    Condition before = worst(holds);
-    change.run();
-    Condition after = worst(holds);
-    if (before == after) {
-      return;
-    }
-    switch (after) {
-      case POWERLESS -> world.cutPower(node);
-      case DOWN -> {
-        if (before != Condition.POWERLESS) {
-          world.crash(node);
-        }
-      }
-      case PAUSED -> {
-        if (isDown(before)) {
-          world.restart(node);
-        }
-        world.pause(node);
-      }
-      case RUNNING -> {
-        if (isDown(before)) {
-          world.restart(node);
-        } else {
-          world.resume(node);
-        }
-      }
-    }
-  }
-
-  private static boolean isDown(Condition condition) {
-    return condition.compareTo(Condition.DOWN) >= 0;
-  }
-
-  /** The conditions of overlapping disk faults are combined. */
-  private void diskChanged(String node, List<Hold<DiskCondition>> holds, Runnable change) {
-    DiskCondition before = sum(holds);
-    change.run();
-    DiskCondition after = sum(holds);
-    if (!before.equals(after)) {
-      world.disk(node, after);
-    }
-  }
-
-  private static DiskCondition sum(List<Hold<DiskCondition>> holds) {
-    return holds.stream().map(hold -> hold.what).reduce(DiskCondition.SOUND, DiskCondition::and);
-  }
-
-  private void changed(String from, String to, List<Hold<LinkRule>> holds, Runnable change) {
-    LinkRule before = inForce(holds);
-    change.run();
-    LinkRule after = inForce(holds);
-    if (!before.equals(after)) {
-      world.link(from, to, after);
-    }
-  }
-
-  private static Condition worst(List<Condition> holds) {
-    return holds.stream().max(Condition::compareTo).orElse(Condition.RUNNING);
-  }
-
-  private static LinkRule inForce(List<Hold<LinkRule>> holds) {
-    LinkRule worst = new LinkRule.Pass();
-    for (Hold<LinkRule> hold : holds) {
-      if (severity(hold.what) >= severity(worst)) {
-        worst = hold.what;
-      }
-    }
-    return worst;
   }
 
   private static int severity(LinkRule rule) {

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 final class FaultPlan {
 
   /** How long to wait for a trace point, after the last timed fault. */
-  static final Duration POINT_AT_MOST = Duration.ofSeconds(60);
+  static final Duration TRACE_POINT_TIMEOUT = Duration.ofSeconds(60);
 
   /** Extra time for crashing and starting nodes. */
   private static final Duration SLACK = Duration.ofSeconds(5);
@@ -36,10 +36,10 @@ final class FaultPlan {
     this.leader = leader;
     this.progress = progress;
     var targets = new Targets(world, leader);
-    var damage = new ActiveFaults(world);
+    var active = new ActiveFaults(world);
     this.injections =
         faults.stream()
-            .flatMap(fault -> ScheduledFault.of(fault, targets, damage).stream())
+            .flatMap(fault -> ScheduledFault.of(fault, targets, active).stream())
             .toList();
   }
 
@@ -61,7 +61,7 @@ final class FaultPlan {
     for (ScheduledFault inject : injections) {
       if (inject.fault().trigger() instanceof When(var point, var nth)
           && point.equals(event.what())
-          && isMoment(inject, event, times - nth)) {
+          && isDue(inject, event, times - nth)) {
         var there = Optional.of(event.node());
         if (inject.later().isZero()) {
           inject(inject, there);
@@ -78,7 +78,7 @@ final class FaultPlan {
    *
    * @param late how many occurrences ago the fault was due
    */
-  private boolean isMoment(ScheduledFault inject, TraceEvent event, int late) {
+  private boolean isDue(ScheduledFault inject, TraceEvent event, int late) {
     return inject.needsLeader() ? late >= 0 && leader.isPresentAt(event) : late == 0;
   }
 
@@ -95,7 +95,7 @@ final class FaultPlan {
   /**
    * Returns the time limit of the fault phase, so that a missing trace point cannot block the run.
    */
-  Duration atMost() {
+  Duration timeout() {
     Duration timed = Duration.ZERO;
     Duration awaited = Duration.ZERO;
     for (ScheduledFault inject : injections) {
@@ -106,7 +106,7 @@ final class FaultPlan {
           timed = end.compareTo(timed) > 0 ? end : timed;
         }
         // One trace point may be a consequence of another fault, so their times add up.
-        case When when -> awaited = (awaited.isZero() ? POINT_AT_MOST : awaited).plus(lasts);
+        case When when -> awaited = (awaited.isZero() ? TRACE_POINT_TIMEOUT : awaited).plus(lasts);
       }
     }
     return timed.plus(awaited).plus(SLACK);
@@ -135,7 +135,7 @@ final class FaultPlan {
           "the node that reported %s was no longer the leader".formatted(point);
       case When(var point, var nth) ->
           "%s was reported %d of %d times within %d s"
-              .formatted(point, seen.getOrDefault(point, 0), nth, atMost().toSeconds());
+              .formatted(point, seen.getOrDefault(point, 0), nth, timeout().toSeconds());
     };
   }
 

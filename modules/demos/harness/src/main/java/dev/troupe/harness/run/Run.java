@@ -180,7 +180,7 @@ public final class Run {
   private void work(Clients crowd) {
     crowd.begin();
     faults.begin();
-    if (!world.runUntil(faults::over, faults.atMost())) {
+    if (!world.runUntil(faults::over, faults.timeout())) {
       faults.end();
     }
     world.runUntil(() -> false, AFTERMATH);

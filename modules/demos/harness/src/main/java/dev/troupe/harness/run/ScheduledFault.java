@@ -3,24 +3,14 @@ package dev.troupe.harness.run;
 import dev.troupe.harness.recording.AppliedFault;
 import dev.troupe.harness.recording.AppliedFault.Kind;
 import dev.troupe.harness.script.Fault;
-import dev.troupe.harness.script.Fault.ChangeDisk;
-import dev.troupe.harness.script.Fault.Crash;
-import dev.troupe.harness.script.Fault.Disk;
-import dev.troupe.harness.script.Fault.Drift;
-import dev.troupe.harness.script.Fault.FailUserCode;
 import dev.troupe.harness.script.Fault.Idle;
-import dev.troupe.harness.script.Fault.Jump;
-import dev.troupe.harness.script.Fault.Leave;
 import dev.troupe.harness.script.Fault.Link;
 import dev.troupe.harness.script.Fault.Outage;
-import dev.troupe.harness.script.Fault.Pause;
-import dev.troupe.harness.script.Fault.PowerCut;
-import dev.troupe.harness.script.Fault.Reconfigure;
 import dev.troupe.harness.script.Fault.Roll;
+import dev.troupe.harness.script.FaultKeyword;
 import dev.troupe.harness.script.Target;
-import dev.troupe.harness.world.DiskChange;
-import dev.troupe.harness.world.LinkRule;
 import dev.troupe.harness.world.WorldException;
+import dev.troupe.simulation.fault.ProcessFault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -40,38 +30,38 @@ final class ScheduledFault {
     OVER
   }
 
-  private record Hit(Kind kind, String from, String to, Runnable healing) {}
+  private record Hit(String from, String to, Runnable healing) {}
 
   private final Fault fault;
   private final Duration later;
   private final List<String> batch;
   private final Targets targets;
-  private final ActiveFaults damage;
+  private final ActiveFaults active;
   private final List<Hit> hits = new ArrayList<>();
   private State state = State.WAITING;
   private String shortfall = "";
   private long startNanos;
 
   private ScheduledFault(
-      Fault fault, Duration later, List<String> batch, Targets targets, ActiveFaults damage) {
+      Fault fault, Duration later, List<String> batch, Targets targets, ActiveFaults active) {
     this.fault = fault;
     this.later = later;
     this.batch = batch;
     this.targets = targets;
-    this.damage = damage;
+    this.active = active;
   }
 
   /** Returns one instance for a fault, or one per batch for a rolling restart. */
-  static List<ScheduledFault> of(Fault fault, Targets targets, ActiveFaults damage) {
+  static List<ScheduledFault> of(Fault fault, Targets targets, ActiveFaults active) {
     if (!(fault.action() instanceof Roll(int size, Duration every))) {
-      return List.of(new ScheduledFault(fault, Duration.ZERO, List.of(), targets, damage));
+      return List.of(new ScheduledFault(fault, Duration.ZERO, List.of(), targets, active));
     }
     var injections = new ArrayList<ScheduledFault>();
     List<String> nodes = targets.contenders();
     for (int from = 0; from < nodes.size(); from += size) {
       var batch = nodes.subList(from, Math.min(from + size, nodes.size()));
       injections.add(
-          new ScheduledFault(fault, every.multipliedBy(injections.size()), batch, targets, damage));
+          new ScheduledFault(fault, every.multipliedBy(injections.size()), batch, targets, active));
     }
     return injections;
   }
@@ -114,7 +104,7 @@ final class ScheduledFault {
     Set<String> receivers = new LinkedHashSet<>();
     for (Hit hit : hits) {
       senders.add(hit.from);
-      if (hit.kind.link()) {
+      if (!hit.to.isEmpty()) {
         receivers.add(hit.to);
       }
     }
@@ -133,30 +123,12 @@ final class ScheduledFault {
     state = State.HOLDING;
     try {
       switch (fault.action()) {
-        case Pause(var target) -> hit(Kind.PAUSE, resolve.apply(target), damage::pause);
-        case Crash(var target) -> hit(Kind.CRASH, resolve.apply(target), damage::crash);
-        case PowerCut(var target) -> hit(Kind.POWER_CUT, resolve.apply(target), damage::cutPower);
-        case Leave(var target) -> hit(Kind.LEAVE, resolve.apply(target), damage::leave);
-        case Disk(var target, var condition) ->
-            hit(Kind.DISK, resolve.apply(target), node -> damage.disk(node, condition));
-        case Roll roll -> hit(Kind.CRASH, batch, damage::crash);
-        case Jump(var target, var by) ->
-            hit(Kind.JUMP, resolve.apply(target), node -> damage.jump(node, by));
-        case Drift(var target, var rate) ->
-            hit(Kind.DRIFT, resolve.apply(target), node -> damage.drift(node, rate));
+        case Fault.OnNodes(var target, var action) ->
+            hit(resolve.apply(target), node -> active.inject(node, action));
+        case Roll roll -> hit(batch, node -> active.inject(node, ProcessFault.CRASH));
         case Link link -> inject(link, resolve);
-        case ChangeDisk(var target, var change) ->
-            hit(kind(change), resolve.apply(target), node -> damage.changeDisk(node, change));
-        case Reconfigure(var target, var settings) ->
-            hit(
-                Kind.RECONFIGURE,
-                resolve.apply(target),
-                node -> damage.reconfigure(node, settings));
-        case FailUserCode(var target, var kind) ->
-            hit(Kind.USER_CODE, resolve.apply(target), node -> damage.failUserCode(node, kind));
-        case Outage(var skipped) ->
-            hit(Kind.OUTAGE, resolve.apply(ALL), node -> damage.outage(node, skipped));
-        case Idle idle -> hit(Kind.IDLE, resolve.apply(ALL), node -> damage.idle());
+        case Outage(var skipped) -> hit(resolve.apply(ALL), node -> active.outage(node, skipped));
+        case Idle idle -> hit(resolve.apply(ALL), node -> active.idle());
       }
       if (hits.isEmpty()) {
         shortfall = targets.leaderless() ? "there is no leader at that moment" : "it meets nobody";
@@ -169,9 +141,9 @@ final class ScheduledFault {
     }
   }
 
-  private void hit(Kind kind, List<String> nodes, Function<String, Runnable> blow) {
+  private void hit(List<String> nodes, Function<String, Runnable> injection) {
     for (String node : nodes) {
-      hits.add(new Hit(kind, node, "", blow.apply(node)));
+      hits.add(new Hit(node, "", injection.apply(node)));
     }
   }
 
@@ -179,7 +151,7 @@ final class ScheduledFault {
     for (String from : resolve.apply(link.from())) {
       for (String to : resolve.apply(link.to())) {
         if (!from.equals(to)) {
-          hits.add(new Hit(kind(link.rule()), from, to, damage.link(from, to, link.rule())));
+          hits.add(new Hit(from, to, active.link(from, to, link.rule())));
         }
       }
     }
@@ -189,9 +161,9 @@ final class ScheduledFault {
   List<AppliedFault> heal(long nowNanos) {
     state = State.OVER;
     hits.forEach(hit -> hit.healing.run());
+    Kind kind = FaultKeyword.of(fault.action()).chartKind();
     return hits.stream()
-        .map(
-            hit -> new AppliedFault(startNanos, nowNanos, hit.kind, hit.from, hit.to, fault.text()))
+        .map(hit -> new AppliedFault(startNanos, nowNanos, kind, hit.from, hit.to, fault.text()))
         .toList();
   }
 
@@ -199,27 +171,5 @@ final class ScheduledFault {
   void giveUp(String reason) {
     shortfall = reason;
     state = State.OVER;
-  }
-
-  private static Kind kind(DiskChange change) {
-    return switch (change) {
-      case BIT_ROT -> Kind.BIT_ROT;
-      case BACKUP -> Kind.BACKUP;
-      case EMPTY_DISK -> Kind.EMPTY_DISK;
-      case OLD_DISK -> Kind.OLD_DISK;
-    };
-  }
-
-  private static Kind kind(LinkRule rule) {
-    return switch (rule) {
-      case LinkRule.Stall stall -> Kind.CUT;
-      case LinkRule.Drop drop -> Kind.DROP;
-      case LinkRule.Refuse refuse -> Kind.REFUSE;
-      case LinkRule.Slow slow -> Kind.SLOW;
-      case LinkRule.Reset reset -> Kind.RESET;
-      case LinkRule.Pass pass ->
-          throw new IllegalArgumentException(
-              "LinkRule.Pass is not a fault, so it has no fault kind");
-    };
   }
 }

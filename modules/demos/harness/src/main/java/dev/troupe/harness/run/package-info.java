@@ -9,7 +9,7 @@
  *   <li>{@code FaultPlan} and {@code ScheduledFault} inject and heal faults on time, {@code
  *       ActiveFaults} combines overlapping faults, and {@code Targets} and {@code Leader} resolve
  *       their targets.
- *   <li>{@link dev.troupe.harness.run.Swarm} adds random faults to a script.
+ *   <li>{@link dev.troupe.harness.run.RandomFaults} adds random faults to a script.
  * </ul>
  *
  * <p>Everything runs on the world's event loop, so calls and faults have one total order. If the

@@ -6,11 +6,13 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValue;
 import dev.troupe.core.settings.SettingsException;
-import dev.troupe.harness.world.DiskChange;
-import dev.troupe.harness.world.DiskCondition;
-import dev.troupe.harness.world.LinkRule;
-import dev.troupe.harness.world.UserCodeFault;
 import dev.troupe.node.NodeConfig;
+import dev.troupe.simulation.fault.DiskCondition;
+import dev.troupe.simulation.fault.FaultAction;
+import dev.troupe.simulation.fault.FaultAction.ClockDrift;
+import dev.troupe.simulation.fault.FaultAction.ClockJump;
+import dev.troupe.simulation.fault.FaultAction.Reconfigure;
+import dev.troupe.simulation.fault.LinkRule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,37 +26,8 @@ import java.util.stream.Stream;
 /** Reads one element of {@code faults}. */
 final class FaultParser {
   private static final List<String> TRIGGERS = List.of("at", "when");
-  private static final List<String> LINKS =
-      List.of("partition", "drop", "refuse", "slow", "reset-once");
   private static final List<String> ACTIONS =
-      List.of(
-          "pause",
-          "crash",
-          "power-cut",
-          "leave",
-          "roll",
-          "partition",
-          "drop",
-          "refuse",
-          "slow",
-          "reset-once",
-          "jump",
-          "drift",
-          "disk-full",
-          "disk-slow",
-          "disk-fails",
-          "bit-rot",
-          "backup-disk",
-          "empty-disk",
-          "old-disk",
-          "reconfigure",
-          "outage",
-          "idle",
-          "callback-throws",
-          "callback-hangs",
-          "restart-actor");
-  private static final List<String> OVER_AT_ONCE =
-      List.of("reset-once", "jump", "leave", "bit-rot", "backup-disk", "restart-actor");
+      Stream.of(FaultKeyword.values()).map(FaultKeyword::key).toList();
   private static final List<String> KEYS =
       Stream.of(
               TRIGGERS,
@@ -154,7 +127,7 @@ final class FaultParser {
     if (kind.isEmpty()) {
       return Optional.empty();
     }
-    if (!OVER_AT_ONCE.contains(kind.get())) {
+    if (!FaultKeyword.withKey(kind.get()).isInstantaneous()) {
       return fault.duration("for", false);
     }
     if (fault.has("for")) {
@@ -181,52 +154,32 @@ final class FaultParser {
   }
 
   private Optional<Fault.Action> action(Section fault, String key) {
-    if (LINKS.contains(key)) {
-      return fault.section(key).flatMap(link -> link(link, key));
-    }
-    return switch (key) {
-      case "pause" -> target(fault, key).map(Fault.Pause::new);
-      case "crash" -> target(fault, key).map(Fault.Crash::new);
-      case "power-cut" -> target(fault, key).map(Fault.PowerCut::new);
-      case "leave" -> target(fault, key).map(Fault.Leave::new);
-      case "jump" -> with(target(fault, key), fault.shift("by"), Fault.Jump::new);
-      case "drift" -> with(target(fault, key), fault.pace("rate"), Fault.Drift::new);
-      case "disk-full" -> disk(fault, key, Optional.of(DiskCondition.FULL));
-      case "disk-fails" -> disk(fault, key, Optional.of(DiskCondition.FAILING));
-      case "disk-slow" ->
-          disk(fault, key, fault.duration("latency", false).map(DiskCondition::slow));
-      case "bit-rot" -> changeDisk(fault, DiskChange.BIT_ROT);
-      case "backup-disk" -> changeDisk(fault, DiskChange.BACKUP);
-      case "empty-disk" -> changeDisk(fault, DiskChange.EMPTY_DISK);
-      case "old-disk" -> changeDisk(fault, DiskChange.OLD_DISK);
-      case "reconfigure" ->
-          with(
-              target(fault, key),
-              fault.section("settings").flatMap(this::settings),
-              Fault.Reconfigure::new);
-      case "outage" -> fault.skip(key).map(Fault.Outage::new);
-      case "idle" -> fault.name(key, "target", List.of("clients")).map(any -> new Fault.Idle());
-      case "callback-throws" -> failUserCode(fault, UserCodeFault.CALLBACK_THROWS);
-      case "callback-hangs" -> failUserCode(fault, UserCodeFault.CALLBACK_HANGS);
-      case "restart-actor" -> failUserCode(fault, UserCodeFault.RESTART_ACTOR);
-      case "roll" -> fault.section(key).flatMap(FaultParser::roll);
-      default -> throw new IllegalArgumentException(key);
+    FaultKeyword keyword = FaultKeyword.withKey(key);
+    return switch (keyword) {
+      case PARTITION, DROP, REFUSE, SLOW, RESET_ONCE ->
+          fault.section(key).flatMap(link -> link(link, key));
+      case OUTAGE -> fault.skip(key).map(Fault.Outage::new);
+      case IDLE -> fault.name(key, "target", List.of("clients")).map(any -> new Fault.Idle());
+      case ROLL -> fault.section(key).flatMap(FaultParser::roll);
+      default -> with(target(fault, key), ofNode(fault, keyword), Fault.OnNodes::new);
     };
   }
 
-  private Optional<Fault.Action> changeDisk(Section fault, DiskChange change) {
-    return target(fault, change.key()).map(target -> new Fault.ChangeDisk(target, change));
-  }
-
-  private Optional<Fault.Action> failUserCode(Section fault, UserCodeFault kind) {
-    return target(fault, kind.key()).map(target -> new Fault.FailUserCode(target, kind));
+  private Optional<FaultAction> ofNode(Section fault, FaultKeyword keyword) {
+    return switch (keyword) {
+      case JUMP -> fault.shift("by").map(ClockJump::new);
+      case DRIFT -> fault.pace("rate").map(ClockDrift::new);
+      case DISK_SLOW -> fault.duration("latency", false).map(DiskCondition::slow);
+      case RECONFIGURE -> fault.section("settings").flatMap(this::settings).map(Reconfigure::new);
+      default -> Optional.of(keyword.action);
+    };
   }
 
   /** Checks the keys. Only the node itself can check the values, when it restarts. */
   private Optional<Config> settings(Section section) {
     Config settings = section.values().toConfig();
     if (settings.entrySet().isEmpty()) {
-      problems.add(section.origin(), "'settings' is empty: add a setting, or use 'crash'");
+      problems.add(section.origin(), "'settings' is empty: add a setting, or use 'kill'");
     }
     LAUNCHER_SETTINGS.stream()
         .filter(settings::hasPath)
@@ -241,11 +194,6 @@ final class FaultParser {
       problems.add(section.origin(), "%s", e.getMessage());
       return Optional.empty();
     }
-  }
-
-  private Optional<Fault.Action> disk(
-      Section fault, String key, Optional<DiskCondition> condition) {
-    return with(target(fault, key), condition, Fault.Disk::new);
   }
 
   private static Optional<Fault.Action> roll(Section roll) {

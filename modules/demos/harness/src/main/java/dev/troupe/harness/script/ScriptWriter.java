@@ -2,7 +2,6 @@ package dev.troupe.harness.script;
 
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
-import dev.troupe.harness.world.LinkRule;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -87,7 +86,7 @@ public final class ScriptWriter {
     return "{ %s, %s%s }"
         .formatted(
             trigger(fault.trigger()),
-            action(fault.action()),
+            FaultKeyword.write(fault.action(), ScriptWriter::time),
             fault.lasts().map(time -> ", for = " + time(time)).orElse(""));
   }
 
@@ -96,53 +95,6 @@ public final class ScriptWriter {
       case Fault.At(var delay) -> "at = " + time(delay);
       case Fault.When(var point, var nth) -> "when = " + point + (nth == 1 ? "" : ", nth = " + nth);
     };
-  }
-
-  private static String action(Fault.Action action) {
-    return switch (action) {
-      case Fault.Pause(var target) -> "pause = " + target.label();
-      case Fault.Crash(var target) -> "crash = " + target.label();
-      case Fault.PowerCut(var target) -> "power-cut = " + target.label();
-      case Fault.Leave(var target) -> "leave = " + target.label();
-      case Fault.Disk(var target, var disk) when disk.latency().isZero() ->
-          "%s = %s".formatted(disk.full() ? "disk-full" : "disk-fails", target.label());
-      case Fault.Disk(var target, var disk) ->
-          "disk-slow = %s, latency = %s".formatted(target.label(), time(disk.latency()));
-      case Fault.Roll(var batch, var every) ->
-          "roll = { batch = %d, every = %s }".formatted(batch, time(every));
-      case Fault.Jump(var target, var by) ->
-          "jump = %s, by = %s".formatted(target.label(), time(by));
-      case Fault.Drift(var target, var rate) ->
-          "drift = %s, rate = %s".formatted(target.label(), rate);
-      case Fault.Link(var from, var to, var rule) ->
-          "%s = { from = %s, to = %s%s }"
-              .formatted(key(rule), from.label(), to.label(), extent(rule));
-      case Fault.ChangeDisk(var target, var change) -> change.key() + " = " + target.label();
-      case Fault.Reconfigure(var target, var settings) ->
-          "reconfigure = %s, settings = %s".formatted(target.label(), Values.shown(settings));
-      case Fault.FailUserCode(var target, var fault) -> fault.key() + " = " + target.label();
-      case Fault.Outage(var skipped) -> "outage = " + time(skipped);
-      case Fault.Idle idle -> "idle = clients";
-    };
-  }
-
-  private static String key(LinkRule rule) {
-    return switch (rule) {
-      case LinkRule.Stall stall -> "partition";
-      case LinkRule.Drop drop -> "drop";
-      case LinkRule.Refuse refuse -> "refuse";
-      case LinkRule.Slow slow -> "slow";
-      case LinkRule.Reset reset -> "reset-once";
-      case LinkRule.Pass pass ->
-          throw new IllegalArgumentException(
-              "LinkRule.Pass is not a fault, so it cannot be written to a script");
-    };
-  }
-
-  private static String extent(LinkRule rule) {
-    return rule instanceof LinkRule.Slow(var latency, var jitter)
-        ? ", latency = %s, jitter = %s".formatted(time(latency), time(jitter))
-        : "";
   }
 
   /** Formats a duration without loss of precision. */

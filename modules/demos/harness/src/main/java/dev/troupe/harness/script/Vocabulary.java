@@ -1,6 +1,6 @@
 package dev.troupe.harness.script;
 
-import dev.troupe.harness.world.UserCodeFault;
+import dev.troupe.simulation.fault.UserCodeFault;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

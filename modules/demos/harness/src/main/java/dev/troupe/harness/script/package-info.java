@@ -18,11 +18,11 @@
  *   { when = batch-half-sent, pause = leader, for = 5s }  # at its first, or nth = 2, occurrence
  *   { at = 14s, partition = { from = leader, to = followers }, for = 4s }
  *   { at = 20s, slow = { from = all, to = node-3, latency = 80ms, jitter = 20ms }, for = 2s }
- *   { at = 25s, crash = node-2, for = 1s }                # restarts after 1 s
+ *   { at = 25s, kill = node-2, for = 1s }                 # restarts after 1 s
  *   { at = 30s, reset-once = { from = leader, to = node-3 } }
  *   { at = 31s, jump = node-2, by = -30s }                # steps its wall clock permanently
  *   { at = 32s, drift = leader, rate = 1.05, for = 20s }  # wall and monotonic clock
- *   { at = 60s, power-cut = node-1, for = 1s }            # a crash that loses unsynced data
+ *   { at = 60s, power-cut = node-1, for = 1s }            # a kill that loses unsynced data
  *   { at = 70s, disk-full = node-1, for = 9s }            # or disk-fails; disk-slow has a latency
  *   { at = 80s, empty-disk = node-1, for = 1s }           # restarts without its data
  *   { at = 90s, outage = 3d, for = 1s }                   # all restart, three days later

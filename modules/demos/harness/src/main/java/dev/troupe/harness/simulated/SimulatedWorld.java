@@ -5,32 +5,37 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigRenderOptions;
 import dev.troupe.core.cluster.Formation;
 import dev.troupe.core.node.NodeContext;
+import dev.troupe.core.node.NodeId;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.core.trace.TraceEvent;
-import dev.troupe.harness.world.DiskChange;
-import dev.troupe.harness.world.DiskCondition;
-import dev.troupe.harness.world.LinkRule;
+import dev.troupe.harness.world.FaultEvent;
 import dev.troupe.harness.world.Traffic;
-import dev.troupe.harness.world.UserCodeFault;
 import dev.troupe.harness.world.World;
 import dev.troupe.harness.world.WorldException;
 import dev.troupe.simulation.Check;
+import dev.troupe.simulation.FaultExecutor;
 import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.SimulationBuilder;
-import dev.troupe.simulation.UserCode;
+import dev.troupe.simulation.fault.DiskChange;
+import dev.troupe.simulation.fault.DiskCondition;
+import dev.troupe.simulation.fault.FaultAction;
+import dev.troupe.simulation.fault.FaultAction.Reconfigure;
+import dev.troupe.simulation.fault.LinkRule;
+import dev.troupe.simulation.fault.ProcessFault;
 import dev.troupe.simulation.network.LinkSettings;
 import dev.troupe.simulation.network.Messages;
+import dev.troupe.simulation.network.Network;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.Behavior;
 
 /** A world in one thread: time is simulated, and the seed decides everything. */
@@ -44,15 +49,15 @@ public final class SimulatedWorld implements World {
 
   private final List<String> names;
   private final TraceRelay trace = new TraceRelay();
-  private final DiskFaults disks = new DiskFaults();
-  private final LinkFaults links;
+  private final LinkSettings links;
   private final SimulationBuilder builder;
-  private final Set<String> crashed = new TreeSet<>();
+  private final Map<String, Boolean> isKeptDown = new TreeMap<>();
   private final Set<String> members = new TreeSet<>();
   private BiFunction<String, Config, Config> reconfiguration = (node, settings) -> settings;
   private boolean idle;
   private boolean isCluster;
   private Simulation simulation;
+  private FaultExecutor executor;
 
   /**
    * @param seed the seed of all randomness
@@ -66,7 +71,7 @@ public final class SimulatedWorld implements World {
       Messages messages,
       Map<String, Function<NodeContext, Behavior<?>>> guardians) {
     this.names = List.copyOf(guardians.keySet());
-    this.links = new LinkFaults(links, trace);
+    this.links = links;
     this.builder =
         Simulation.seeded(seed)
             .links(links)
@@ -93,7 +98,7 @@ public final class SimulatedWorld implements World {
   }
 
   /**
-   * Lets the creator of the guardians take part in {@link #reconfigure}.
+   * Lets the creator of the guardians take part in a {@link Reconfigure}.
    *
    * @param hook receives the node and its changed settings, prepares the node's next guardian, and
    *     returns the settings for its actor system
@@ -127,6 +132,7 @@ public final class SimulatedWorld implements World {
   @Override
   public void start() {
     simulation = builder.start();
+    executor = new FaultExecutor(simulation.network());
     trace.attach(simulation);
     if (isCluster) {
       join();
@@ -148,113 +154,73 @@ public final class SimulatedWorld implements World {
   }
 
   @Override
-  public void crash(String node) {
-    crashed.add(node);
-    node(node).crash();
-    trace.report(node, "crashed");
+  public void apply(String name, FaultAction action, boolean active) {
+    SimulatedNode node = node(name);
+    switch (action) {
+      case ProcessFault fault -> {
+        applyToProcess(node, fault, active);
+        return;
+      }
+      case DiskCondition(var full, var failing, var latency) -> {
+        executor.apply(node, DiskCondition.FULL, full);
+        executor.apply(node, DiskCondition.FAILING, failing);
+        executor.apply(node, DiskCondition.slow(latency), true);
+      }
+      case Reconfigure(var settings) -> reconfigure(name, settings);
+      default -> {
+        if (!executor.apply(node, action, active)) {
+          throw new WorldException(
+              action == DiskChange.BIT_ROT
+                  ? name + " has no data on its disk"
+                  : name + " runs no supervised application actor at that moment");
+        }
+      }
+    }
+    trace.enqueue(FaultEvent.of(traceMicros(), name, action, active));
   }
 
-  /** In the simulation, a crash already discards the data that was not fsynced. */
-  @Override
-  public void cutPower(String node) {
-    crash(node);
-  }
-
-  @Override
-  public void leave(String node) {
-    boolean isAsked =
-        node(node)
-            .call(
-                "leave",
-                system ->
-                    CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.jvmExitReason()));
-    if (isAsked) {
-      trace.report(node, "asked-to-leave");
+  private void applyToProcess(SimulatedNode node, ProcessFault fault, boolean active) {
+    String name = node.id().name();
+    if (fault == ProcessFault.PAUSE && active && !node.isUp()) {
+      throw new WorldException(name + " cannot be paused: it is down");
+    }
+    boolean hasEffect =
+        switch (fault) {
+          case LEAVE -> node.isUp();
+          case PAUSE -> node.isPaused() != active;
+          case KILL, CRASH, POWER_CUT -> {
+            isKeptDown.put(name, active);
+            yield active || !node.isUp();
+          }
+        };
+    TraceEvent event = FaultEvent.of(traceMicros(), name, fault, active);
+    if (hasEffect && active) {
+      executor.apply(node, fault, true);
+      trace.enqueue(event);
+    } else if (hasEffect) {
+      trace.enqueue(event); // before the events of the node itself
+      executor.apply(node, fault, false);
     }
   }
 
-  @Override
-  public void restart(String node) {
-    crashed.remove(node);
-    if (!node(node).isUp()) {
-      trace.report(node, "restarted");
-      node(node).restart();
-    }
-  }
-
-  @Override
-  public void pause(String node) {
-    SimulatedNode target = node(node);
-    if (!target.isUp()) {
-      throw new WorldException(node + " cannot be paused: it is down");
-    }
-    if (!target.isPaused()) {
-      target.pause();
-      trace.report(node, "paused");
-    }
-  }
-
-  @Override
-  public void resume(String node) {
-    if (node(node).isPaused()) {
-      trace.report(node, "resumed");
-      node(node).resume();
+  private void reconfigure(String node, Config settings) {
+    try {
+      executor.apply(node(node), new Reconfigure(reconfiguration.apply(node, settings)), true);
+    } catch (SettingsException | ConfigException e) {
+      throw new WorldException("%s rejects the settings: %s".formatted(node, e.getMessage()), e);
     }
   }
 
   @Override
   public void link(String from, String to, LinkRule rule) {
-    links.apply(running().network(), from, to, rule);
-  }
-
-  @Override
-  public void jumpClock(String node, Duration by) {
-    node(node).clocks().jump(by);
-    trace.report(node, "clock-jumped", "by-ms", by.toMillis());
-  }
-
-  @Override
-  public void driftClocks(String node, double rate) {
-    node(node).clocks().drift(rate - 1);
-    trace.report(node, "clocks-drift", "rate", Double.toString(rate));
-  }
-
-  @Override
-  public void disk(String node, DiskCondition condition) {
-    DiskFaults.apply(node(node).disk(), condition);
-    trace.report(node, "disk", condition.details());
-  }
-
-  @Override
-  public void changeDisk(String node, DiskChange change) {
-    disks.change(node, node(node).disk(), change);
-    trace.report(node, "disk-changed", "change", change.key());
-  }
-
-  @Override
-  public void reconfigure(String node, Config settings) {
-    try {
-      Config forSystem = reconfiguration.apply(node, settings);
-      node(node).configure(forSystem.root().render(ConfigRenderOptions.concise()));
-    } catch (SettingsException | ConfigException e) {
-      throw new WorldException("%s rejects the settings: %s".formatted(node, e.getMessage()), e);
-    }
-    trace.report(node, "reconfigured");
-  }
-
-  @Override
-  public void failUserCode(String node, UserCodeFault fault, boolean on) {
-    UserCode code = UserCode.of(node(node));
-    switch (fault) {
-      case CALLBACK_THROWS -> code.throwing(on);
-      case CALLBACK_HANGS -> code.hanging(on);
-      case RESTART_ACTOR -> {
-        if (on && !code.failActor(0)) {
-          throw new WorldException(node + " runs no supervised application actor at that moment");
-        }
-      }
-    }
-    trace.report(node, "user-code", "fault", fault.key(), "on", on);
+    var source = new NodeId(from);
+    var target = new NodeId(to);
+    Network network = running().network();
+    network.heal(source, target);
+    network.release(source, target);
+    network.link(source, target, links);
+    executor.link(source, target, rule);
+    trace.report(from, "link", rule.details(to));
   }
 
   @Override
@@ -329,7 +295,7 @@ public final class SimulatedWorld implements World {
     after(
         RESTART_DELAY,
         () -> {
-          if (!crashed.contains(node)) {
+          if (!isKeptDown.getOrDefault(node, false)) {
             restart(node);
           }
         });

@@ -50,7 +50,7 @@ final class TraceRelay {
     }
   }
 
-  private void enqueue(TraceEvent event) {
+  void enqueue(TraceEvent event) {
     undelivered.add(event);
     scheduleDelivery();
   }

@@ -1,7 +1,9 @@
 package dev.troupe.harness.world;
 
-import com.typesafe.config.Config;
 import dev.troupe.core.trace.TraceEvent;
+import dev.troupe.simulation.fault.FaultAction;
+import dev.troupe.simulation.fault.LinkRule;
+import dev.troupe.simulation.fault.ProcessFault;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -27,61 +29,42 @@ public interface World extends AutoCloseable {
    */
   void start();
 
-  /** Kills a node. Its data remains. */
-  void crash(String node);
+  /**
+   * Injects a fault, or heals it if {@code active} is false. Only faults of the process and of
+   * application code are healed this way: a clock rate or a disk condition replaces the previous
+   * one. To replace its disk, the node must be down. A node that leaves is restarted.
+   *
+   * @throws WorldException if this world does not support the fault, or it has nothing to affect
+   */
+  void apply(String node, FaultAction action, boolean active);
 
-  /** Kills a node and discards the data that it had not fsynced, even if it was already down. */
-  void cutPower(String node);
+  /** Injects a fault; see {@link #apply}. */
+  default void inject(String node, FaultAction action) {
+    apply(node, action, true);
+  }
 
-  /** Stops a node gracefully, unless it is down. It leaves its cluster, exits and is restarted. */
-  void leave(String node);
+  /** Injects {@link ProcessFault#CRASH}. */
+  default void crash(String node) {
+    inject(node, ProcessFault.CRASH);
+  }
 
   /** Restarts a crashed node with the same data. */
-  void restart(String node);
+  default void restart(String node) {
+    apply(node, ProcessFault.CRASH, false);
+  }
 
   /** Pauses a node, as a long garbage collection would. */
-  void pause(String node);
+  default void pause(String node) {
+    inject(node, ProcessFault.PAUSE);
+  }
 
   /** Resumes a paused node. All overdue timers fire at once. */
-  void resume(String node);
+  default void resume(String node) {
+    apply(node, ProcessFault.PAUSE, false);
+  }
 
   /** Applies a rule to the messages from {@code from} to {@code to}, in this direction only. */
   void link(String from, String to, LinkRule rule);
-
-  /** Steps a node's wall clock forward, or back if negative. The offset survives restarts. */
-  void jumpClock(String node, Duration by);
-
-  /**
-   * Sets the rate of a node's wall clock and monotonic clock: 1 is normal, and 1.05 gains one
-   * second in twenty. The rate survives restarts.
-   */
-  void driftClocks(String node, double rate);
-
-  /** Sets the condition of a node's disk. It survives restarts. */
-  void disk(String node, DiskCondition condition);
-
-  /**
-   * Damages, copies or replaces the files on a node's disk.
-   *
-   * @param change if it {@linkplain DiskChange#replacesDisk replaces the disk}, the node must be
-   *     down; to restore a backup, the node must have one
-   * @throws WorldException if there is no data to damage, or the files cannot be changed
-   */
-  void changeDisk(String node, DiskChange change);
-
-  /**
-   * Overrides settings of one node, from its next start on.
-   *
-   * @throws WorldException if the world can already tell that the node would reject them
-   */
-  void reconfigure(String node, Config settings);
-
-  /**
-   * Starts or ends a failure of a node's application code.
-   *
-   * @throws WorldException on real JVMs, or if there is no running actor to restart
-   */
-  void failUserCode(String node, UserCodeFault fault, boolean on);
 
   /** Starts or ends a period in which clients send no new requests. */
   void idle(boolean on);

@@ -11,9 +11,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.trace.TraceEvent;
-import dev.troupe.harness.world.DiskChange;
-import dev.troupe.harness.world.LinkRule;
 import dev.troupe.harness.world.WorldException;
+import dev.troupe.simulation.fault.DiskChange;
+import dev.troupe.simulation.fault.FaultAction.Reconfigure;
+import dev.troupe.simulation.fault.LinkRule;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -55,20 +56,20 @@ class ClusterWorldTest {
     start(1);
     Path file = Files.createDirectories(folder.resolve("node-1/data/journal")).resolve("log");
     Files.writeString(file, "old");
-    world.changeDisk("node-1", DiskChange.BACKUP);
-    world.changeDisk("node-1", DiskChange.BIT_ROT);
+    world.inject("node-1", DiskChange.BACKUP);
+    world.inject("node-1", DiskChange.BIT_ROT);
     assertThat(Files.readAllBytes(file)).hasSize(3).isNotEqualTo(new byte[] {'o', 'l', 'd'});
     assertThat(get(world.http("node-1"), "/ready")).as("it runs on").isEmpty();
 
     world.crash("node-1");
-    world.changeDisk("node-1", DiskChange.EMPTY_DISK);
+    world.inject("node-1", DiskChange.EMPTY_DISK);
     assertThat(file).doesNotExist();
-    assertThatThrownBy(() -> world.changeDisk("node-1", DiskChange.BIT_ROT))
+    assertThatThrownBy(() -> world.inject("node-1", DiskChange.BIT_ROT))
         .hasMessage("node-1 has no data on its disk");
-    world.changeDisk("node-1", DiskChange.OLD_DISK);
+    world.inject("node-1", DiskChange.OLD_DISK);
     assertThat(file).hasContent("old");
 
-    world.reconfigure("node-1", ConfigFactory.parseString("dummy.version = 2"));
+    world.inject("node-1", new Reconfigure(ConfigFactory.parseString("dummy.version = 2")));
     world.restart("node-1");
     Config written = ConfigFactory.parseFile(folder.resolve("node-1/node.conf").toFile());
     assertThat(written.getInt("dummy.version")).isEqualTo(2);

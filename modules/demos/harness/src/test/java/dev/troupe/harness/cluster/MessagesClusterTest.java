@@ -4,9 +4,9 @@ import static dev.troupe.harness.cluster.Clusters.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.harness.world.LinkRule;
 import dev.troupe.harness.world.Message;
 import dev.troupe.node.NodeMain;
+import dev.troupe.simulation.fault.LinkRule;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;

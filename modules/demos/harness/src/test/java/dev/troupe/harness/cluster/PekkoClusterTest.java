@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.trace.TraceEvent;
-import dev.troupe.harness.world.LinkRule;
+import dev.troupe.simulation.fault.LinkRule;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

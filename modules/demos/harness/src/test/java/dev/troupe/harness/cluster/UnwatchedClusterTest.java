@@ -4,6 +4,8 @@ import static dev.troupe.harness.cluster.Clusters.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.core.trace.TraceEvent;
+import dev.troupe.simulation.fault.FaultAction.ClockDrift;
+import dev.troupe.simulation.fault.FaultAction.ClockJump;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -55,15 +57,16 @@ class UnwatchedClusterTest {
     assertThat(ahead("node-1")).isBetween(-500L, 500L);
     long offset = monotonicAhead("node-1");
 
-    world.jumpClock("node-2", Duration.ofSeconds(-30));
+    world.inject("node-2", new ClockJump(Duration.ofSeconds(-30)));
     assertThat(await(world, () -> ahead("node-2") < -29_000)).isTrue();
     assertThat(ahead("node-1")).isBetween(-500L, 500L);
 
-    world.driftClocks("node-1", 3);
+    world.inject("node-1", new ClockDrift(3));
     assertThat(await(world, () -> ahead("node-1") > 2_000)).isTrue();
-    world.driftClocks("node-1", 1);
+    world.inject("node-1", new ClockDrift(1));
     long hour = Duration.ofHours(1).toMillis();
-    world.jumpClock("node-1", Duration.ofHours(1)); // when it has heard this, it has heard that
+    world.inject(
+        "node-1", new ClockJump(Duration.ofHours(1))); // when it has heard this, it has heard that
     assertThat(await(world, () -> ahead("node-1") > hour)).isTrue();
     long gained = ahead("node-1") - hour;
     assertThat(gained).isGreaterThan(1_500);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.harness.proxy.Wires.Wire;
-import dev.troupe.harness.world.LinkRule;
 import dev.troupe.harness.world.WorldException;
+import dev.troupe.simulation.fault.LinkRule;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

@@ -3,9 +3,11 @@ package dev.troupe.harness.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.troupe.harness.world.DiskCondition;
-import dev.troupe.harness.world.LinkRule;
 import dev.troupe.harness.world.WorldException;
+import dev.troupe.simulation.fault.DiskCondition;
+import dev.troupe.simulation.fault.FaultAction.ClockDrift;
+import dev.troupe.simulation.fault.LinkRule;
+import dev.troupe.simulation.fault.ProcessFault;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,8 +24,8 @@ class ActiveFaultsTest {
 
   @Test
   void nodePausedTwiceResumesAfterTheSecondPause() {
-    Runnable first = damage.pause("node-1");
-    Runnable second = damage.pause("node-1");
+    Runnable first = damage.inject("node-1", ProcessFault.PAUSE);
+    Runnable second = damage.inject("node-1", ProcessFault.PAUSE);
     first.run();
     assertThat(deeds()).containsExactly("pause node-1");
     second.run();
@@ -32,8 +34,8 @@ class ActiveFaultsTest {
 
   @Test
   void nodeCrashedTwiceStartsWhenTheSecondCrashIsHealed() {
-    Runnable first = damage.crash("node-1");
-    Runnable second = damage.crash("node-1");
+    Runnable first = damage.inject("node-1", ProcessFault.CRASH);
+    Runnable second = damage.inject("node-1", ProcessFault.CRASH);
     second.run();
     assertThat(deeds()).containsExactly("crash node-1");
     first.run();
@@ -42,8 +44,8 @@ class ActiveFaultsTest {
 
   @Test
   void pauseThatEndsDoesNotStartACrashedNode() {
-    Runnable pause = damage.pause("node-1");
-    Runnable crash = damage.crash("node-1");
+    Runnable pause = damage.inject("node-1", ProcessFault.PAUSE);
+    Runnable crash = damage.inject("node-1", ProcessFault.CRASH);
     pause.run();
     crash.run();
     assertThat(deeds()).containsExactly("pause node-1", "crash node-1", "restart node-1");
@@ -51,8 +53,8 @@ class ActiveFaultsTest {
 
   @Test
   void crashedNodeStartsPausedWhileAPauseHoldsIt() {
-    Runnable crash = damage.crash("node-1");
-    Runnable pause = damage.pause("node-1");
+    Runnable crash = damage.inject("node-1", ProcessFault.CRASH);
+    Runnable pause = damage.inject("node-1", ProcessFault.PAUSE);
     crash.run();
     pause.run();
     assertThat(deeds())
@@ -61,18 +63,28 @@ class ActiveFaultsTest {
 
   @Test
   void powerCutAppliesToACrashedNode() {
-    Runnable crash = damage.crash("node-1");
-    Runnable cut = damage.cutPower("node-1");
+    Runnable crash = damage.inject("node-1", ProcessFault.CRASH);
+    Runnable cut = damage.inject("node-1", ProcessFault.POWER_CUT);
     cut.run();
     crash.run();
     assertThat(deeds()).containsExactly("crash node-1", "cut-power node-1", "restart node-1");
   }
 
   @Test
+  void killedNodeRestartsOnlyAfterAnOverlappingPowerCut() {
+    Runnable kill = damage.inject("node-1", ProcessFault.KILL);
+    Runnable cut = damage.inject("node-1", ProcessFault.POWER_CUT);
+    kill.run();
+    assertThat(deeds()).containsExactly("kill node-1", "cut-power node-1");
+    cut.run();
+    assertThat(deeds()).endsWith("restart node-1");
+  }
+
+  @Test
   void diskFaultsCombine() {
-    Runnable full = damage.disk("node-1", DiskCondition.FULL);
-    Runnable slow = damage.disk("node-1", DiskCondition.slow(Duration.ofMillis(7)));
-    Runnable faster = damage.disk("node-1", DiskCondition.slow(Duration.ofMillis(3)));
+    Runnable full = damage.inject("node-1", DiskCondition.FULL);
+    Runnable slow = damage.inject("node-1", DiskCondition.slow(Duration.ofMillis(7)));
+    Runnable faster = damage.inject("node-1", DiskCondition.slow(Duration.ofMillis(3)));
     faster.run();
     full.run();
     slow.run();
@@ -87,8 +99,9 @@ class ActiveFaultsTest {
   @Test
   void rejectedPauseIsNotActive() {
     world.refusePause("node-1", "it is down");
-    assertThatThrownBy(() -> damage.pause("node-1")).isInstanceOf(WorldException.class);
-    damage.crash("node-1").run();
+    assertThatThrownBy(() -> damage.inject("node-1", ProcessFault.PAUSE))
+        .isInstanceOf(WorldException.class);
+    damage.inject("node-1", ProcessFault.CRASH).run();
     assertThat(deeds()).containsExactly("crash node-1", "restart node-1");
   }
 
@@ -152,9 +165,9 @@ class ActiveFaultsTest {
 
   @Test
   void clocksRunAtTheNewestRateThatHolds() {
-    Runnable first = damage.drift("node-1", 2);
-    Runnable second = damage.drift("node-1", 0.5);
-    Runnable third = damage.drift("node-1", 2);
+    Runnable first = damage.inject("node-1", new ClockDrift(2));
+    Runnable second = damage.inject("node-1", new ClockDrift(0.5));
+    Runnable third = damage.inject("node-1", new ClockDrift(2));
     first.run();
     third.run();
     second.run();

@@ -1,14 +1,19 @@
 package dev.troupe.harness.run;
 
-import com.typesafe.config.Config;
 import dev.troupe.core.trace.TraceEvent;
-import dev.troupe.harness.world.DiskChange;
-import dev.troupe.harness.world.DiskCondition;
-import dev.troupe.harness.world.LinkRule;
+import dev.troupe.harness.world.FaultEvent;
 import dev.troupe.harness.world.Traffic;
-import dev.troupe.harness.world.UserCodeFault;
 import dev.troupe.harness.world.World;
 import dev.troupe.harness.world.WorldException;
+import dev.troupe.simulation.fault.DiskChange;
+import dev.troupe.simulation.fault.DiskCondition;
+import dev.troupe.simulation.fault.FaultAction;
+import dev.troupe.simulation.fault.FaultAction.ClockDrift;
+import dev.troupe.simulation.fault.FaultAction.ClockJump;
+import dev.troupe.simulation.fault.FaultAction.Reconfigure;
+import dev.troupe.simulation.fault.LinkRule;
+import dev.troupe.simulation.fault.ProcessFault;
+import dev.troupe.simulation.fault.UserCodeFault;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -100,76 +105,33 @@ public final class FakeWorld implements World {
   }
 
   @Override
-  public void crash(String node) {
-    did("crash " + node);
-    emit(node, "crashed");
-  }
-
-  @Override
-  public void leave(String node) {
-    did("leave " + node);
-  }
-
-  @Override
-  public void restart(String node) {
-    did("restart " + node);
-    emit(node, "restarted");
-  }
-
-  @Override
-  public void pause(String node) {
-    if (broken.containsKey(node)) {
+  public void apply(String node, FaultAction action, boolean active) {
+    if (action == ProcessFault.PAUSE && active && broken.containsKey(node)) {
       throw new WorldException(broken.get(node));
     }
-    did("pause " + node);
-    emit(node, "paused");
-  }
-
-  @Override
-  public void resume(String node) {
-    did("resume " + node);
-    emit(node, "resumed");
+    did(
+        switch (action) {
+          case ProcessFault.PAUSE -> (active ? "pause " : "resume ") + node;
+          case ProcessFault.POWER_CUT -> (active ? "cut-power " : "restart ") + node;
+          case ProcessFault fault ->
+              (active ? fault.name().toLowerCase(Locale.ROOT) : "restart") + " " + node;
+          case ClockJump(var by) -> "jump %s %s".formatted(node, by);
+          case ClockDrift(var rate) -> "drift %s %s".formatted(node, rate);
+          case DiskCondition condition ->
+              "disk %s %s".formatted(node, List.of(condition.details()));
+          case DiskChange change -> change.key() + " " + node;
+          case Reconfigure settings -> "reconfigure " + node;
+          case UserCodeFault fault -> "%s %s %s".formatted(fault.key(), node, active);
+          default -> throw WorldException.needsSimulation(action);
+        });
+    if (action instanceof ProcessFault && action != ProcessFault.LEAVE) {
+      emit(node, FaultEvent.of(0, node, action, active).what());
+    }
   }
 
   @Override
   public void link(String from, String to, LinkRule rule) {
     did("%s %s>%s".formatted(rule.getClass().getSimpleName().toLowerCase(Locale.ROOT), from, to));
-  }
-
-  @Override
-  public void jumpClock(String node, Duration by) {
-    did("jump %s %s".formatted(node, by));
-  }
-
-  @Override
-  public void driftClocks(String node, double rate) {
-    did("drift %s %s".formatted(node, rate));
-  }
-
-  @Override
-  public void cutPower(String node) {
-    did("cut-power " + node);
-    emit(node, "crashed");
-  }
-
-  @Override
-  public void disk(String node, DiskCondition condition) {
-    did("disk %s %s".formatted(node, List.of(condition.details())));
-  }
-
-  @Override
-  public void changeDisk(String node, DiskChange change) {
-    did(change.key() + " " + node);
-  }
-
-  @Override
-  public void reconfigure(String node, Config settings) {
-    did("reconfigure " + node);
-  }
-
-  @Override
-  public void failUserCode(String node, UserCodeFault fault, boolean on) {
-    did("%s %s %s".formatted(fault.key(), node, on));
   }
 
   @Override

@@ -7,12 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.checkers.history.HistoryRecorder;
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.Fault.At;
-import dev.troupe.harness.script.Fault.Crash;
-import dev.troupe.harness.script.Fault.Drift;
-import dev.troupe.harness.script.Fault.Jump;
-import dev.troupe.harness.script.Fault.Leave;
 import dev.troupe.harness.script.Fault.Link;
-import dev.troupe.harness.script.Fault.Pause;
 import dev.troupe.harness.script.Fault.Roll;
 import dev.troupe.harness.script.Fault.When;
 import dev.troupe.harness.script.Script;
@@ -20,10 +15,13 @@ import dev.troupe.harness.script.Target;
 import dev.troupe.harness.script.Target.Node;
 import dev.troupe.harness.script.Target.Role;
 import dev.troupe.harness.script.Workload;
-import dev.troupe.harness.world.DiskChange;
-import dev.troupe.harness.world.LinkRule;
-import dev.troupe.harness.world.UserCodeFault;
 import dev.troupe.harness.world.WorldException;
+import dev.troupe.simulation.fault.DiskChange;
+import dev.troupe.simulation.fault.FaultAction.ClockDrift;
+import dev.troupe.simulation.fault.FaultAction.ClockJump;
+import dev.troupe.simulation.fault.LinkRule;
+import dev.troupe.simulation.fault.ProcessFault;
+import dev.troupe.simulation.fault.UserCodeFault;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,7 +69,7 @@ class RunTest {
 
   @Test
   void timedFaultStartsRelativeToTheClientsAndHealsAfterItsDuration() {
-    Run.Result result = play(at(3, new Pause(LEADER), 5));
+    Run.Result result = play(at(3, new Fault.OnNodes(LEADER, ProcessFault.PAUSE), 5));
     assertThat(world.deeds())
         .containsExactly("4.0 start", "8.0 pause node-1", "13.0 resume node-1");
     assertThat(result.ready()).isEqualTo(Duration.ofSeconds(4));
@@ -85,9 +83,9 @@ class RunTest {
 
   @Test
   void clockJumpPersistsAndDriftEnds() {
-    var jump = new Jump(FOLLOWERS, Duration.ofSeconds(-30));
+    var jump = new Fault.OnNodes(FOLLOWERS, new ClockJump(Duration.ofSeconds(-30)));
     var once = new Fault(new At(Duration.ofSeconds(1)), jump, Optional.empty(), 0);
-    Run.Result result = play(once, at(2, new Drift(LEADER, 1.05), 3));
+    Run.Result result = play(once, at(2, new Fault.OnNodes(LEADER, new ClockDrift(1.05)), 3));
     assertThat(world.deeds())
         .containsExactly(
             "4.0 start",
@@ -105,8 +103,8 @@ class RunTest {
   void diskIsReplacedWhileItsNodeIsDown() {
     Run.Result result =
         play(
-            at(1, new Fault.ChangeDisk(new Node(2), DiskChange.BACKUP), 0),
-            at(2, new Fault.ChangeDisk(new Node(2), DiskChange.OLD_DISK), 1));
+            at(1, new Fault.OnNodes(new Node(2), DiskChange.BACKUP), 0),
+            at(2, new Fault.OnNodes(new Node(2), DiskChange.OLD_DISK), 1));
     assertThat(world.deeds())
         .containsExactly(
             "4.0 start",
@@ -121,14 +119,14 @@ class RunTest {
 
   @Test
   void oldDiskWithoutABackupIsReportedAndLeavesTheNodeRunning() {
-    Run.Result result = play(at(2, new Fault.ChangeDisk(new Node(2), DiskChange.OLD_DISK), 1));
+    Run.Result result = play(at(2, new Fault.OnNodes(new Node(2), DiskChange.OLD_DISK), 1));
     assertThat(world.deeds()).containsExactly("4.0 start");
     assertThat(result.notInjected()).singleElement().asString().contains("node-2 has no backup");
   }
 
   @Test
   void overlappingIdlePeriodsAndCallbackFaultsEndWithTheLastOne() {
-    var hang = new Fault.FailUserCode(new Node(1), UserCodeFault.CALLBACK_HANGS);
+    var hang = new Fault.OnNodes(new Node(1), UserCodeFault.CALLBACK_HANGS);
     play(at(1, new Fault.Idle(), 2), at(2, new Fault.Idle(), 2), at(5, hang, 2), at(6, hang, 2));
     assertThat(world.deeds())
         .filteredOn(deed -> deed.endsWith("false"))
@@ -137,7 +135,12 @@ class RunTest {
 
   @Test
   void leaveIsRequestedOnce() {
-    var leave = new Fault(new At(Duration.ofSeconds(1)), new Leave(LEADER), Optional.empty(), 0);
+    var leave =
+        new Fault(
+            new At(Duration.ofSeconds(1)),
+            new Fault.OnNodes(LEADER, ProcessFault.LEAVE),
+            Optional.empty(),
+            0);
     Run.Result result = play(leave);
     assertThat(world.deeds()).containsExactly("4.0 start", "6.0 leave node-1");
     assertThat(result.notInjected()).isEmpty();
@@ -145,7 +148,7 @@ class RunTest {
 
   @Test
   void clientsContinueAfterTheLastFaultAndAreStoppedOnce() {
-    Run.Result result = play(at(3, new Pause(LEADER), 5));
+    Run.Result result = play(at(3, new Fault.OnNodes(LEADER, ProcessFault.PAUSE), 5));
     assertThat(clients.told).containsExactly("begin", "finish");
     assertThat(result.settled()).isTrue();
     assertThat(result.recording().duration()).isGreaterThan(Duration.ofSeconds(9));
@@ -157,7 +160,7 @@ class RunTest {
     for (int second = 1; second <= 9; second++) {
       world.emitAfter(Duration.ofSeconds(5 + second), "node-1", "batch-half-sent");
     }
-    play(when("batch-half-sent", 3, new Pause(LEADER), 1));
+    play(when("batch-half-sent", 3, new Fault.OnNodes(LEADER, ProcessFault.PAUSE), 1));
     assertThat(world.deeds()).containsExactly("4.0 start", "8.0 pause node-1", "9.0 resume node-1");
   }
 
@@ -169,7 +172,8 @@ class RunTest {
     world.emitAfter(Duration.ofSeconds(7), "node-2", "leader-elected", "generation", 2L);
     world.emitAfter(Duration.ofSeconds(8), "node-1", "batch-half-sent", "generation", 1L);
     world.emitAfter(Duration.ofSeconds(9), "node-2", "batch-half-sent", "generation", 2L);
-    Run.Result result = play(when("batch-half-sent", 1, new Pause(LEADER), 1));
+    Run.Result result =
+        play(when("batch-half-sent", 1, new Fault.OnNodes(LEADER, ProcessFault.PAUSE), 1));
     assertThat(world.deeds())
         .containsExactly("4.0 start", "9.0 pause node-2", "10.0 resume node-2");
     assertThat(result.notInjected()).isEmpty();
@@ -180,7 +184,9 @@ class RunTest {
     world.emitAfter(Duration.ofSeconds(6), "node-3", "leader-elected", "generation", 7L);
     world.emitAfter(Duration.ofSeconds(7), "node-2", "leader-elected", "generation", 6L);
     world.emitAfter(Duration.ofSeconds(7), "node-3", "stepped-down", "generation", 5L);
-    play(at(1, new Pause(LEADER), 1), at(3, new Pause(LEADER), 1));
+    play(
+        at(1, new Fault.OnNodes(LEADER, ProcessFault.PAUSE), 1),
+        at(3, new Fault.OnNodes(LEADER, ProcessFault.PAUSE), 1));
     // The first strikes when node-3 was elected at the same second, before it.
     assertThat(world.deeds())
         .containsExactly(
@@ -197,10 +203,10 @@ class RunTest {
   @Test
   void targetsAreFollowersLedgerAllAndNumberedNodes() {
     play(
-        at(1, new Crash(FOLLOWERS), 1),
-        at(3, new Crash(new Role("ledger")), 1),
-        at(5, new Crash(new Role("all")), 1),
-        at(7, new Crash(new Node(2)), 1));
+        at(1, new Fault.OnNodes(FOLLOWERS, ProcessFault.CRASH), 1),
+        at(3, new Fault.OnNodes(new Role("ledger"), ProcessFault.CRASH), 1),
+        at(5, new Fault.OnNodes(new Role("all"), ProcessFault.CRASH), 1),
+        at(7, new Fault.OnNodes(new Node(2), ProcessFault.CRASH), 1));
     assertThat(world.deeds())
         .containsSubsequence("6.0 crash node-2", "6.0 crash node-3", "7.0 restart node-2")
         .containsSubsequence("8.0 crash ledger", "9.0 restart ledger")
@@ -246,7 +252,7 @@ class RunTest {
   void clientsStartWhenTheirPreconditionHolds() {
     world.emitAfter(Duration.ofSeconds(9), "node-1", "something"); // it looks when things happen
     clients.readyAt = () -> world.now().compareTo(Duration.ofSeconds(9)) >= 0;
-    play(at(3, new Pause(new Node(2)), 1));
+    play(at(3, new Fault.OnNodes(new Node(2), ProcessFault.PAUSE), 1));
     assertThat(world.deeds())
         .containsExactly("4.0 start", "12.0 pause node-2", "13.0 resume node-2");
   }
@@ -288,7 +294,7 @@ class RunTest {
     world.emitAfter(Duration.ofSeconds(6), "node-1", "stepped-down", "generation", 1L);
     Run.Result result =
         play(
-            at(2, new Pause(LEADER), 1),
+            at(2, new Fault.OnNodes(LEADER, ProcessFault.PAUSE), 1),
             at(2, new Link(FOLLOWERS, LEADER, new LinkRule.Stall()), 1));
     assertThat(world.deeds()).containsExactly("4.0 start");
     assertThat(result.notInjected())
@@ -302,7 +308,10 @@ class RunTest {
 
   @Test
   void crashedLeaderIsNoLongerTheLeader() {
-    Run.Result result = play(at(1, new Crash(LEADER), 5), at(2, new Crash(LEADER), 1));
+    Run.Result result =
+        play(
+            at(1, new Fault.OnNodes(LEADER, ProcessFault.CRASH), 5),
+            at(2, new Fault.OnNodes(LEADER, ProcessFault.CRASH), 1));
     assertThat(world.deeds())
         .containsExactly("4.0 start", "6.0 crash node-1", "11.0 restart node-1");
     assertThat(result.notInjected())
@@ -319,7 +328,7 @@ class RunTest {
   @Test
   void failedPauseSkipsTheFaultAndHealsTheRest() {
     world.refusePause("node-3", "node-3 cannot be paused: it is down");
-    Run.Result result = play(at(1, new Pause(FOLLOWERS), 1));
+    Run.Result result = play(at(1, new Fault.OnNodes(FOLLOWERS, ProcessFault.PAUSE), 1));
     assertThat(world.deeds()).containsExactly("4.0 start", "6.0 pause node-2", "7.0 resume node-2");
     assertThat(result.notInjected())
         .containsExactly("pause followers for 1s at 1s: node-3 cannot be paused: it is down");
@@ -329,7 +338,7 @@ class RunTest {
   void faultTargetsTheNodeThatReportedTheTracePoint() {
     world.emitAfter(Duration.ofSeconds(8), "node-2", "batch-half-sent");
     world.emitAfter(Duration.ofSeconds(9), "node-3", "batch-half-sent");
-    play(when("batch-half-sent", 2, new Crash(new Role("there")), 5));
+    play(when("batch-half-sent", 2, new Fault.OnNodes(new Role("there"), ProcessFault.CRASH), 5));
     assertThat(world.deeds())
         .containsExactly("4.0 start", "9.0 crash node-3", "14.0 restart node-3");
   }
@@ -340,7 +349,8 @@ class RunTest {
     // It comes when the time for faults is over: nothing may strike any more.
     clients.settled = false;
     world.emitAfter(Duration.ofSeconds(76), "node-1", "batch-half-sent");
-    Run.Result result = play(when("batch-half-sent", 2, new Pause(LEADER), 5));
+    Run.Result result =
+        play(when("batch-half-sent", 2, new Fault.OnNodes(LEADER, ProcessFault.PAUSE), 5));
     assertThat(world.deeds()).containsExactly("4.0 start");
     assertThat(world.now()).isLessThan(Duration.ofMinutes(2));
     assertThat(result.notInjected())
@@ -354,7 +364,9 @@ class RunTest {
   void longScriptRunsToCompletion() {
     world.emitAfter(Duration.ofSeconds(305), "node-1", "stepped-down", "generation", 0L);
     Run.Result result =
-        play(at(200, new Pause(LEADER), 90), when("stepped-down", 1, new Pause(new Node(2)), 120));
+        play(
+            at(200, new Fault.OnNodes(LEADER, ProcessFault.PAUSE), 90),
+            when("stepped-down", 1, new Fault.OnNodes(new Node(2), ProcessFault.PAUSE), 120));
     assertThat(world.deeds())
         .containsExactly(
             "4.0 start",
@@ -368,7 +380,7 @@ class RunTest {
   @Test
   void unsettledFinalStateIsReportedAndRecorded() {
     clients.settled = false;
-    Run.Result result = play(at(1, new Pause(LEADER), 1));
+    Run.Result result = play(at(1, new Fault.OnNodes(LEADER, ProcessFault.PAUSE), 1));
     assertThat(result.settled()).isFalse();
     assertThat(clients.told).containsExactly("begin", "finish", "give up");
     assertThat(progress).anyMatch(line -> line.startsWith("not settled after 10.0 s"));
@@ -378,7 +390,7 @@ class RunTest {
   void waitForTheFinalStateIsBounded() {
     clients.settled = false;
     clients.settledByGivingUp = false;
-    assertThat(play(at(1, new Pause(LEADER), 1)).settled()).isFalse();
+    assertThat(play(at(1, new Fault.OnNodes(LEADER, ProcessFault.PAUSE), 1)).settled()).isFalse();
     assertThat(world.now()).isLessThan(Duration.ofMinutes(1));
   }
 

@@ -266,7 +266,7 @@ final class BadScripts {
             "pause = leader,",
             "",
             8,
-            "exactly one of pause, crash, power-cut, leave, roll, partition",
+            "exactly one of pause, crash, kill, power-cut, leave, roll, partition",
             "but has none"),
         new Bad("{ at = 14s,", "{", 9, "exactly one of at, when, but has none"),
         new Bad("{ at = 14s,", "{ at = 14s, when = batch-half-sent,", 9, "but has at and when"),

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.troupe.harness.script.Workload.Setting;
-import dev.troupe.harness.world.LinkRule;
+import dev.troupe.simulation.fault.FaultAction.ClockDrift;
+import dev.troupe.simulation.fault.FaultAction.ClockJump;
+import dev.troupe.simulation.fault.LinkRule;
+import dev.troupe.simulation.fault.ProcessFault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +48,7 @@ class ScriptParserTest {
         .containsExactly(
             new Fault(
                 new Fault.When("batch-half-sent", 2),
-                new Fault.Pause(new Target.Role("leader")),
+                new Fault.OnNodes(new Target.Role("leader"), ProcessFault.PAUSE),
                 Optional.of(Duration.ofSeconds(5)),
                 8),
             new Fault(
@@ -63,7 +66,7 @@ class ScriptParserTest {
                 10),
             new Fault(
                 new Fault.At(Duration.ZERO),
-                new Fault.Crash(new Target.Node(2)),
+                new Fault.OnNodes(new Target.Node(2), ProcessFault.CRASH),
                 Optional.of(Duration.ofMillis(1500)),
                 11),
             new Fault(
@@ -98,18 +101,20 @@ class ScriptParserTest {
     String crash = "crash = node-2, for = 1500ms";
     Fault jump = parse(GOOD.replace(crash, "jump = node-2, by = -30s")).faults().get(3);
     assertThat(jump.action())
-        .isEqualTo(new Fault.Jump(new Target.Node(2), Duration.ofSeconds(-30)));
+        .isEqualTo(new Fault.OnNodes(new Target.Node(2), new ClockJump(Duration.ofSeconds(-30))));
     assertThat(jump.lasts()).isEmpty();
     assertThat(jump.text()).isEqualTo("jump the clock of node-2 by -30s at 0s");
     Fault drift =
         parse(GOOD.replace(crash, "drift = leader, rate = 1.05, for = 20s")).faults().get(3);
-    assertThat(drift.action()).isEqualTo(new Fault.Drift(new Target.Role("leader"), 1.05));
+    assertThat(drift.action())
+        .isEqualTo(new Fault.OnNodes(new Target.Role("leader"), new ClockDrift(1.05)));
     assertThat(drift.lasts()).contains(Duration.ofSeconds(20));
     assertThat(drift.text()).isEqualTo("drift the clocks of leader, rate 1.05, for 20s at 0s");
   }
 
   @Test
   void diskFaultsAndPowerCutsAreParsed() throws Exception {
+    assertThat(told("kill = node-2, for = 2s")).isEqualTo("kill node-2 for 2s");
     assertThat(told("power-cut = node-2, for = 2s")).isEqualTo("cut the power of node-2 for 2s");
     assertThat(told("disk-full = node-2, for = 2s"))
         .isEqualTo("make the disk of node-2 full for 2s");

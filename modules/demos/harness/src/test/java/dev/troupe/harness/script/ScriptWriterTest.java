@@ -2,8 +2,11 @@ package dev.troupe.harness.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.harness.world.DiskCondition;
-import dev.troupe.harness.world.LinkRule;
+import dev.troupe.simulation.fault.DiskCondition;
+import dev.troupe.simulation.fault.FaultAction.ClockDrift;
+import dev.troupe.simulation.fault.FaultAction.ClockJump;
+import dev.troupe.simulation.fault.LinkRule;
+import dev.troupe.simulation.fault.ProcessFault;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,10 +34,21 @@ class ScriptWriterTest {
         good()
             .withFaults(
                 List.of(
-                    new Fault(new Fault.At(Duration.ZERO), new Fault.Pause(one), some, 0),
                     new Fault(
-                        new Fault.When("batch-half-sent", 3), new Fault.Crash(leader), some, 0),
-                    new Fault(new Fault.At(Duration.ZERO), new Fault.Crash(both), some, 0),
+                        new Fault.At(Duration.ZERO),
+                        new Fault.OnNodes(one, ProcessFault.PAUSE),
+                        some,
+                        0),
+                    new Fault(
+                        new Fault.When("batch-half-sent", 3),
+                        new Fault.OnNodes(leader, ProcessFault.CRASH),
+                        some,
+                        0),
+                    new Fault(
+                        new Fault.At(Duration.ZERO),
+                        new Fault.OnNodes(both, ProcessFault.CRASH),
+                        some,
+                        0),
                     new Fault(
                         new Fault.At(Duration.ofSeconds(1)),
                         new Fault.Roll(25, Duration.ofMillis(1_500)),
@@ -43,11 +57,26 @@ class ScriptWriterTest {
                     jump(both, Duration.ofSeconds(-30)),
                     jump(leader, Duration.ofMillis(-1_500)),
                     jump(one, Duration.ofNanos(7)),
-                    new Fault(new Fault.At(Duration.ZERO), new Fault.Drift(leader, 1.05), some, 0),
-                    new Fault(new Fault.At(Duration.ZERO), new Fault.Drift(both, 2), some, 0),
-                    new Fault(new Fault.At(Duration.ZERO), new Fault.PowerCut(both), some, 0),
                     new Fault(
-                        new Fault.At(Duration.ZERO), new Fault.Leave(both), Optional.empty(), 0),
+                        new Fault.At(Duration.ZERO),
+                        new Fault.OnNodes(leader, new ClockDrift(1.05)),
+                        some,
+                        0),
+                    new Fault(
+                        new Fault.At(Duration.ZERO),
+                        new Fault.OnNodes(both, new ClockDrift(2)),
+                        some,
+                        0),
+                    new Fault(
+                        new Fault.At(Duration.ZERO),
+                        new Fault.OnNodes(both, ProcessFault.POWER_CUT),
+                        some,
+                        0),
+                    new Fault(
+                        new Fault.At(Duration.ZERO),
+                        new Fault.OnNodes(both, ProcessFault.LEAVE),
+                        Optional.empty(),
+                        0),
                     disk(DiskCondition.FULL),
                     disk(DiskCondition.FAILING),
                     disk(DiskCondition.slow(Duration.ofMillis(200))),
@@ -95,13 +124,17 @@ class ScriptWriterTest {
   }
 
   private static Fault jump(Target target, Duration by) {
-    return new Fault(new Fault.At(Duration.ZERO), new Fault.Jump(target, by), Optional.empty(), 0);
+    return new Fault(
+        new Fault.At(Duration.ZERO),
+        new Fault.OnNodes(target, new ClockJump(by)),
+        Optional.empty(),
+        0);
   }
 
   private static Fault disk(DiskCondition condition) {
     return new Fault(
         new Fault.At(Duration.ZERO),
-        new Fault.Disk(new Target.Node(1), condition),
+        new Fault.OnNodes(new Target.Node(1), condition),
         Optional.of(Duration.ofSeconds(3)),
         0);
   }

@@ -8,10 +8,12 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.ProtocolKey;
 import dev.troupe.core.trace.TraceEvent;
-import dev.troupe.harness.world.DiskCondition;
-import dev.troupe.harness.world.LinkRule;
 import dev.troupe.harness.world.Message;
 import dev.troupe.harness.world.WorldException;
+import dev.troupe.simulation.fault.DiskCondition;
+import dev.troupe.simulation.fault.FaultAction.ClockDrift;
+import dev.troupe.simulation.fault.FaultAction.ClockJump;
+import dev.troupe.simulation.fault.LinkRule;
 import dev.troupe.simulation.network.Latency;
 import dev.troupe.simulation.network.LinkSettings;
 import dev.troupe.simulation.network.Messages;
@@ -213,8 +215,8 @@ class SimulatedWorldTest {
 
   @Test
   void clockSkewAffectsOnlyItsNodeAndNotTheTrace() {
-    world.jumpClock("ear", Duration.ofSeconds(-30));
-    world.driftClocks("mouth", 1.5);
+    world.inject("ear", new ClockJump(Duration.ofSeconds(-30)));
+    world.inject("mouth", new ClockDrift(1.5));
     pass(2_000);
     assertThat(ahead("ear")).isEqualTo(Duration.ofSeconds(-30));
     assertThat(ahead("mouth")).isEqualTo(Duration.ofSeconds(1));
@@ -222,7 +224,7 @@ class SimulatedWorldTest {
     assertThat(world.node("mouth").monotonic().nanos())
         .isEqualTo(world.now().plusSeconds(1).toNanos());
 
-    world.driftClocks("mouth", 1);
+    world.inject("mouth", new ClockDrift(1));
     world.crash("ear");
     world.restart("ear");
     pass(1_000);
@@ -236,13 +238,13 @@ class SimulatedWorldTest {
 
   @Test
   void diskFaultsApplyAndHeal() {
-    world.disk("ear", DiskCondition.FULL.and(DiskCondition.slow(Duration.ofMillis(200))));
+    world.inject("ear", DiskCondition.FULL.and(DiskCondition.slow(Duration.ofMillis(200))));
     var disk = world.node("ear").disk();
     assertThat(disk.settings().force().nanos(new Random(1))).isGreaterThan(200_000_000);
     assertThatThrownBy(
             () -> disk.folder("any").openForAppend("file").append(ByteBuffer.allocate(1)))
         .hasMessageContaining("No space left on device");
-    world.disk("ear", DiskCondition.SOUND);
+    world.inject("ear", DiskCondition.HEALTHY);
     assertThat(disk.settings().force().nanos(new Random(1))).isLessThan(100_000_000);
     pass(1);
     assertThat(names()).endsWith("ear disk", "ear disk");

@@ -2,9 +2,11 @@ package dev.troupe.reports.live;
 
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.Target;
-import dev.troupe.harness.world.DiskCondition;
-import dev.troupe.harness.world.LinkRule;
 import dev.troupe.harness.world.World;
+import dev.troupe.simulation.fault.DiskCondition;
+import dev.troupe.simulation.fault.FaultAction.ClockJump;
+import dev.troupe.simulation.fault.LinkRule;
+import dev.troupe.simulation.fault.ProcessFault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -53,7 +55,7 @@ final class ManualFaults {
     switch (click.act()) {
       case "pause" -> {
         world.pause(node);
-        begin("pause " + node, new Fault.Pause(target(node)));
+        begin("pause " + node, new Fault.OnNodes(target(node), ProcessFault.PAUSE));
       }
       case "resume" -> {
         world.resume(node);
@@ -62,7 +64,7 @@ final class ManualFaults {
       case "crash" -> {
         world.crash(node);
         end("pause " + node);
-        begin("crash " + node, new Fault.Crash(target(node)));
+        begin("crash " + node, new Fault.OnNodes(target(node), ProcessFault.CRASH));
       }
       case "restart" -> {
         world.restart(node);
@@ -78,15 +80,17 @@ final class ManualFaults {
       case "heal" -> link(node, known(click.to()), new LinkRule.Pass());
       case "jump" -> {
         var by = Duration.ofMillis(click.by());
-        world.jumpClock(node, by);
-        over.add(new Done(world.now(), new Fault.Jump(target(node), by), Optional.empty()));
+        world.inject(node, new ClockJump(by));
+        over.add(
+            new Done(
+                world.now(), new Fault.OnNodes(target(node), new ClockJump(by)), Optional.empty()));
       }
       case "fill-disk" -> {
-        world.disk(node, DiskCondition.FULL);
-        begin("disk " + node, new Fault.Disk(target(node), DiskCondition.FULL));
+        world.inject(node, DiskCondition.FULL);
+        begin("disk " + node, new Fault.OnNodes(target(node), DiskCondition.FULL));
       }
       case "free-disk" -> {
-        world.disk(node, DiskCondition.SOUND);
+        world.inject(node, DiskCondition.HEALTHY);
         end("disk " + node);
       }
       default ->

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.troupe.harness.recording.Marks;
-import dev.troupe.harness.world.LinkRule;
 import dev.troupe.reports.live.LivePage.About;
 import dev.troupe.reports.live.LivePage.ByHand;
+import dev.troupe.simulation.fault.LinkRule;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;

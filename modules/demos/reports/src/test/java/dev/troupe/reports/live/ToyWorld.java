@@ -1,14 +1,12 @@
 package dev.troupe.reports.live;
 
-import com.typesafe.config.Config;
 import dev.troupe.core.trace.TraceEvent;
-import dev.troupe.harness.world.DiskChange;
-import dev.troupe.harness.world.DiskCondition;
-import dev.troupe.harness.world.LinkRule;
+import dev.troupe.harness.world.FaultEvent;
 import dev.troupe.harness.world.Traffic;
-import dev.troupe.harness.world.UserCodeFault;
 import dev.troupe.harness.world.World;
 import dev.troupe.harness.world.WorldException;
+import dev.troupe.simulation.fault.FaultAction;
+import dev.troupe.simulation.fault.LinkRule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,33 +42,9 @@ final class ToyWorld implements World {
   public void start() {}
 
   @Override
-  public void crash(String node) {
-    tell(node, "crashed");
-  }
-
-  @Override
-  public void leave(String node) {
-    tell(node, "left");
-  }
-
-  @Override
-  public void cutPower(String node) {
-    throw new WorldException("there is no power to be cut here");
-  }
-
-  @Override
-  public void changeDisk(String node, DiskChange change) {
-    throw new WorldException("these nodes have no disks");
-  }
-
-  @Override
-  public void reconfigure(String node, Config settings) {
-    throw new WorldException("these nodes have no settings");
-  }
-
-  @Override
-  public void failUserCode(String node, UserCodeFault fault, boolean on) {
-    throw fault.needsSimulation();
+  public void apply(String node, FaultAction action, boolean active) {
+    var event = FaultEvent.of(traceMicros(), node, action, active);
+    loop.execute(() -> listeners.forEach(listener -> listener.accept(event)));
   }
 
   @Override
@@ -84,37 +58,9 @@ final class ToyWorld implements World {
   }
 
   @Override
-  public void restart(String node) {
-    tell(node, "restarted");
-  }
-
-  @Override
-  public void pause(String node) {
-    tell(node, "paused");
-  }
-
-  @Override
-  public void resume(String node) {
-    tell(node, "resumed");
-  }
-
-  @Override
   public void link(String from, String to, LinkRule rule) {
     String name = rule.getClass().getSimpleName().toLowerCase(Locale.ROOT);
     tell(from, "link", "to", to, "rule", name);
-  }
-
-  @Override
-  public void jumpClock(String node, Duration by) {
-    tell(node, "clock-jumped", "by-ms", by.toMillis());
-  }
-
-  @Override
-  public void driftClocks(String node, double rate) {}
-
-  @Override
-  public void disk(String node, DiskCondition condition) {
-    tell(node, "disk", condition.details());
   }
 
   @Override

@@ -34,28 +34,14 @@ final class Causes {
 
   private static List<Fault.Action> ofLeader(Fault.Action action) {
     var actions = new LinkedHashSet<Fault.Action>();
-    switch (action) {
-      case Fault.Pause pause -> actions.add(new Fault.Pause(LEADER));
-      case Fault.Crash crash -> actions.add(new Fault.Crash(LEADER));
-      case Fault.PowerCut cut -> actions.add(new Fault.PowerCut(LEADER));
-      case Fault.Leave leave -> actions.add(new Fault.Leave(LEADER));
-      case Fault.Disk disk -> actions.add(new Fault.Disk(LEADER, disk.condition()));
-      case Fault.ChangeDisk disk -> actions.add(new Fault.ChangeDisk(LEADER, disk.change()));
-      case Fault.Reconfigure restart ->
-          actions.add(new Fault.Reconfigure(LEADER, restart.settings()));
-      case Fault.FailUserCode code -> actions.add(new Fault.FailUserCode(LEADER, code.fault()));
-      case Fault.Roll roll -> {}
-      case Fault.Outage outage -> {}
-      case Fault.Idle idle -> {}
-      case Fault.Jump jump -> actions.add(new Fault.Jump(LEADER, jump.by()));
-      case Fault.Drift drift -> actions.add(new Fault.Drift(LEADER, drift.rate()));
-      case Fault.Link(var from, var to, var rule) -> {
-        if (!to.equals(LEADER)) {
-          actions.add(new Fault.Link(LEADER, to, rule));
-        }
-        if (!from.equals(LEADER)) {
-          actions.add(new Fault.Link(from, LEADER, rule));
-        }
+    if (action instanceof Fault.OnNodes nodes) {
+      actions.add(new Fault.OnNodes(LEADER, nodes.fault()));
+    } else if (action instanceof Fault.Link(var from, var to, var rule)) {
+      if (!to.equals(LEADER)) {
+        actions.add(new Fault.Link(LEADER, to, rule));
+      }
+      if (!from.equals(LEADER)) {
+        actions.add(new Fault.Link(from, LEADER, rule));
       }
     }
     actions.add(action);

@@ -1,6 +1,7 @@
 package dev.troupe.scenarios.shrink;
 
 import dev.troupe.harness.script.Fault;
+import dev.troupe.simulation.fault.FaultAction.ClockJump;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +19,8 @@ final class Times {
   /** Returns the fault with a shorter duration, a smaller clock jump or a shorter outage. */
   static List<Fault> shorter(Fault fault) {
     return switch (fault.action()) {
-      case Fault.Jump(var target, var by) ->
-          smaller(fault, by, less -> new Fault.Jump(target, less));
+      case Fault.OnNodes(var target, ClockJump(var by)) ->
+          smaller(fault, by, less -> new Fault.OnNodes(target, new ClockJump(less)));
       case Fault.Outage(var skipped) ->
           Stream.concat(
                   smaller(fault, skipped, Fault.Outage::new).stream(), healedSooner(fault).stream())
@@ -33,7 +34,7 @@ final class Times {
     return less(shift.abs().toMillis())
         .filter(millis -> millis > 0)
         .mapToObj(millis -> action.apply(Duration.ofMillis(shift.isNegative() ? -millis : millis)))
-        .map(less -> new Fault(fault.trigger(), less, fault.lasts(), fault.line()))
+        .map(fault::withAction)
         .toList();
   }
 
@@ -41,13 +42,8 @@ final class Times {
     long now = fault.lasts().map(Duration::toMillis).orElse(0L);
     return less(now)
         .filter(millis -> millis > 0)
-        .mapToObj(
-            millis ->
-                new Fault(
-                    fault.trigger(),
-                    fault.action(),
-                    Optional.of(Duration.ofMillis(millis)),
-                    fault.line()))
+        .mapToObj(millis -> Optional.of(Duration.ofMillis(millis)))
+        .map(lasts -> new Fault(fault.trigger(), fault.action(), lasts, fault.line()))
         .toList();
   }
 
@@ -56,23 +52,11 @@ final class Times {
     return switch (fault.trigger()) {
       case Fault.At(var delay) ->
           less(delay.toMillis())
-              .mapToObj(
-                  millis ->
-                      new Fault(
-                          new Fault.At(Duration.ofMillis(millis)),
-                          fault.action(),
-                          fault.lasts(),
-                          fault.line()))
+              .mapToObj(millis -> fault.withTrigger(new Fault.At(Duration.ofMillis(millis))))
               .toList();
       case Fault.When(var point, int nth) ->
           LongStream.range(1, nth)
-              .mapToObj(
-                  sooner ->
-                      new Fault(
-                          new Fault.When(point, (int) sooner),
-                          fault.action(),
-                          fault.lasts(),
-                          fault.line()))
+              .mapToObj(sooner -> fault.withTrigger(new Fault.When(point, (int) sooner)))
               .toList();
     };
   }

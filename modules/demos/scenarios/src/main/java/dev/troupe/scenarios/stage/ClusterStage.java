@@ -5,6 +5,7 @@ import dev.troupe.harness.cluster.ClusterWorld;
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.support.Tooling;
 import dev.troupe.harness.world.WorldException;
+import dev.troupe.simulation.fault.UserCodeFault;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,8 +39,8 @@ public record ClusterStage(Optional<Path> archiveCache, Duration startLimit) imp
   @Override
   public Scene open(Side side, Consumer<String> progress) {
     for (Fault.Action action : side.faults()) {
-      if (action instanceof Fault.FailUserCode code) {
-        throw code.fault().needsSimulation();
+      if (action instanceof Fault.OnNodes(var target, UserCodeFault code)) {
+        throw WorldException.needsSimulation(code);
       }
     }
     Path folder =

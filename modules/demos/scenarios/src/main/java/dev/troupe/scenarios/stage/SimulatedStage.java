@@ -6,9 +6,9 @@ import dev.troupe.core.pekko.PluginAccess;
 import dev.troupe.harness.cluster.NodeSpec;
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.simulated.SimulatedWorld;
-import dev.troupe.harness.world.DiskChange;
 import dev.troupe.node.NodeConfig;
 import dev.troupe.node.endpoints.EndpointSettings;
+import dev.troupe.simulation.fault.DiskChange;
 import dev.troupe.simulation.network.LinkSettings;
 import dev.troupe.simulation.network.Messages;
 import java.io.IOException;
@@ -133,6 +133,6 @@ public final class SimulatedStage implements Stage {
   }
 
   private static boolean isBitRot(Fault.Action action) {
-    return action instanceof Fault.ChangeDisk disk && disk.change() == DiskChange.BIT_ROT;
+    return action instanceof Fault.OnNodes nodes && nodes.fault() == DiskChange.BIT_ROT;
   }
 }

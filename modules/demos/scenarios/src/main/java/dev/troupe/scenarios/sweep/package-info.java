@@ -1,11 +1,11 @@
 /**
- * Sweeps: one script simulated with many seeds, in worker processes with one thread per core.
+ * Sweeps: one script simulated with many seeds, with one thread per core.
  *
  * <ul>
- *   <li>{@link dev.troupe.scenarios.sweep.SeedSweep} hands seeds to the workers and writes each
- *       outcome to a file, one JSON object per line.
- *   <li>{@link dev.troupe.scenarios.sweep.SweepWorker} is the worker's main class. It exits when
- *       its standard input closes, and therefore with the launcher.
+ *   <li>{@link dev.troupe.scenarios.sweep.SeedSweep} runs the seeds and writes each outcome to a
+ *       file, one JSON object per line.
+ *   <li>{@link dev.troupe.scenarios.sweep.SweepWorker} runs them for the mutation tester. It exits
+ *       when its standard input closes, and therefore with the launcher.
  *   <li>{@link dev.troupe.scenarios.sweep.SweepOutcome} combines the outcomes into a verdict.
  *   <li>{@link dev.troupe.scenarios.sweep.KeptSeeds} are regression seeds. Every sweep runs them
  *       first, and the tests run them too.

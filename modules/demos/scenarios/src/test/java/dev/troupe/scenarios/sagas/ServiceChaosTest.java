@@ -117,7 +117,7 @@ class ServiceChaosTest {
       sim.nemesis(
           Nemesis.chaos()
               .with(
-                  Fault.CRASH,
+                  Fault.POWER_CUT,
                   Fault.KILL,
                   Fault.TORN_WRITE,
                   Fault.PAUSE,

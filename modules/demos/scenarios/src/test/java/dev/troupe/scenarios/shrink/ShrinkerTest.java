@@ -11,6 +11,8 @@ import dev.troupe.scenarios.Scripts;
 import dev.troupe.scenarios.ScriptsTest;
 import dev.troupe.scenarios.stage.SimulatedStage;
 import dev.troupe.scenarios.stage.Stage;
+import dev.troupe.simulation.fault.FaultAction.ClockDrift;
+import dev.troupe.simulation.fault.FaultAction.ClockJump;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,8 +88,8 @@ class ShrinkerTest {
                 Duration.ofSeconds(10));
     var all = new Target.Role("all");
     var at = new Fault.At(Duration.ofSeconds(3));
-    var jump = new Fault.Jump(all, Duration.ofSeconds(-30));
-    var drift = new Fault.Drift(new Target.Node(3), 1.05);
+    var jump = new Fault.OnNodes(all, new ClockJump(Duration.ofSeconds(-30)));
+    var drift = new Fault.OnNodes(new Target.Node(3), new ClockDrift(1.05));
     var clocks =
         script.withFaults(
             List.of(
@@ -98,15 +100,16 @@ class ShrinkerTest {
         .extracting(Fault::action)
         .singleElement()
         .isInstanceOfSatisfying(
-            Fault.Jump.class,
+            Fault.OnNodes.class,
             left -> {
               assertThat(left.target()).isEqualTo(new Target.Role("leader"));
-              assertThat(left.by()).isBetween(Duration.ofMillis(-1_400), Duration.ofSeconds(-1));
+              assertThat(((ClockJump) left.fault()).by())
+                  .isBetween(Duration.ofMillis(-1_400), Duration.ofSeconds(-1));
             });
   }
 
   private static boolean goesBackByASecond(Fault fault) {
-    return fault.action() instanceof Fault.Jump(var target, var by)
+    return fault.action() instanceof Fault.OnNodes(var target, ClockJump(var by))
         && by.compareTo(Duration.ofSeconds(-1)) <= 0;
   }
 

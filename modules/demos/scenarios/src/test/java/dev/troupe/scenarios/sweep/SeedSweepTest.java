@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Seeds over processes, and what they show together. */
+/** Seeds on several threads, and what they show together. */
 class SeedSweepTest {
 
   private static final Path SCRIPTS = Path.of("../../../conf/scenarios");
@@ -41,19 +41,19 @@ class SeedSweepTest {
 
   @Tag("slow")
   @Test
-  void workersRunEachSeedOnceWithTheSameResultAsInProcess() throws Exception {
+  void threadsRunEachSeedOnceWithTheSameResultAsAlone() throws Exception {
     var seen = new ArrayList<Integer>();
-    var options = new SeedSweep.Options(true, 2, 2, 600, folder);
+    Path results = folder.resolve("seeds.jsonl");
     var outcome =
-        SeedSweep.play(
-            script, List.of(1L, 2L, 3L, 4L).iterator(), options, o -> seen.add(o.seeds()));
+        new SeedSweep(script, true)
+            .run(List.of(1L, 2L, 3L, 4L).iterator(), 2, results, o -> seen.add(o.seeds()));
     assertThat(seen).containsExactly(1, 2, 3, 4);
     assertThat(outcome.exitCode())
         .as("%s %s", outcome.broken(), outcome.unknown())
         .isEqualTo(Outcome.HOLDS);
     assertThat(outcome.held()).isEqualTo(4);
     assertThat(outcome.twinBroken()).isPositive();
-    List<String> lines = Files.readAllLines(options.results());
+    List<String> lines = Files.readAllLines(results);
     assertThat(lines).hasSize(4);
     for (String line : lines) {
       JsonNode there = JSON.readTree(line);
@@ -67,36 +67,10 @@ class SeedSweepTest {
   }
 
   @Test
-  void threadForEachCoreInFewProcesses() {
-    for (int[] asked : new int[][] {{1, 1, 1}, {2, 1, 2}, {4, 1, 4}, {5, 2, 3}, {64, 16, 4}}) {
-      assertThat(SeedSweep.Options.of(true, asked[0], 32_000, folder))
-          .isEqualTo(new SeedSweep.Options(true, asked[1], asked[2], 32_000 / asked[1], folder));
-    }
-  }
-
-  @Test
-  void processesShareTheMemoryAndAreFewerWhereItIsSmall() {
-    for (int[] asked : new int[][] {{100, 1, 1}, {500, 1, 2}, {1_000, 2, 3}, {4_000, 5, 4}}) {
-      var options = SeedSweep.Options.of(true, 64, asked[0], folder);
-      assertThat(options)
-          .isEqualTo(new SeedSweep.Options(true, asked[1], asked[2], asked[0] / asked[1], folder));
-      assertThat(options.processes() * options.heap()).isLessThanOrEqualTo(asked[0]);
-    }
-  }
-
-  @Test
-  void workerExitIsNotAResult() throws Exception {
-    Files.writeString(script.source(), "this is no script any more");
-    assertThatThrownBy(
-            () ->
-                SeedSweep.play(
-                    script,
-                    List.of(5L, 6L, 7L).iterator(),
-                    new SeedSweep.Options(true, 1, 2, 600, folder),
-                    outcome -> {}))
-        .isInstanceOf(WorldException.class)
-        .hasMessageContaining("seed 5 and seed 6")
-        .hasMessageContaining("process-1.log");
+  void eachCoreGetsAThreadUnlessTheHeapIsSmall() {
+    assertThat(SeedSweep.threads(64, 32_000)).isEqualTo(64);
+    assertThat(SeedSweep.threads(64, 1_000)).isEqualTo(5);
+    assertThat(SeedSweep.threads(64, 100)).isEqualTo(1);
   }
 
   @Test

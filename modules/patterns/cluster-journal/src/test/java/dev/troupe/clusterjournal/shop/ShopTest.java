@@ -47,7 +47,7 @@ class ShopTest {
       shopUntilThePowerFails(sim);
       sim.nemesis(
           Nemesis.chaos()
-              .with(Fault.KILL, Fault.CRASH, Fault.PARTITION, Fault.PAUSE)
+              .with(Fault.KILL, Fault.POWER_CUT, Fault.PARTITION, Fault.PAUSE)
               .every(Duration.ofSeconds(50))
               .lasting(Duration.ofSeconds(15))
               .until(TROUBLE));

@@ -138,7 +138,7 @@ class ConsensusTest {
       sim.runFor(ofSeconds(2));
       sim.nemesis(
           Nemesis.chaos()
-              .with(Fault.CRASH, Fault.PAUSE, Fault.PARTITION)
+              .with(Fault.POWER_CUT, Fault.PAUSE, Fault.PARTITION)
               .every(ofSeconds(2))
               .lasting(ofSeconds(2))
               .until(ofSeconds(20)));

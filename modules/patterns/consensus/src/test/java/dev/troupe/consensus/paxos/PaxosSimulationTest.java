@@ -102,7 +102,12 @@ class PaxosSimulationTest {
       sim.always("nobody is told two values of one decree, or one nobody proposed", told::agree);
       sim.nemesis(
           Nemesis.chaos()
-              .with(Fault.CRASH, Fault.TORN_WRITE, Fault.PAUSE, Fault.PARTITION, Fault.ONE_WAY_CUT)
+              .with(
+                  Fault.POWER_CUT,
+                  Fault.TORN_WRITE,
+                  Fault.PAUSE,
+                  Fault.PARTITION,
+                  Fault.ONE_WAY_CUT)
               .every(Duration.ofSeconds(2))
               .until(CHAOS));
       sim.runFor(CHAOS.plusSeconds(5));

@@ -198,7 +198,7 @@ class StateGroupTest {
       answer(sim, "n4", new Find("any")); // the group is founded
       sim.nemesis(
           Nemesis.chaos()
-              .with(Fault.CRASH, Fault.PAUSE)
+              .with(Fault.POWER_CUT, Fault.PAUSE)
               .every(Duration.ofSeconds(2))
               .lasting(Duration.ofSeconds(2))
               .until(Duration.ofSeconds(20)));

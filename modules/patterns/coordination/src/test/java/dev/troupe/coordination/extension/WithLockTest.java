@@ -66,7 +66,7 @@ class WithLockTest {
       sim.always("one works", () -> working.stream().filter(HeldLock::isValid).count() <= 1);
       sim.nemesis(
           Nemesis.chaos()
-              .with(Fault.CRASH, Fault.PAUSE, Fault.PARTITION, Fault.CLOCK_JUMP)
+              .with(Fault.POWER_CUT, Fault.PAUSE, Fault.PARTITION, Fault.CLOCK_JUMP)
               .every(ofSeconds(3))
               .lasting(ofSeconds(4))
               .until(ofSeconds(25)));

@@ -65,7 +65,7 @@ class ExclusiveTest {
       sim.eventually(Duration.ofSeconds(20), "one works", () -> valid() == 1);
       sim.nemesis(
           Nemesis.chaos()
-              .with(Fault.CRASH, Fault.PAUSE, Fault.PARTITION, Fault.SLOW_CPU, Fault.CLOCK_JUMP)
+              .with(Fault.POWER_CUT, Fault.PAUSE, Fault.PARTITION, Fault.SLOW_CPU, Fault.CLOCK_JUMP)
               .every(Duration.ofSeconds(3))
               .lasting(Duration.ofSeconds(4))
               .until(Duration.ofSeconds(40)));

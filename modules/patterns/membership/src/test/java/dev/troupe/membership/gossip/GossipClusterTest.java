@@ -41,7 +41,7 @@ class GossipClusterTest {
       cluster.settle(simulation);
       simulation.nemesis(
           Nemesis.chaos()
-              .with(Fault.CRASH, Fault.KILL, Fault.PAUSE)
+              .with(Fault.POWER_CUT, Fault.KILL, Fault.PAUSE)
               .every(Duration.ofSeconds(1))
               .lasting(Duration.ofSeconds(4))
               .until(Duration.ofSeconds(8)));

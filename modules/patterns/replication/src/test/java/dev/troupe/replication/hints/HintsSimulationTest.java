@@ -42,7 +42,12 @@ class HintsSimulationTest {
           });
       sim.nemesis(
           Nemesis.chaos()
-              .with(Fault.CRASH, Fault.TORN_WRITE, Fault.PAUSE, Fault.PARTITION, Fault.ONE_WAY_CUT)
+              .with(
+                  Fault.POWER_CUT,
+                  Fault.TORN_WRITE,
+                  Fault.PAUSE,
+                  Fault.PARTITION,
+                  Fault.ONE_WAY_CUT)
               .until(CHAOS));
       sim.runFor(CHAOS.plusSeconds(5));
       assertThat(history.acknowledged).isGreaterThan(30);

@@ -93,7 +93,7 @@ class FencedStoreTest {
       sim.runFor(Duration.ofSeconds(1));
       sim.nemesis(
           Nemesis.chaos()
-              .with(Fault.CRASH, Fault.PAUSE, Fault.PARTITION)
+              .with(Fault.POWER_CUT, Fault.PAUSE, Fault.PARTITION)
               .every(Duration.ofSeconds(1))
               .lasting(Duration.ofSeconds(2))
               .mostDown(1)

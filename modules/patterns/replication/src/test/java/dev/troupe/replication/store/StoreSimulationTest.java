@@ -41,7 +41,7 @@ class StoreSimulationTest {
     withClients(
         seed,
         Nemesis.chaos()
-            .with(Fault.CRASH, Fault.TORN_WRITE, Fault.KILL)
+            .with(Fault.POWER_CUT, Fault.TORN_WRITE, Fault.KILL)
             .every(Duration.ofMillis(1500))
             .lasting(Duration.ofMillis(500))
             .until(CHAOS));

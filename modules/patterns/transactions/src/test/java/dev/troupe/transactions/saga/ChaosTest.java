@@ -16,7 +16,7 @@ class ChaosTest {
 
   private static final Nemesis FAULTS =
       new Nemesis(
-          EnumSet.range(Fault.CRASH, Fault.SEEDS_RESTART),
+          EnumSet.range(Fault.POWER_CUT, Fault.SEEDS_RESTART),
           Duration.ofSeconds(3),
           Duration.ofSeconds(2),
           Duration.ofSeconds(12),

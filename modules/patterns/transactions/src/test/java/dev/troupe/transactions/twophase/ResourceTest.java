@@ -103,7 +103,7 @@ class ResourceTest {
     try (var sim = world.nodes(3, this::node).start().runFor(Duration.ofSeconds(1))) {
       sim.nemesis(
           Nemesis.chaos()
-              .with(Fault.CRASH, Fault.TORN_WRITE, Fault.HELD_LINK)
+              .with(Fault.POWER_CUT, Fault.TORN_WRITE, Fault.HELD_LINK)
               .until(Duration.ofSeconds(15)),
           EnumSet.of(EnvironmentFault.CALLBACK_THROWS, EnvironmentFault.CALLBACK_HANGS));
       for (int i = 0; i < 80; i++) {

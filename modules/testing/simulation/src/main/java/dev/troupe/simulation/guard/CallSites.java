@@ -32,7 +32,7 @@ final class CallSites extends Sites {
   private static final String FAILURES = "dev/troupe/simulation/pekko/Failures";
 
   private static final String PERSISTENCE = "org/apache/pekko/persistence/Persistence";
-  private static final String MERGE = "dev/troupe/simulation/pekko/ConfigMerge";
+  private static final String MERGE = "dev/troupe/simulation/pekko/substitutes/ConfigMerge";
 
   private static final String READ_BACK = "dev/troupe/simulation/pekko/ReadBackCheck";
   private static final Set<String> UPSERTS =

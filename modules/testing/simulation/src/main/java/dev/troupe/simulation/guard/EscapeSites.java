@@ -20,7 +20,7 @@ final class EscapeSites extends Sites {
   private static final String HTTP = "org/apache/pekko/http/scaladsl/HttpExt";
   private static final String SERVER = "org/apache/pekko/http/scaladsl/ServerBuilder";
   private static final String MANAGEMENT = "org/apache/pekko/management/";
-  private static final String SIMULATED = "dev/troupe/simulation/pekko/ManagementHttp";
+  private static final String SIMULATED = "dev/troupe/simulation/pekko/substitutes/ManagementHttp";
   private static final String DISCOVERY = "dev/troupe/simulation/pekko/SimulatedDiscovery";
   private static final String FUTURE = "Lscala/concurrent/Future;";
   private static final String CALLBACK = "scala/concurrent/impl/Promise$Transformation";

@@ -10,7 +10,7 @@ import org.objectweb.asm.Opcodes;
  * work as usual outside a run that has such a database.
  */
 final class JdbcSites extends Sites implements Opcodes {
-  private static final String SIMULATED = "dev/troupe/simulation/pekko/SimulatedJdbc";
+  private static final String SIMULATED = "dev/troupe/simulation/pekko/substitutes/SimulatedJdbc";
   private static final String HIKARI = "com/zaxxer/hikari/HikariDataSource";
   private static final String STRING = "Ljava/lang/String;";
   private static final String CONNECTION = "Ljava/sql/Connection;";

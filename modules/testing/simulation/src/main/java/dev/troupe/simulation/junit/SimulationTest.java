@@ -42,7 +42,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 @Test
-@ExtendWith(SeedSweep.class)
+@ExtendWith(SimulationExtension.class)
 public @interface SimulationTest {
 
   /**

@@ -1,6 +1,9 @@
 package dev.troupe.simulation.pekko;
 
 import dev.troupe.simulation.network.Messages;
+import dev.troupe.simulation.pekko.serialization.Copies;
+import dev.troupe.simulation.pekko.serialization.JacksonCodec;
+import dev.troupe.simulation.pekko.serialization.SizeEstimate;
 import java.io.NotSerializableException;
 import java.util.HashMap;
 import java.util.Map;

@@ -150,7 +150,7 @@ public final class Incarnation extends Label implements Host {
   }
 
   /** Returns the incarnation whose step is running on this thread, or {@code null}. */
-  static Incarnation running() {
+  public static Incarnation running() {
     Loop loop = Loop.running();
     return loop != null && loop.host() instanceof Incarnation node ? node : null;
   }
@@ -173,11 +173,11 @@ public final class Incarnation extends Label implements Host {
     return system;
   }
 
-  ExtendedActorSystem classic() {
+  public ExtendedActorSystem classic() {
     return classic;
   }
 
-  Loop loop() {
+  public Loop loop() {
     return loop;
   }
 
@@ -193,12 +193,12 @@ public final class Incarnation extends Label implements Host {
     return systemSpawnSites;
   }
 
-  Environment node() {
+  public Environment node() {
     return node;
   }
 
   /** Returns the node's host name. */
-  String host() {
+  public String host() {
     return systemName;
   }
 

@@ -9,7 +9,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class ManagementConfig {
 
-  static final int PORT = 7626;
+  public static final int PORT = 7626;
 
   private static final String HTTP = "pekko.management.http.";
   private static final String METHOD =

@@ -1,6 +1,7 @@
 package dev.troupe.simulation.pekko;
 
 import dev.troupe.simulation.kernel.Loop;
+import dev.troupe.simulation.pekko.serialization.Difference;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.persistence.AtomicWrite;

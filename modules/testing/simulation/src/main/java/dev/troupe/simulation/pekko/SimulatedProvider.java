@@ -1,6 +1,7 @@
 package dev.troupe.simulation.pekko;
 
 import dev.troupe.simulation.kernel.Loop;
+import dev.troupe.simulation.pekko.serialization.FrameLimits;
 import org.apache.pekko.actor.ActorCell;
 import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.ActorRef;

@@ -93,7 +93,7 @@ final class Tickets {
     var world = Simulation.seeded(seed).node("counter", Counter::create);
     try (var sim = world.node("client", node -> client(node, twice)).start()) {
       sim.always("no ticket is given twice", twice::isEmpty);
-      sim.nemesis(Nemesis.chaos().with(Fault.CRASH).every(Duration.ofSeconds(1)).maxDown(1));
+      sim.nemesis(Nemesis.chaos().with(Fault.POWER_CUT).every(Duration.ofSeconds(1)).maxDown(1));
       sim.runFor(Duration.ofSeconds(10));
     }
   }

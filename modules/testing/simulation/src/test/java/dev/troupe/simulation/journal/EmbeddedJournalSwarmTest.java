@@ -84,7 +84,7 @@ class EmbeddedJournalSwarmTest {
           sim,
           Nemesis.chaos()
               .with(
-                  Fault.CRASH,
+                  Fault.POWER_CUT,
                   Fault.KILL,
                   Fault.TORN_WRITE,
                   Fault.FAILING_FORCE,

@@ -158,7 +158,8 @@ class GroupSimulationTest {
     run(
         seed,
         Nemesis.chaos()
-            .with(Fault.CRASH, Fault.TORN_WRITE, Fault.KILL, Fault.FULL_DISK, Fault.FAILING_FORCE)
+            .with(
+                Fault.POWER_CUT, Fault.TORN_WRITE, Fault.KILL, Fault.FULL_DISK, Fault.FAILING_FORCE)
             .every(Duration.ofMillis(1500))
             .lasting(Duration.ofMillis(800))
             .until(CHAOS));

@@ -79,7 +79,7 @@ class MembersSimulationTest {
       sim.runFor(Duration.ofSeconds(1));
       sim.nemesis(
           Nemesis.chaos()
-              .with(Fault.CRASH, Fault.PAUSE, Fault.PARTITION)
+              .with(Fault.POWER_CUT, Fault.PAUSE, Fault.PARTITION)
               .every(Duration.ofSeconds(2))
               .lasting(Duration.ofMillis(700))
               .mostDown(1)
