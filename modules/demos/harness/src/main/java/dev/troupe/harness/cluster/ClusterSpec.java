@@ -17,7 +17,6 @@ import java.util.Optional;
  * @param extra settings for every node; the launcher's own settings override them
  * @param jvmFlags the flags of every node's JVM
  * @param httpPort the port of every node's HTTP API, on the node's own address
- * @param systemName the name of the nodes' actor system, which is part of seed addresses
  * @param startLimit how long {@link ClusterWorld#start} waits for all nodes to be ready
  * @param archiveCache the folder of a class-data archive for faster startup, one per application;
  *     empty for none
@@ -29,7 +28,6 @@ public record ClusterSpec(
     Config extra,
     List<String> jvmFlags,
     int httpPort,
-    String systemName,
     Duration startLimit,
     Optional<Path> archiveCache) {
 
@@ -77,46 +75,37 @@ public record ClusterSpec(
         ConfigFactory.empty(),
         DEFAULT_JVM_FLAGS,
         8080,
-        "troupe",
         Duration.ofSeconds(30),
         Optional.empty());
   }
 
   public ClusterSpec withRunFolder(Path folder) {
     return new ClusterSpec(
-        nodes, folder, mainClass, extra, jvmFlags, httpPort, systemName, startLimit, archiveCache);
+        nodes, folder, mainClass, extra, jvmFlags, httpPort, startLimit, archiveCache);
   }
 
   public ClusterSpec withExtra(Config settings) {
     return new ClusterSpec(
-        nodes,
-        runFolder,
-        mainClass,
-        settings,
-        jvmFlags,
-        httpPort,
-        systemName,
-        startLimit,
-        archiveCache);
+        nodes, runFolder, mainClass, settings, jvmFlags, httpPort, startLimit, archiveCache);
   }
 
   public ClusterSpec withJvmFlags(List<String> flags) {
     return new ClusterSpec(
-        nodes, runFolder, mainClass, extra, flags, httpPort, systemName, startLimit, archiveCache);
+        nodes, runFolder, mainClass, extra, flags, httpPort, startLimit, archiveCache);
   }
 
   public ClusterSpec withHttpPort(int port) {
     return new ClusterSpec(
-        nodes, runFolder, mainClass, extra, jvmFlags, port, systemName, startLimit, archiveCache);
+        nodes, runFolder, mainClass, extra, jvmFlags, port, startLimit, archiveCache);
   }
 
   public ClusterSpec withStartLimit(Duration limit) {
     return new ClusterSpec(
-        nodes, runFolder, mainClass, extra, jvmFlags, httpPort, systemName, limit, archiveCache);
+        nodes, runFolder, mainClass, extra, jvmFlags, httpPort, limit, archiveCache);
   }
 
   public ClusterSpec withArchiveCache(Optional<Path> cache) {
     return new ClusterSpec(
-        nodes, runFolder, mainClass, extra, jvmFlags, httpPort, systemName, startLimit, cache);
+        nodes, runFolder, mainClass, extra, jvmFlags, httpPort, startLimit, cache);
   }
 }

@@ -142,8 +142,8 @@ final class NodeFolder {
     }
   }
 
-  static String address(String system, String host) {
-    return "pekko://" + system + "@" + host + ":" + ARTERY_PORT;
+  static String address(String host) {
+    return "pekko://troupe@" + host + ":" + ARTERY_PORT;
   }
 
   /** The end of the node's output, for an error message. */

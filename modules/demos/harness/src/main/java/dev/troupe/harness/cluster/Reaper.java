@@ -71,16 +71,6 @@ final class Reaper implements AutoCloseable {
     } catch (IOException e) {
       // As in tell.
     }
-    boolean interrupted = false;
-    while (shell.isAlive()) {
-      try {
-        shell.waitFor();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    shell.onExit().join(); // not interruptible
   }
 }

@@ -11,10 +11,10 @@ final class RestartPauses {
   private Duration next = FIRST;
 
   /**
-   * @param life how long the node ran before it exited
+   * @param uptime how long the node ran before it exited
    */
-  Duration after(Duration life) {
-    Duration pause = life.compareTo(LONGEST) > 0 ? FIRST : next;
+  Duration after(Duration uptime) {
+    Duration pause = uptime.compareTo(LONGEST) > 0 ? FIRST : next;
     Duration doubled = pause.multipliedBy(2);
     next = doubled.compareTo(LONGEST) < 0 ? doubled : LONGEST;
     return pause;

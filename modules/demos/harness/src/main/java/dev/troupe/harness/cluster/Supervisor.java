@@ -104,9 +104,7 @@ final class Supervisor implements AutoCloseable {
         member.settings,
         spec.httpPort(),
         member.address.getHostAddress(),
-        members.stream()
-            .map(other -> NodeFolder.address(spec.systemName(), other.address.getHostAddress()))
-            .toList(),
+        members.stream().map(other -> NodeFolder.address(other.address.getHostAddress())).toList(),
         watching);
     NodeProcess process;
     synchronized (this) {

@@ -99,13 +99,13 @@ public final class Run {
     if (group.isPresent()) {
       run.await(() -> run.leader.now().isPresent(), "no leader was elected", files);
     }
-    Clients crowd = clients.apply(world);
-    run.await(crowd::ready, "the nodes did not reach the state that the clients need", files);
+    Clients workload = clients.apply(world);
+    run.await(workload::ready, "the nodes did not reach the state that the clients need", files);
     run.reportReady(ready);
     long zeroNanos = world.now().toNanos();
     long zeroMicros = world.traceMicros();
-    run.work(crowd);
-    boolean settled = run.settle(crowd);
+    run.work(workload);
+    boolean settled = run.settle(workload);
     var recording =
         new Recording(
             title,
@@ -177,8 +177,8 @@ public final class Run {
   }
 
   /** Runs the clients until shortly after the last fault is healed. */
-  private void work(Clients crowd) {
-    crowd.begin();
+  private void work(Clients workload) {
+    workload.begin();
     faults.begin();
     if (!world.runUntil(faults::over, faults.timeout())) {
       faults.end();
@@ -187,19 +187,19 @@ public final class Run {
   }
 
   /** Records the result, if the nodes respond, and returns whether it was final in time. */
-  private boolean settle(Clients crowd) {
-    crowd.finish();
+  private boolean settle(Clients workload) {
+    workload.finish();
     progress.accept("clients stopped; settling");
     Duration before = world.now();
-    boolean settled = world.runUntil(crowd::settled, script.settle());
+    boolean settled = world.runUntil(workload::settled, script.settle());
     if (settled) {
       progress.accept("settled after " + seconds(world.now().minus(before)));
     } else {
       progress.accept(
           "not settled after %s; recording the end result as it is"
               .formatted(seconds(script.settle())));
-      crowd.giveUp();
-      world.runUntil(crowd::settled, script.settle());
+      workload.giveUp();
+      world.runUntil(workload::settled, script.settle());
     }
     return settled;
   }

@@ -38,7 +38,7 @@ public final class TrafficLog {
     }
   }
 
-  private final int most;
+  private final int maxMessages;
   private final List<Sent> sent = new ArrayList<>();
   private long leftOut;
 
@@ -46,14 +46,14 @@ public final class TrafficLog {
     this(MOST);
   }
 
-  TrafficLog(int most) {
-    this.most = most;
+  TrafficLog(int maxMessages) {
+    this.maxMessages = maxMessages;
   }
 
   /** Records a sent message. The parameters are those of {@link Message}. */
   public Sent sent(String from, String to, String kind, long micros) {
     var message = new Sent(from, to, kind, micros);
-    if (sent.size() < most) {
+    if (sent.size() < maxMessages) {
       sent.add(message);
     } else {
       leftOut++;

@@ -31,49 +31,49 @@ public final class Shrinker {
   private static final int SCHEDULES = 4;
 
   private final Trial trial;
-  private final int mostPlays;
+  private final int maxRuns;
   private final Consumer<String> progress;
   private final String check;
   private final Size from;
   private Script script;
   private long seed;
   private Duration lasted;
-  private int plays;
+  private int runs;
 
   private Shrinker(
       Trial trial,
-      int mostPlays,
+      int maxRuns,
       Script script,
       long seed,
       String check,
       Duration lasted,
       Consumer<String> told) {
     this.trial = trial;
-    this.mostPlays = mostPlays;
+    this.maxRuns = maxRuns;
     this.script = script;
     this.seed = seed;
     this.check = check;
     this.lasted = lasted;
     this.progress = told;
     this.from = Size.of(script, lasted);
-    this.plays = 1;
+    this.runs = 1;
   }
 
   /**
    * Shrinks a script that fails with this seed.
    *
-   * @param mostPlays the maximum number of runs
+   * @param maxRuns the maximum number of runs
    * @param progress receives the new size after each reduction
    * @return empty if the script does not fail
    */
   public static Optional<Shrunk> shrink(
-      Script script, long seed, Trial trial, int mostPlays, Consumer<String> progress) {
+      Script script, long seed, Trial trial, int maxRuns, Consumer<String> progress) {
     Trial.Seen seen = trial.play(script, seed);
     return seen.broken().stream()
         .findFirst()
         .map(
             check ->
-                new Shrinker(trial, mostPlays, script, seed, check, seen.lasted(), progress)
+                new Shrinker(trial, maxRuns, script, seed, check, seen.lasted(), progress)
                     .shrink());
   }
 
@@ -90,8 +90,8 @@ public final class Shrinker {
         requests();
       }
       times(); // last: with minimal durations, little else can be removed
-    } while (!script.equals(before) && plays < mostPlays);
-    return new Shrunk(script, seed, check, from, Size.of(script, lasted), plays);
+    } while (!script.equals(before) && runs < maxRuns);
+    return new Shrunk(script, seed, check, from, Size.of(script, lasted), runs);
   }
 
   /** Uses at most half of the remaining runs. A fault's id is its index, and a schedule a seed. */
@@ -101,7 +101,7 @@ public final class Shrinker {
     FaultShrinker.shrink(
         IntStream.range(0, whole.faults().size()).mapToObj(Integer::toString).toList(),
         0,
-        Math.ceilDiv(mostPlays - plays, 2),
+        Math.ceilDiv(maxRuns - runs, 2),
         (plan, maxSteps) -> {
           var some = plan.faults().stream().map(Integer::parseInt).map(whole.faults()::get);
           boolean fails = failsWith(whole.withFaults(some.toList()), first + plan.schedule());
@@ -142,11 +142,11 @@ public final class Shrinker {
   /** Uses at most half of the remaining runs, because there are hundreds of requests. */
   private void requests() {
     var workload = script.workload();
-    int most = (plays + mostPlays) / 2;
+    int limit = (runs + maxRuns) / 2;
     DeltaDebugging.minimize(
         RequestSchedule.within(workload, lasted),
         turns ->
-            plays < most
+            runs < limit
                 && stillFails(script.withWorkload(workload.with(RequestSchedule.TURNS, turns)), 1));
   }
 
@@ -197,12 +197,12 @@ public final class Shrinker {
   /** Tries {@code schedules} seeds, and continues from the first that fails the same check. */
   private boolean stillFails(Script candidate, int schedules) {
     return LongStream.range(seed, seed + schedules)
-        .anyMatch(tried -> plays < mostPlays && failsWith(candidate, tried));
+        .anyMatch(tried -> runs < maxRuns && failsWith(candidate, tried));
   }
 
   /** Runs the candidate, and continues from it if it fails the same check. */
   private boolean failsWith(Script candidate, long tried) {
-    plays++;
+    runs++;
     Trial.Seen seen = trial.play(candidate, tried);
     if (!seen.broken().contains(check)) {
       return false;

@@ -24,24 +24,24 @@ public abstract class FixedRateClients implements Clients {
   private static final Duration PAUSE = Duration.ofMillis(20);
 
   private final ClientContext context;
-  private final Clients lookers;
+  private final Clients observers;
   private final RandomGenerator random;
   private final RequestSchedule turns;
   private final List<Caller> callers;
 
   /**
-   * @param lookers the observers; they start first, and finish after all calls have completed
+   * @param observers the observers; they start first, and finish after all calls have completed
    */
-  protected FixedRateClients(ClientContext context, Clients lookers) {
-    this(context, lookers, context.world().nodes());
+  protected FixedRateClients(ClientContext context, Clients observers) {
+    this(context, observers, context.world().nodes());
   }
 
   /**
    * @param nodes the nodes that receive the requests
    */
-  protected FixedRateClients(ClientContext context, Clients lookers, List<String> nodes) {
+  protected FixedRateClients(ClientContext context, Clients observers, List<String> nodes) {
     this.context = context;
-    this.lookers = lookers;
+    this.observers = observers;
     this.random = new SplittableRandom(context.seed());
     this.turns = new RequestSchedule(context.world(), context.workload(), this::turn);
     this.callers = Caller.spread(context, RequestSchedule.clients(context.workload()), nodes);
@@ -77,28 +77,28 @@ public abstract class FixedRateClients implements Clients {
 
   @Override
   public boolean ready() {
-    return lookers.ready();
+    return observers.ready();
   }
 
   @Override
   public void begin() {
-    lookers.begin();
+    observers.begin();
     turns.begin();
   }
 
   @Override
   public void finish() {
     turns.end();
-    Caller.await(callers, PAUSE, context, lookers::finish);
+    Caller.await(callers, PAUSE, context, observers::finish);
   }
 
   @Override
   public boolean settled() {
-    return lookers.settled();
+    return observers.settled();
   }
 
   @Override
   public void giveUp() {
-    lookers.giveUp();
+    observers.giveUp();
   }
 }

@@ -58,8 +58,8 @@ final class Budget {
     return steps;
   }
 
-  /** Returns a budget of at most {@code most} steps for a further search. */
-  Budget part(long most) {
-    return new Budget(most, maxBytes, deadline, clock);
+  /** Returns a budget of at most {@code maxSteps} steps for a further search. */
+  Budget part(long maxSteps) {
+    return new Budget(maxSteps, maxBytes, deadline, clock);
   }
 }

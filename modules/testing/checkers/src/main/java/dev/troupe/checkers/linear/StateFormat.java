@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 
 /** Abbreviates long states. */
 final class StateFormat {
-  private static final int MOST = 8;
+  private static final int MAX_ELEMENTS = 8;
 
   private StateFormat() {}
 
@@ -21,9 +21,9 @@ final class StateFormat {
   static String list(IntStream elements, int size, Numbering values) {
     String last =
         elements
-            .skip(Math.max(0, size - MOST))
+            .skip(Math.max(0, size - MAX_ELEMENTS))
             .mapToObj(values::show)
             .collect(Collectors.joining(" "));
-    return size > MOST ? "[… %s] (%d in all)".formatted(last, size) : "[" + last + "]";
+    return size > MAX_ELEMENTS ? "[… %s] (%d in all)".formatted(last, size) : "[" + last + "]";
   }
 }

@@ -21,7 +21,7 @@ final class VersionGraph {
   private static final int ORDER = 1;
 
   /** The invocation or completion of a session's call. */
-  private record Moment(long index, boolean begins, Access access) {}
+  private record Event(long index, boolean begins, Access access) {}
 
   private final List<Access> writes;
   private final Map<String, Integer> versions = new LinkedHashMap<>();
@@ -42,16 +42,16 @@ final class VersionGraph {
     List<Access> all = new ArrayList<>(writes);
     all.addAll(reads);
     numbered(all);
-    Map<String, List<Moment>> sessions = new LinkedHashMap<>();
+    Map<String, List<Event>> sessions = new LinkedHashMap<>();
     for (Access access : all) {
-      List<Moment> moments = sessions.computeIfAbsent(access.session(), any -> new ArrayList<>());
-      moments.add(new Moment(access.call().invocation().index(), true, access));
+      List<Event> moments = sessions.computeIfAbsent(access.session(), any -> new ArrayList<>());
+      moments.add(new Event(access.call().invocation().index(), true, access));
       if (Values.ok(access.call())) {
-        moments.add(new Moment(access.call().endIndex(), false, access));
+        moments.add(new Event(access.call().endIndex(), false, access));
       }
     }
-    for (List<Moment> moments : sessions.values()) {
-      moments.sort(Comparator.comparingLong(Moment::index));
+    for (List<Event> moments : sessions.values()) {
+      moments.sort(Comparator.comparingLong(Event::index));
       guarantees.forEach(guarantee -> oblige(guarantee, moments));
     }
   }
@@ -87,16 +87,16 @@ final class VersionGraph {
     return version == 0 ? "nothing" : Values.plain(writes.get(version - 1).value());
   }
 
-  private void oblige(Guarantee guarantee, List<Moment> session) {
+  private void oblige(Guarantee guarantee, List<Event> session) {
     int past = -1;
-    for (Moment moment : session) {
-      Access access = moment.access();
+    for (Event event : session) {
+      Access access = event.access();
       int version = versions.get(access.value());
-      if (moment.begins() && guarantee.concerns(access) && past >= 0) {
+      if (event.begins() && guarantee.concerns(access) && past >= 0) {
         reasons.put(graph.edge(past, version, ORDER), access);
         obligations++;
       }
-      if (!moment.begins() && guarantee.obliges(access)) {
+      if (!event.begins() && guarantee.obliges(access)) {
         int newer = graph.joint();
         if (past >= 0) {
           graph.edge(past, newer, ORDER);

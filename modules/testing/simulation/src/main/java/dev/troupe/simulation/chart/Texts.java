@@ -26,9 +26,9 @@ public final class Texts {
     return clean.toString();
   }
 
-  /** Truncates to {@code most} characters, the last of which is then an ellipsis. */
-  public static String clipped(String text, int most) {
-    return text.length() <= most ? text : text.substring(0, most - 1) + "…";
+  /** Truncates to {@code maxLength} characters, the last of which is then an ellipsis. */
+  public static String clipped(String text, int maxLength) {
+    return text.length() <= maxLength ? text : text.substring(0, maxLength - 1) + "…";
   }
 
   /** Formats a number with at most two decimals and no trailing zeros. */

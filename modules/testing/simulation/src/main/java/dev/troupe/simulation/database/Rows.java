@@ -131,12 +131,10 @@ final class Rows {
   }
 
   /** Selects the ids of an entity type in a range of slices. */
-  Predicate<Row> slices(String entityType, int least, int most) {
+  Predicate<Row> slices(String entityType, int min, int max) {
     return row -> {
       int slice = persistence.sliceForPersistenceId(row.id());
-      return slice >= least
-          && slice <= most
-          && JournalStreams.entityType(row.id()).equals(entityType);
+      return slice >= min && slice <= max && JournalStreams.entityType(row.id()).equals(entityType);
     };
   }
 

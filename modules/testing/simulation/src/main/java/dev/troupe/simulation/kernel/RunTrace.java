@@ -14,7 +14,7 @@ import org.apiguardian.api.API;
 public final class RunTrace {
 
   private static final int KEPT = 64; // a power of two
-  private static final int MOST_WORDS = 10_000;
+  private static final int MAX_WORDS = 10_000;
   private static final int RECENT = 256; // a power of two
 
   /** One entry: its time, host, category, action and subject. */
@@ -99,7 +99,7 @@ public final class RunTrace {
   /** Returns the same label for equal texts, as long as the cache is not full. */
   @API(status = API.Status.INTERNAL)
   public Label shared(String text) {
-    return words.size() < MOST_WORDS || words.containsKey(text) ? word(text) : label(text);
+    return words.size() < MAX_WORDS || words.containsKey(text) ? word(text) : label(text);
   }
 
   /** Adds an entry. {@code kind} and {@code what} must come from small sets of words. */

@@ -170,16 +170,16 @@ public final class ClusterRemoting extends RemoteTransport implements Remoting {
    */
   private boolean fits(Object message, RemoteActorRef recipient, Association there) {
     if (message instanceof SystemMessage) {
-      int most = Math.min(settings().SysMsgBufferSize(), settings().OutboundControlQueueSize());
-      if (!there.offerReliably(most)) {
-        drop(message, recipient, "system-message-buffer-size = " + most);
+      int limit = Math.min(settings().SysMsgBufferSize(), settings().OutboundControlQueueSize());
+      if (!there.offerReliably(limit)) {
+        drop(message, recipient, "system-message-buffer-size = " + limit);
         quarantine(there.peer());
         return false;
       }
     } else if (!isUrgent(message, recipient.path())) {
-      int most = settings().OutboundMessageQueueSize();
-      if (!there.offer(most)) {
-        drop(message, recipient, "outbound-message-queue-size = " + most);
+      int limit = settings().OutboundMessageQueueSize();
+      if (!there.offer(limit)) {
+        drop(message, recipient, "outbound-message-queue-size = " + limit);
         return false;
       }
     }
@@ -329,10 +329,10 @@ public final class ClusterRemoting extends RemoteTransport implements Remoting {
     }
     var large = provider().remoteSettings().Artery().LargeMessageDestinations();
     boolean isLarge = large.find(recipient.elements()).isDefined();
-    int most = isLarge ? settings().MaximumLargeFrameSize() : settings().MaximumFrameSize();
-    return length <= most
+    int limit = isLarge ? settings().MaximumLargeFrameSize() : settings().MaximumFrameSize();
+    return length <= limit
         ? null
-        : SETTINGS + (isLarge ? "maximum-large-frame-size = " : "maximum-frame-size = ") + most;
+        : SETTINGS + (isLarge ? "maximum-large-frame-size = " : "maximum-frame-size = ") + limit;
   }
 
   @Override

@@ -27,7 +27,7 @@ public final class SystemConfig {
   static final String CLUSTER = "simulation";
 
   private static final String SEEDS = "pekko.cluster.seed-nodes";
-  private static final int MOST_SEEDS = 3;
+  private static final int MAX_SEEDS = 3;
   private static final String PROVIDER = "pekko.actor.provider";
   private static final String JACKSON = "pekko.serialization.jackson";
 
@@ -124,7 +124,7 @@ public final class SystemConfig {
   public static Config withSeeds(Config config, List<String> hosts) {
     var seeds =
         hosts.stream()
-            .limit(MOST_SEEDS)
+            .limit(MAX_SEEDS)
             .map(host -> Address.apply("pekko", CLUSTER, host, SimulatedProvider.PORT).toString())
             .toList();
     return config.withValue(SEEDS, value(seeds));

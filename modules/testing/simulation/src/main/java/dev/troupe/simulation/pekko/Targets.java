@@ -14,7 +14,7 @@ import org.apiguardian.api.API;
 public final class Targets {
 
   /** Bounds the cache, since short-lived actors keep adding paths. */
-  private static final int MOST = 100_000;
+  private static final int MAX_TARGETS = 100_000;
 
   private static final String SCHEME = SimulatedProvider.PROTOCOL + "://";
 
@@ -54,7 +54,7 @@ public final class Targets {
     }
     Target target = new Target(parse(text));
     if (!isTemporary(target.path())) {
-      if (targets.size() >= MOST) {
+      if (targets.size() >= MAX_TARGETS) {
         targets.clear();
       }
       targets.put(text, target);
