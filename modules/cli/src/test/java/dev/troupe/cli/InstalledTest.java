@@ -179,16 +179,12 @@ class InstalledTest {
     endsWithAllItStarted(0);
   }
 
-  /** With enough nodes that a worker needs minutes for its seeds. */
+  /** With enough nodes that a sweep needs minutes for its seeds. */
   @Test
-  void stoppingASweepStopsItsWorkers() throws Exception {
+  void sweepStopsOnRequestInTheMiddleOfASeed() throws Exception {
     start("run", "zombie-leader", "--world", "sim", "--seeds", "1..99", "--nodes", "500");
-    await(() -> started.descendants().anyMatch(child -> isJava(child)));
+    await(() -> said().contains("simulating seeds"));
     endsWithAllItStarted(ON_REQUEST);
-  }
-
-  private static boolean isJava(ProcessHandle process) {
-    return process.info().command().orElse("").endsWith("/java");
   }
 
   private void endsWithAllItStarted(int code) throws Exception {

@@ -214,7 +214,7 @@ public final class RunCommand implements Callable<Integer> {
     }
   }
 
-  /** Writes the resized script to a file, because a sweep's workers read it from there. */
+  /** Writes the resized script to a file, so that the run's folder has the script that ran. */
   private Script resized(Script script, Path folder) {
     return Scripts.written(script.withNodes(nodes), folder.resolve(script.name() + ".conf"));
   }

@@ -1,11 +1,11 @@
 package dev.troupe.scenarios;
-import dev.troupe.simulation.fault.ProcessFault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.harness.script.Fault;
 import dev.troupe.harness.script.Target;
 import dev.troupe.scenarios.heartbeat.Watching;
+import dev.troupe.simulation.fault.ProcessFault;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -182,7 +182,8 @@ class BlackholeTest {
   @Test
   void nemesisChoosesANodeAPartitionALinkOrAllLinks() {
     try (var sim = nodes(4).start()) {
-      assertThat(LongStream.range(0, 100).mapToObj(it -> BlackholeScope.choose(sim.nodes(), it)))
+      var ids = sim.nodes().stream().map(SimulatedNode::id).toList();
+      assertThat(LongStream.range(0, 100).mapToObj(it -> BlackholeScope.choose(ids, it)))
           .map(scope -> scope.one().size() + " and " + scope.other().size())
           .containsOnly("1 and 3", "2 and 2", "3 and 1", "1 and 1", "4 and 4");
     }
