@@ -38,10 +38,13 @@ function scenarios() {
 }
 
 function routes(openApi) {
-  const rows = Object.values(openApi.paths)
-    .flatMap(Object.values)
-    .map(route => [code(route.summary), route['x-role']]);
-  return `${table(['request', 'role'], rows)}\nAlso as [OpenAPI](/openapi.json).`;
+  const all = Object.values(openApi.paths).flatMap(Object.values);
+  const sections = [...new Set(all.map(route => route.tags[0]))].flatMap(tag => [
+    `## ${tag}`,
+    ...all.filter(route => route.tags[0] === tag).map(route =>
+      `#### ${code(route.summary)}\n\n${route.description}\n\nAccess role: ${route['x-role']}.`),
+  ]);
+  return ['The [OpenAPI document](/openapi.json) has the schemas.', ...sections].join('\n\n');
 }
 
 function metrics() {

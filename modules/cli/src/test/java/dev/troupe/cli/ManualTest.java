@@ -8,7 +8,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.cli.catalog.Catalog;
 import dev.troupe.node.NodeConfig;
-import dev.troupe.node.http.Api;
 import dev.troupe.scenarios.Scripts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -367,18 +366,6 @@ class ManualTest {
     String page = read(DOCS.resolve("test/scenarios.md"));
     assertThat(Scripts.names(HOME.resolve("conf/scenarios")))
         .allSatisfy(name -> assertThat(page).contains("[`" + name + "`]"));
-  }
-
-  @Test
-  void everyEndpointIsExplained() {
-    String page = read(DOCS.resolve("reference/http-api.md"));
-    assertThat(Api.listed())
-        .isNotEmpty()
-        .allSatisfy(
-            endpoint -> {
-              String path = endpoint.replaceFirst("^(\\w+ [^ ?]+).*", "$1");
-              assertThat(page).containsPattern("`" + Pattern.quote(path) + "[`?]");
-            });
   }
 
   /** Patterns are linked by the names that {@code troupe patterns} lists. */

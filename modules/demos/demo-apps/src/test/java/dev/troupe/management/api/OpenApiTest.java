@@ -59,6 +59,17 @@ class OpenApiTest {
   }
 
   @Test
+  void everyEndpointHasItsOwnDescription() {
+    assertThat(Api.declared())
+        .filteredOn(it -> !String.valueOf(operation(it).getDescription()).contains(it.method()))
+        .as("endpoints that routes.txt lacks")
+        .isEmpty();
+    assertThat(operation("GET", "/hints").getDescription())
+        .startsWith("`GET /hints`: the hints")
+        .doesNotContain("/hints/NODE");
+  }
+
+  @Test
   void parserFindsAnUndeclaredPathParameter() {
     assertThat(parse(DOCUMENT.replace("/decrees/{name}/", "/decrees/{other}/")).getMessages())
         .isNotEmpty();

@@ -3,18 +3,42 @@ package dev.troupe.management.api;
 import static dev.troupe.management.api.Response.object;
 
 import dev.troupe.core.access.AccessRole;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Describes endpoints as an OpenAPI 3.0 document. */
 public final class OpenApi {
 
   private static final String BEARER = "bearer";
 
+  private static final List<String> DESCRIPTIONS = descriptions();
+
   private OpenApi() {}
+
+  private static List<String> descriptions() {
+    try (var in = OpenApi.class.getResourceAsStream("routes.txt")) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Joins the lines of {@code routes.txt} whose first column names the endpoint. */
+  private static String description(Endpoint<?> endpoint) {
+    String route = endpoint.method() + " " + endpoint.path().toString().split("\\?")[0];
+    return DESCRIPTIONS.stream()
+        .filter(line -> line.matches("[^|]*`" + Pattern.quote(route) + "[`?].*"))
+        .map(line -> line.replace(" | ", ": "))
+        .collect(Collectors.joining("\n\n"));
+  }
 
   /** Returns the document, as the body of a {@link Response}. */
   public static Map<String, Object> of(List<Endpoint<?>> endpoints, String version) {
@@ -60,6 +84,7 @@ public final class OpenApi {
   private static Map<String, Object> operation(Endpoint<?> endpoint) {
     String tag = endpoint.path().segments().getFirst();
     var operation = object("operationId", operationId(endpoint), "summary", endpoint.toString());
+    operation.put("description", description(endpoint));
     operation.put("tags", List.of(tag.isEmpty() ? "index" : tag));
     operation.put("x-role", endpoint.role().toString());
     if (endpoint.role() != AccessRole.NONE) {
