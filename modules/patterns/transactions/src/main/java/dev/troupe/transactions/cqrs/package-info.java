@@ -46,5 +46,29 @@
  * view-incomplete}, each after its commit.
  *
  * <p><b>Scenario.</b> {@code rebuild-under-load}; its naive twin saves the offset separately.
+ *
+ * <p><b>Sharing a database.</b>
+ *
+ * <ul>
+ *   <li>Several applications: Give each its own default schema. Their views can then have the same
+ *       names.
+ *   <li>A copied or renamed default schema: The marks no longer match, so its views log a warning
+ *       and stop updating. Call {@code reset()}. After a rename, you can instead correct the row in
+ *       each {@code troupe_owner}.
+ *   <li>Your own SQL views or foreign keys on a view's tables: After a rebuild, the old schema is
+ *       kept but no longer updated. A warning names what refers to it. Drop it yourself.
+ *   <li>PostgreSQL's extensions: Install them beforehand, in a schema on the connection's search
+ *       path. Such schemas follow the generation's on the path, so {@code apply} and queries also
+ *       find their tables, unless the view has one of the same name. If {@code create} fails or
+ *       changes an object there, it is rolled back and run again without them.
+ *   <li>PgBouncer: Transaction mode works. Add {@code prepareThreshold=0} to the JDBC URL, unless
+ *       your PgBouncer supports prepared statements. Set the default schema with {@code ALTER ROLE
+ *       ... SET search_path}. {@code create} must not roll back, or use {@code COMMIT} or {@code
+ *       CONCURRENTLY}: it would then run with a search path for the whole session, which leaks to
+ *       other clients.
+ *   <li>H2: A crash between creating and marking a schema leaves it empty and unused.
+ *   <li>MariaDB, MySQL: Not supported. The view changes nothing and logs the reason, and queries
+ *       are rejected.
+ * </ul>
  */
 package dev.troupe.transactions.cqrs;

@@ -61,5 +61,9 @@
  *
  * <p><b>Scenario.</b> {@code lost-event}; in its naive twin, nodes persist an event and send it
  * once without retrying.
+ *
+ * <p><b>Split events.</b> If an event adapter splits an event, its parts are sent in order. Each
+ * part after the first has a suffix in its key, as in {@code order|17#part-1}, so that receivers do
+ * not discard it as a duplicate.
  */
 package dev.troupe.transactions.outbox;

@@ -15,6 +15,16 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /**
  * Runs the sagas of a node. It routes each command to the shard of its saga, and fails if a shard
  * fails.
+ *
+ * <p>{@code troupe.saga.owners} maps each participant to its owner node. A client retries {@code
+ * Start} until it gets a reply, and then sends {@code AwaitEnd}. If the orchestrator stops, its
+ * node must stop too.
+ *
+ * <p><b>Failover.</b> An owner's name can be a logical one, which a {@code ShardedDaemonProcess}
+ * runs on one node and restarts on another. That node must be able to read the events, so use the
+ * cluster journal or a database. The cluster journal fences an owner that was replaced, so no step
+ * runs twice. An owner can also run an outbox, with {@code troupe.outbox.read-journal =
+ * troupe.cluster-read-journal}.
  */
 public final class SagaOrchestrator {
 
