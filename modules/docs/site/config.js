@@ -59,7 +59,11 @@ export default {
     outline: [2, 3],
     search: {
       provider: 'local',
-      options: { detailedView: true, _render: withLinkedJavadoc, miniSearch: { searchOptions: { combineWith: 'AND' } } },
+      options: {
+        detailedView: true,
+        _render: withLinkedJavadoc,
+        miniSearch: { searchOptions: { combineWith: 'AND' } },
+      },
     },
   },
 };

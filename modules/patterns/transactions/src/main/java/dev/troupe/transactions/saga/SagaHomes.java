@@ -23,7 +23,7 @@ import java.util.List;
  *   <li>Once one of the restarted nodes is running, clients can use any node.
  * </ol>
  *
- * <p>If owners fail over between nodes, stop all nodes before either change. A list cannot be
+ * <p>If owners fail over between nodes, stop all nodes before the change. A list cannot be
  * withdrawn once a node has started with it, so check its names.
  *
  * <p>Former owners must keep running. Each request visits them first, which costs one message per
