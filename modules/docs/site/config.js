@@ -40,6 +40,12 @@ function withLinkedJavadoc(source, env, markdown) {
   });
 }
 
+/** Drops the filler words of a question, and endings. VitePress sends this function's source to the browser. */
+const processTerm = term =>
+  /^(a|an|are|can|do|does|how|i|is|my|of|the|to|what|when|why)$/i.test(term)
+    ? null
+    : term.toLowerCase().replace(/(.{3})(ing|ions?|e[sd]?|s)$/, '$1');
+
 export default {
   title: 'Troupe',
   description: 'Distributed systems patterns for Apache Pekko',
@@ -62,7 +68,7 @@ export default {
       options: {
         detailedView: true,
         _render: withLinkedJavadoc,
-        miniSearch: { searchOptions: { combineWith: 'AND' } },
+        miniSearch: { options: { processTerm }, searchOptions: { combineWith: 'AND' } },
       },
     },
   },

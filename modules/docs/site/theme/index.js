@@ -10,7 +10,7 @@ function loadMermaid() {
   return mermaid ??= new Promise((onload, onerror) => {
     document.head.append(Object.assign(document.createElement('script'), { src: '/mermaid.min.js', onload, onerror }));
   }).then(() => {
-    const sequence = { mirrorActors: false, width: 110, actorMargin: 30, noteMargin: 14 };
+    const sequence = { mirrorActors: false, width: 110, actorMargin: 30, noteMargin: 14, diagramMarginX: 4 };
     window.mermaid.initialize({ startOnLoad: false, sequence });
     return window.mermaid;
   });
