@@ -115,6 +115,18 @@ class SecuredNodeTest {
   }
 
   @Test
+  void forceNewClusterReachesTheGroupOfANode() {
+    String line = "force-new-cluster --group coordination --gone a --survivors URL";
+    assertThat(as("read", line))
+        .startsWith("0 The newest log is node-1's")
+        .contains("Nothing was done");
+    assertThat(as("write", line + " --yes")).startsWith("1").contains("needs the role admin");
+    assertThat(as("admin", line.replace("--group coordination ", "")))
+        .startsWith("2")
+        .contains("name a group");
+  }
+
+  @Test
   void connectionErrorsNameTheRemedy() {
     assertThat(troupe("lock show door --node URL")).startsWith("2 ").contains("--ca-file");
     assertThat(as("read", "lock show door --node " + node.url().replace("https", "http")))

@@ -9,6 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Disaster recovery for Raft groups that have permanently lost their quorum. */
@@ -43,6 +44,11 @@ public final class ForceNewClusterCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     var nodes = survivors.stream().map(it -> credentials.client(spec, "--survivors", it)).toList();
-    return group == null ? recovery.ofJournal(nodes.getFirst()) : recovery.ofGroup(group, nodes);
+    var first = nodes.getFirst();
+    if (group == null && first.get(first.journalPath() + "/operations").status() == 404) {
+      throw new ParameterException(
+          spec.commandLine(), "that node has no cluster journal: name a group with --group");
+    }
+    return group == null ? recovery.ofJournal(first) : recovery.ofGroup(group, nodes);
   }
 }

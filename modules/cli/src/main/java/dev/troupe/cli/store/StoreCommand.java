@@ -5,8 +5,10 @@ import static dev.troupe.cli.remote.NodeClient.encoded;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.troupe.cli.remote.JsonOption;
+import dev.troupe.cli.remote.NodeClient;
 import dev.troupe.cli.remote.NodeOption;
 import dev.troupe.cli.support.CommandGroup;
+import dev.troupe.cli.support.TextFormat;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,6 +32,19 @@ public final class StoreCommand extends CommandGroup {
   @Mixin NodeOption node;
 
   @Mixin JsonOption json;
+
+  @Command(name = "list", description = "Lists the keys in order. Recent writes may be missing.")
+  int list(
+      @Option(
+              names = "--after",
+              paramLabel = "KEY",
+              defaultValue = "",
+              description = "those after this one")
+          String after) {
+    var client = node.client().within(NodeClient.CHANGE_TIMEOUT);
+    return node.told(
+        client.get("/store-keys?after=" + encoded(after)), json.or(StoreCommand::keys));
+  }
 
   @Command(name = "get", description = "Shows a key's values and their context.")
   int get(
@@ -139,10 +154,17 @@ public final class StoreCommand extends CommandGroup {
             : line("no answer", silent + "; repeat the repair when it is back"));
   }
 
+  private static String keys(JsonNode page) {
+    var text = new StringBuilder();
+    page.path("keys").forEach(key -> text.append(TextFormat.clean(key.asText())).append('\n'));
+    String next = TextFormat.clean(page.path("next").asText(""));
+    return text + (next.isEmpty() ? "" : "there are more: --after " + next + "\n");
+  }
+
   private static String values(JsonNode read) {
     var text = new StringBuilder();
     for (JsonNode value : read.path("values")) {
-      text.append(line("value", value.asText()));
+      text.append(line("value", value.asText().replaceAll("[\\p{Cc}&&\\S]", "\uFFFD")));
     }
     text.append(line("context", shown(read.path("context").asText())));
     return text.append(line("answered", words(read.path("answered")))).toString();

@@ -15,7 +15,7 @@ public final class JobsCommand extends WorkCommand {
     super("jobs");
   }
 
-  @Command(name = "list", description = "Lists the queues that have jobs.")
+  @Command(name = "list", description = "Lists the queues that have jobs, or a worker on the node.")
   int list(
       @Option(
               names = "--after",

@@ -91,7 +91,10 @@ abstract class WorkCommand extends CommandGroup {
     }
     return print(
         names.isOk() ? new Reply(names.status(), all) : names,
-        it -> TextFormat.table(rows, columns));
+        it ->
+            rows.isEmpty()
+                ? "this node has started no " + kind + "\n"
+                : TextFormat.table(rows, columns));
   }
 
   final String path(String name) {

@@ -2,6 +2,7 @@ package dev.troupe.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.cli.journal.ForceNewClusterCommand;
 import dev.troupe.cli.remote.FakeNode;
 import java.io.IOException;
 import java.util.Arrays;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import picocli.CommandLine;
 
 /** Two of five members survive: one has the longer log, and the other the newer one. */
 @Timeout(60)
@@ -64,6 +66,16 @@ class GroupCommandTest {
     assertThat(run("--yes")).isZero();
     assertThat(newer.asked().getLast())
         .isEqualTo("POST /groups/jobs/founding {\"gone\":[\"node-3\",\"node-4\",\"node-5\"]}");
+    assertThat(longer.asked()).containsExactly("GET /groups/jobs");
+  }
+
+  @Test
+  void topLevelCommandRecoversTheSameWay() {
+    String line =
+        "--group jobs --gone node-3 --yes --survivors " + longer.url() + "," + newer.url();
+    assertThat(new CommandLine(new ForceNewClusterCommand()).execute(line.split(" "))).isZero();
+    assertThat(newer.asked().getLast())
+        .isEqualTo("POST /groups/jobs/founding {\"gone\":[\"node-3\"]}");
     assertThat(longer.asked()).containsExactly("GET /groups/jobs");
   }
 

@@ -43,6 +43,15 @@ class StoreCommandTest {
   }
 
   @Test
+  void storedTextCannotControlTheTerminal() {
+    node.answers(
+        200, "{\"values\":[\"a\\u001b[2J\\nb\"],\"keys\":[\"c\\u001b\"],\"next\":\"d\\u001b\"}");
+    node.run("get", "cart");
+    node.run("list");
+    assertThat(node.out()).contains("[2J\nb", "--after d").doesNotContain("\033");
+  }
+
+  @Test
   void getOfMissingKeyPrintsItsContext() {
     node.answers(
         404, "{\"key\":\"cart\",\"values\":[],\"context\":\"n1=3\",\"answered\":[\"node-1\"]}");

@@ -99,7 +99,7 @@ final class ExampleShop implements AutoCloseable {
           troupe.node-name = "127.0.0.%2$d"
           troupe.data-directory = "%1$s/%2$d"
           troupe.management { admin-token-file = "%1$s/admin", read-token-file = "%1$s/read" }
-          troupe.store.nodes = ${troupe.voters}
+          troupe.store { nodes = ${troupe.voters}, partitions = 4, replication-factor = 2 }
           pekko.management.http.port = %3$d
           pekko.remote.artery.canonical.port = %4$d
           pekko.coordinated-shutdown { exit-jvm = off, run-by-actor-system-terminate = off }

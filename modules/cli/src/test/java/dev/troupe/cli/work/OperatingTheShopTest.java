@@ -3,6 +3,7 @@ package dev.troupe.cli.work;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.cli.Troupe;
 import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.reports.live.Browser;
@@ -103,7 +104,7 @@ class OperatingTheShopTest {
 
   private static void awaitRepaired(String order, String state) throws InterruptedException {
     await("state: +" + state, "saga show", "return:" + order);
-    await("\"queues\" : \\[ ]", "jobs list --json");
+    await("pickups +0 +0 +0\\n", "jobs list");
     await("receipts +0 +0 +0\\n", "outbox list");
     await("sales +0 +0 +0\\n", "view list");
     await("EVENTS\\n.*serving.*\\n\\z", "view show sales");
@@ -176,6 +177,7 @@ class OperatingTheShopTest {
 
       shop.orderLarge(1);
       sees(browser, "sagas", "waiting");
+      sees(browser, "sagas", "earlier, confirm was refused");
       look(browser, "waiting", 1200, false);
       act(browser, "Cancel wholesale:large-1/1");
       sees(browser, "sagas", "1 compensated");
@@ -206,6 +208,7 @@ class OperatingTheShopTest {
       assertThat(as("read", node, "jobs list")).containsPattern("pickups +1 +1 ");
       assertThat(as("read", node, "outbox show receipts --json")).contains("\"deadLetters\" : 1");
     }
+    assertThat(troupe("jobs list --after pickups")).startsWith("0").doesNotContain("pickups");
     assertThat(troupe("jobs show pickups")).contains("dead", ODD_KEY);
     assertThat(as("read", 1, "jobs drop pickups", job)).startsWith("1 troupe: 403");
     assertThat(troupe("jobs drop other", job)).startsWith("1 troupe: 404");
@@ -240,6 +243,31 @@ class OperatingTheShopTest {
     assertThat(troupe("store get carts/ada --json")).contains("\"values\" : [ \"3\"");
     assertThat(troupe("store hints")).startsWith("0");
     assertThat(troupe("force-new-cluster --gone 127.0.0.3")).startsWith("1 troupe: rejected");
+  }
+
+  /** The large values fill a replica's page, and some partitions have no replica on the node. */
+  @Test
+  void storeListsEveryKeyOnceWithoutTheDeletedOnes() throws Exception {
+    var expected = new ArrayList<String>();
+    for (int i = 10; i < 30; i++) {
+      await("^0", "store put list/" + i, "x".repeat(30_000));
+      expected.add("list/" + i);
+    }
+    String deleted = expected.remove(3);
+    String context =
+        as("read", 2, "store get", deleted).replaceFirst("(?s).*context: +(\\S+).*", "$1");
+    assertThat(troupe("store delete --level all", "--context", context, deleted)).startsWith("0");
+
+    var listed = new ArrayList<String>();
+    int pages = 0;
+    for (String after = "list/"; !after.isEmpty(); pages++) {
+      var page =
+          new ObjectMapper().readTree(troupe("store list --json", "--after", after).substring(2));
+      page.path("keys").forEach(key -> listed.add(key.asText()));
+      after = page.path("next").asText("");
+    }
+    assertThat(listed).isEqualTo(expected);
+    assertThat(pages).isGreaterThan(1);
   }
 
   @Test

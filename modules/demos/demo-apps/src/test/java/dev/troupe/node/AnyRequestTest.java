@@ -1,5 +1,6 @@
 package dev.troupe.node;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -49,6 +50,12 @@ class AnyRequestTest {
           "contender, ledger, mailer, registers, coordination, accounts, decrees, store, orders, stock, payments, shipping");
       cluster.await("node-1", "/ready", 200, "\"ready\":true");
       cluster.await("node-1", "/leader", 200, "node-1");
+      var operation =
+          cluster.send(
+              "PUT", "node-1", "/journal/operations/a", "{\"type\":\"compact\"}".getBytes(UTF_8));
+      assertThat(operation.orElseThrow().body())
+          .as("without tokens")
+          .contains("operations are off");
       JsonNode index = JSON.readTree(cluster.get("node-1", "/").body());
       var schemas = new TreeMap<String, JsonNode>();
       for (JsonNode it :

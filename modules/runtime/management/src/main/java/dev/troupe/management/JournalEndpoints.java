@@ -26,7 +26,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** The endpoints that show and operate the cluster journal. */
-record JournalEndpoints(ActorSystem<?> system, Operations operations) {
+record JournalEndpoints(ActorSystem<?> system, Operations operations, boolean isGuarded) {
 
   static final List<Endpoint<JournalEndpoints>> ENDPOINTS =
       List.of(
@@ -89,6 +89,10 @@ record JournalEndpoints(ActorSystem<?> system, Operations operations) {
   }
 
   private CompletionStage<Response> start(RequestParams params, Request request) {
+    if (!isGuarded) { // an operation can read and write files anywhere
+      throw new BadRequest(
+          403, "operations are off on this node. Set troupe.node.http.admin-token-file");
+    }
     JournalAdmin admin = admin();
     String id = params.part("id");
     if (!id.matches("[\\w-]{1,64}")) {

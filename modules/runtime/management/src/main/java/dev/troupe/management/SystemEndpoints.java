@@ -30,9 +30,13 @@ public final class SystemEndpoints {
     return Stream.concat(STATELESS.stream(), JournalEndpoints.ENDPOINTS.stream());
   }
 
-  public static Endpoints addTo(Endpoints table, ActorSystem<?> system) {
+  /**
+   * @param isGuarded false if anybody is an admin, which turns the journal's operations off
+   */
+  public static Endpoints addTo(Endpoints table, ActorSystem<?> system, boolean isGuarded) {
     return table
         .with(STATELESS, system)
-        .with(JournalEndpoints.ENDPOINTS, new JournalEndpoints(system, new Operations()));
+        .with(
+            JournalEndpoints.ENDPOINTS, new JournalEndpoints(system, new Operations(), isGuarded));
   }
 }

@@ -59,12 +59,14 @@ public final class TroupeRoutes implements ManagementRouteProvider {
     var valueLimit =
         Endpoints.BodyLimit.ofTexts(
             config.getBytes("troupe.store.max-value-bytes"), "see troupe.store.max-value-bytes");
+    boolean ringChanges = !config.getString("troupe.store.ring").equals("fixed");
     var coordination =
-        new CoordinationEndpoints(system, node, CoordinationSettings.from(config).timeout(), false);
+        new CoordinationEndpoints(
+            system, node, CoordinationSettings.from(config).timeout(), ringChanges);
     String version =
         Objects.toString(getClass().getPackage().getImplementationVersion(), "unknown");
     table =
-        SystemEndpoints.addTo(Endpoints.none(), system)
+        SystemEndpoints.addTo(Endpoints.none(), system, true)
             .with(IndexEndpoints.ENDPOINTS, new IndexEndpoints(node.id(), version, this::declared))
             .with(SagaEndpoints.ENDPOINTS, new SagaEndpoints(system, node, Optional.empty()))
             .with(OutboxEndpoints.ENDPOINTS, new OutboxEndpoints(system))
@@ -115,7 +117,14 @@ public final class TroupeRoutes implements ManagementRouteProvider {
     }
     return Directives.extractRequest(
         request -> {
-          String query = request.getUri().rawQueryString().map(it -> "?" + it).orElse("");
+          // The journal's routes have always ignored a query, such as a probe's cache buster.
+          String query =
+              request
+                  .getUri()
+                  .rawQueryString()
+                  .filter(any -> !path.startsWith("/journal"))
+                  .map(it -> "?" + it)
+                  .orElse("");
           return Directives.completeWithFuture(
               server.answer(request, path + query).toCompletableFuture());
         });
@@ -134,7 +143,8 @@ public final class TroupeRoutes implements ManagementRouteProvider {
             AccessRole.ADMIN);
     String host = new PekkoManagementSettings(config).getHttpEffectiveBindHostname();
     var local = readOnly ? Anonymous.LOCAL_READS : Anonymous.LOCAL_CHANGES;
-    return new RouteAccess(tokens, isLoopback(host) ? local : Anonymous.STATUS);
+    boolean servesData = config.getBoolean("troupe.management.application-data");
+    return new RouteAccess(tokens, isLoopback(host) ? local : Anonymous.STATUS, servesData);
   }
 
   private static boolean isLoopback(String host) {

@@ -30,6 +30,7 @@ async function update(id) {
   change(body, error?.message ?? JSON.stringify(data), () =>
     body.replaceChildren(...(error ? [el('p', { class: 'open state' }, error.message)] : draw(data))));
   if (error) summaries[id] = error.status === 404 ? ['', '○', 'none'] : ['open', '?', 'unknown'];
+  else if (data.items?.length === 0) summaries[id] = ['', '○', 'none'];
   else summaries[id] = problem(data) ? ['bad', '✕', problem(data)] : ['good', '✓', 'ok'];
   summarize();
 }

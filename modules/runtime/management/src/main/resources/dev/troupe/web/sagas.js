@@ -21,7 +21,7 @@ function stepOf({ step, at, state, attempts, note }, isOver) {
 
 export function sagaOf({ id, definition, state, note, since, past_deadline: late, steps = [] }) {
   return el('li', { class: TONES[state] ?? '' },
-    el('p', {}, el('b', {}, id), ' ', el('span', { class: 'state' }, state), ` ${definition}, since ${time(since)}${late ? ', past its deadline' : ''}${note ? `: ${note}` : ''}`),
+    el('p', {}, el('b', {}, id), ' ', el('span', { class: 'state' }, state), ` ${definition}, since ${time(since)}${late ? ', past its deadline' : ''}${note ? `: ${state === 'completed' ? 'earlier, ' : ''}${note}` : ''}`),
     el('ol', { class: 'parts' }, ...steps.map(step => stepOf(step, ENDED.includes(state)))));
 }
 

@@ -41,7 +41,8 @@ class JournalRoutesTest {
 
   @Test
   void applicationWithoutTheJournalIsReady() throws Exception {
-    try (var node = start("")) {
+    try (var node = start("troupe.management.application-data = on")) {
+      assertThat(node.get("/troupe/sagas")).startsWith("404").contains("has started no sagas");
       assertThat(node.get("/ready")).startsWith("200");
       assertThat(node.get(JOURNAL)).startsWith("404").contains("does not use the cluster journal");
     }
@@ -95,6 +96,8 @@ class JournalRoutesTest {
                   node.send("PUT", OPERATION, COMPACT)))
           .allMatch(it -> it.startsWith("401"));
       assertThat(node.get(JOURNAL, reader)).startsWith("200");
+      assertThat(node.get(JOURNAL + "?t=1", reader)).startsWith("200");
+      assertThat(node.get("/troupe/keys", admin)).startsWith("403").contains("application-data");
       assertThat(node.send("PUT", OPERATION, COMPACT, reader)).startsWith("403");
       assertThat(node.get(JOURNAL + "/operations", reader)).isEqualTo("200 []");
       assertThat(node.send("PUT", OPERATION, COMPACT, admin)).startsWith("202");

@@ -8,22 +8,26 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.access.AccessRole;
 import dev.troupe.management.http.RouteAccess;
 import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The rules for a node without token files. No socket is opened. */
+/** The rules of access. No socket is opened. */
 class RouteAccessTest {
 
   private static RouteAccess access(String bind, boolean readOnly) {
     String http = "pekko.management.http { hostname = 127.0.0.1, bind-hostname = \"%s\" }";
     return TroupeRoutes.access(
-        ConfigFactory.parseString(http.formatted(bind))
+        ConfigFactory.parseString(
+                http.formatted(bind) + ", troupe.management.application-data = on")
             .withFallback(ConfigFactory.defaultReference()),
         readOnly);
   }
@@ -49,6 +53,29 @@ class RouteAccessTest {
     var access = access(bind, readOnly);
     assertThat(access.check(from(caller), "/journal", ADMIN).isEmpty()).isEqualTo(open);
     assertThat(access.check(from(caller), "/journal", READ)).isEmpty();
+  }
+
+  @Test
+  void dataIsOffByDefaultForEveryCaller(@TempDir Path folder) throws Exception {
+    String token = "admin-0123456789abcdef";
+    var request =
+        from("127.0.0.1")
+            .addHeader(RawHeader.create("Host", "localhost"))
+            .addHeader(RawHeader.create("Authorization", "Bearer " + token));
+    String settings =
+        "pekko.management.http.hostname = 127.0.0.1, troupe.management.admin-token-file = \"%s\"";
+    for (Object file : List.of(Files.writeString(folder.resolve("admin"), token), "")) {
+      var access =
+          TroupeRoutes.access(
+              ConfigFactory.parseString(settings.formatted(file))
+                  .withFallback(ConfigFactory.defaultReference()),
+              false);
+      for (var role : List.of(READ, AccessRole.WRITE, ADMIN)) {
+        assertThat(access.check(request, "/keys", role)).isPresent();
+        assertThat(access.check(request, "/journal/operations/a", role)).isEmpty();
+      }
+      assertThat(access.check(request, "/live", AccessRole.NONE)).isEmpty();
+    }
   }
 
   @Test

@@ -9,7 +9,9 @@ import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
 import org.apiguardian.api.API;
 
-/** The sagas, outboxes and views that this node has started, for operators. Thread-safe. */
+/**
+ * The sagas, workers, outboxes and views that this node has started, for operators. Thread-safe.
+ */
 @API(status = API.Status.INTERNAL)
 public final class Handles implements Extension {
 
@@ -29,6 +31,11 @@ public final class Handles implements Extension {
   public static <T> T register(ActorSystem<?> system, String name, T handle) {
     of(system, handle.getClass()).put(name, handle);
     return handle;
+  }
+
+  /** Removes a handle, unless another has replaced it. */
+  public static void remove(ActorSystem<?> system, String name, Object handle) {
+    of(system, handle.getClass()).remove(name, handle);
   }
 
   /** Returns a live view of the handles of a class, by name. */

@@ -1,5 +1,6 @@
 package dev.troupe.consensus.extension;
 
+import dev.troupe.core.extension.Handles;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -53,6 +54,15 @@ public final class Tasks {
     }
     drain.get();
     return Cancellable.alreadyCancelled();
+  }
+
+  /** Lists a handle in {@link Handles} until the task has stopped, and returns the task. */
+  public Cancellable listed(Cancellable task, String handleName, Object handle) {
+    if (task instanceof Task it) {
+      Handles.register(system, handleName, handle);
+      it.stopped().thenRun(() -> Handles.remove(system, handleName, handle));
+    }
+    return task;
   }
 
   /** Stops all actors, and completes when they have stopped. */

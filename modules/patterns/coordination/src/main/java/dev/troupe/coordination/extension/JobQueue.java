@@ -161,12 +161,15 @@ public final class JobQueue<T> {
           return claim -> work.apply(attempt, claim);
         };
     var shutdown = new CompletableFuture<CompletionStage<Done>>();
-    return service.workers.start(
-        Worker.until(
-            shutdown, Worker.create(service.protocol(), name, worker, service.clockDrift, reader)),
-        () -> {
-          shutdown.complete(service.drained);
-          return new CompletableFuture<>(); // The worker stops by itself.
-        });
+    var task =
+        service.workers.start(
+            Worker.until(
+                shutdown,
+                Worker.create(service.protocol(), name, worker, service.clockDrift, reader)),
+            () -> {
+              shutdown.complete(service.drained);
+              return new CompletableFuture<>(); // The worker stops by itself.
+            });
+    return service.workers.listed(task, String.valueOf(name), this);
   }
 }

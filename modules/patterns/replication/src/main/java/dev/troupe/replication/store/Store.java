@@ -4,6 +4,7 @@ import dev.troupe.core.Bytes;
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.ProtocolKey;
+import dev.troupe.replication.partition.Directory;
 import dev.troupe.time.version.Dot;
 import dev.troupe.time.version.Siblings;
 import dev.troupe.time.version.VersionVector;
@@ -12,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apiguardian.api.API;
 
 /** The client protocol of the store. Any node accepts any request and coordinates it. */
 public final class Store {
@@ -144,6 +146,10 @@ public final class Store {
 
   /** Requests the status of this node's replicas. */
   public record GetHome(ActorRef<Home> replyTo) implements Command {}
+
+  /** Requests the replicas of all partitions, from the coordinator on the same node. */
+  @API(status = API.Status.INTERNAL)
+  public record GetDirectory(ActorRef<Directory> replyTo) implements Command {}
 
   /** A replica on this node still has to copy from these nodes. With none, it serves reads. */
   record CopiesFrom(int partition, Set<NodeId> homes) implements Command {}

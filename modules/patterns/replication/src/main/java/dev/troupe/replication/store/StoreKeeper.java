@@ -188,6 +188,7 @@ public final class StoreKeeper {
         }
       }
       case Retry(var id, var refusedBy) -> enact(state.again(id, refusedBy));
+      case Store.GetDirectory(var replyTo) -> replyTo.tell(directory);
       case GetHome(var replyTo) -> {
         var from = new TreeSet<NodeId>();
         copying.values().forEach(from::addAll);

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -68,29 +67,27 @@ public final class Orchestrators {
         .or(() -> owners.map(it -> actors.ask(Saga.KEY, it.ofSaga().apply(id), WHO, request)))
         .orElseGet(
             () ->
-                failedStage(
-                    new ActorClient.RequestFailed(
-                        Response.error(
-                            404,
-                            "there is no saga %s: this node has the definitions %s"
-                                .formatted(id, started.keySet())))));
+                notFound(
+                    "there is no saga %s: this node has the definitions %s"
+                        .formatted(id, started.keySet())));
+  }
+
+  private static <R> CompletionStage<R> notFound(String message) {
+    return failedStage(new ActorClient.RequestFailed(Response.error(404, message)));
   }
 
   /** Returns a page of the sagas of all orchestrators, in the order of their ids. */
   CompletionStage<Page> page(Optional<SagaStatus> status, Optional<RequestKey> after, int limit) {
+    if (started.isEmpty() && owners.isEmpty()) {
+      return notFound("this node has started no sagas: use a node that has");
+    }
     Function<ActorRef<Page>, Saga.Command> list =
         to -> new Saga.ListSagas(status, after, limit, to);
     var pages = new ArrayList<CompletionStage<Page>>();
     started.values().forEach(it -> pages.add(actors.ask(it.orchestrator(), WHO, list, NO_REPLY)));
     owners.ifPresent(
         it -> it.nodes().forEach(owner -> pages.add(actors.ask(Saga.KEY, owner, WHO, list))));
-    return all(pages).thenApply(all -> merged(all, limit));
-  }
-
-  static <T> CompletionStage<List<T>> all(List<CompletionStage<T>> stages) {
-    var futures = stages.stream().map(CompletionStage::toCompletableFuture).toList();
-    return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
-        .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
+    return ActorClient.all(pages).thenApply(all -> merged(all, limit));
   }
 
   private static Page merged(List<Page> pages, int limit) {

@@ -146,7 +146,7 @@ public final class SagaEndpoints {
     OPEN.forEach(status -> pages.add(sagas.page(Optional.of(status), Optional.empty(), limit)));
     pages.add(sagas.page(Optional.empty(), Optional.empty(), Saga.MOST_PER_PAGE));
     return ActorClient.respond(
-        Orchestrators.all(pages).thenCompose(all -> overview(all, limit)), Response::ok);
+        ActorClient.all(pages).thenCompose(all -> overview(all, limit)), Response::ok);
   }
 
   private CompletionStage<Overview> overview(List<Page> pages, int limit) {
@@ -161,7 +161,7 @@ public final class SagaEndpoints {
     Stream.concat(open, finished).forEach(saga -> shown.putIfAbsent(saga.id(), saga));
     var first = shown.values().stream().limit(limit).map(this::withSteps).toList();
     boolean more = any.counts().values().stream().mapToLong(n -> n).sum() > first.size();
-    return Orchestrators.all(first).thenApply(all -> new Overview(any.counts(), more, all));
+    return ActorClient.all(first).thenApply(all -> new Overview(any.counts(), more, all));
   }
 
   private CompletionStage<SagaBody> withSteps(Summary saga) {

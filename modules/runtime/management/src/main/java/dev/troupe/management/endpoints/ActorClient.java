@@ -10,6 +10,7 @@ import dev.troupe.core.node.ProtocolKey;
 import dev.troupe.management.api.Response;
 import dev.troupe.resilience.Guard;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -123,6 +124,13 @@ public record ActorClient(ActorSystem<?> system, NodeContext node, Duration time
       default ->
           Response.error(500, "%s could not be asked: %s".formatted(what, cause.getMessage()));
     };
+  }
+
+  /** Returns all replies in order, or a failure. */
+  public static <T> CompletionStage<List<T>> all(List<CompletionStage<T>> stages) {
+    var futures = stages.stream().map(CompletionStage::toCompletableFuture).toList();
+    return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
+        .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
   }
 
   /** Maps a reply, or a failure to get one, to the response. */

@@ -8,11 +8,13 @@ import dev.troupe.coordination.Requests;
 import dev.troupe.coordination.config.Key;
 import dev.troupe.coordination.config.Key.Condition;
 import dev.troupe.coordination.config.Key.Operation;
+import dev.troupe.coordination.extension.JobQueue;
 import dev.troupe.coordination.jobs.Job;
 import dev.troupe.coordination.lease.Lease;
 import dev.troupe.coordination.lock.Lock;
 import dev.troupe.coordination.ratelimit.Limit;
 import dev.troupe.coordination.ratelimit.RateLimiter;
+import dev.troupe.core.extension.Handles;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.management.api.BadRequest;
 import dev.troupe.management.api.Endpoint;
@@ -27,6 +29,7 @@ import dev.troupe.management.endpoints.CoordinationBodies.Writes;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -145,8 +148,7 @@ public final class CoordinationEndpoints {
               Requests.QueuePage.class,
               "/jobs?after=name&limit=100",
               (endpoints, params) ->
-                  endpoints.group.ask(
-                      new Requests.ListQueues(params.query("after").orElse(""), limit(params)))),
+                  endpoints.queues(params.query("after").orElse(""), limit(params))),
           Endpoint.get(
               Job.Page.class,
               "/jobs/{queue}?dead=false&after=0&limit=100",
@@ -284,6 +286,28 @@ public final class CoordinationEndpoints {
   private static Condition nullMeansAbsent(Condition it) {
     boolean onlyKey = it.version().isEmpty() && it.revision().isEmpty() && it.value().isEmpty();
     return onlyKey ? Condition.absent(it.key()) : it;
+  }
+
+  private CompletionStage<Response> queues(String after, int limit) {
+    return ActorClient.respond(
+        group.outcome(new Requests.ListQueues(after, limit), group.timeout()),
+        outcome ->
+            outcome instanceof Answered<Requests.QueuePage>(var page)
+                ? Response.ok(withEmptyQueues(page, after, limit))
+                : CoordinationClient.response(outcome));
+  }
+
+  /** The group forgets a queue without jobs, so those of this node's workers are added. */
+  private Requests.QueuePage withEmptyQueues(Requests.QueuePage page, String after, int limit) {
+    var all = new TreeMap<String, Requests.QueueSummary>();
+    Handles.all(system, JobQueue.class)
+        .keySet()
+        .forEach(name -> all.put(name, new Requests.QueueSummary(name, 0, 0, 0)));
+    page.queues().forEach(it -> all.put(it.name(), it));
+    var known = page.more() ? all.headMap(page.queues().getLast().name(), true) : all;
+    var rest = known.tailMap(after, false).values();
+    return new Requests.QueuePage(
+        rest.stream().limit(limit).toList(), page.more() || rest.size() > limit);
   }
 
   /** A job never moves to another queue, so the check cannot become stale. */

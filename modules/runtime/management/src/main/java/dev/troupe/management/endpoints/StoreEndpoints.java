@@ -54,6 +54,10 @@ public final class StoreEndpoints {
       List.of(
           Endpoint.get(ReplicaBody.class, "/store", (endpoints, params) -> endpoints.home()),
           Endpoint.get(
+              StoreKeys.KeyPage.class,
+              "/store-keys?after=KEY&limit=100",
+              (endpoints, params) -> new StoreKeys(endpoints.store()).list(params)),
+          Endpoint.get(
               ReadBody.class,
               "/store/{key}?level=one|zone|sloppy|quorum|all&session=SESSION",
               (endpoints, params) ->

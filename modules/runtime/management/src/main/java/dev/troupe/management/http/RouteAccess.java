@@ -11,8 +11,12 @@ import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
 
-/** The access check of every request, on a node's port and on Pekko Management. */
-public record RouteAccess(Tokens tokens, Anonymous anonymous) {
+/**
+ * The access check of every request, on a node's port and on Pekko Management.
+ *
+ * @param servesData false if no caller may read or change the application's data
+ */
+public record RouteAccess(Tokens tokens, Anonymous anonymous, boolean servesData) {
 
   /** What is permitted while no token file is set. Each includes the ones before it. */
   public enum Anonymous {
@@ -35,6 +39,10 @@ public record RouteAccess(Tokens tokens, Anonymous anonymous) {
     Optional<String> origin = header(request, "Origin"); // only browsers send it
     if (origin.isPresent() && !origin.get().replaceFirst("^https?://", "").equals(host)) {
       return forbid("cross-origin requests from %s are not allowed".formatted(origin.get()));
+    }
+    if (!servesData && required != AccessRole.NONE && !STATUS.matcher(target).matches()) {
+      return forbid(
+          "this node does not serve the application's data. Set troupe.management.application-data = on");
     }
     if (!tokens.isEmpty() || anonymous == Anonymous.ALL || required == AccessRole.NONE) {
       return tokens.check(header(request, "Authorization"), required);

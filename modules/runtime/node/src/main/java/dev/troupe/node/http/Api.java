@@ -49,7 +49,7 @@ public final class Api {
             .with(
                 IndexEndpoints.ENDPOINTS,
                 new IndexEndpoints(node.id(), Node.VERSION, Api::declared));
-    return handler(system, SystemEndpoints.addTo(endpoints, system), tokens);
+    return handler(system, SystemEndpoints.addTo(endpoints, system, !tokens.isEmpty()), tokens);
   }
 
   /** Returns the endpoints of all roles. */
@@ -75,7 +75,8 @@ public final class Api {
   static Function<HttpRequest, CompletionStage<HttpResponse>> handler(
       ActorSystem<?> system, Endpoints endpoints, Tokens tokens) {
     var server =
-        new EndpointServer(system, endpoints, new RouteAccess(tokens, RouteAccess.Anonymous.ALL));
+        new EndpointServer(
+            system, endpoints, new RouteAccess(tokens, RouteAccess.Anonymous.ALL, true));
     // The prefix under which Pekko Management serves the same rows is accepted too.
     return request -> server.answer(request, target(request).replaceFirst("^/troupe/", "/"));
   }
