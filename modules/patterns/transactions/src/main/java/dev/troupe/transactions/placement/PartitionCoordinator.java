@@ -288,7 +288,7 @@ final class PartitionCoordinator {
             && (cluster == null || members >= config.getList("troupe.voters").size());
     return config.getInt("troupe.replicated-log.max-feature-level") >= FeatureLevel.LEVEL_3
         && !has(Kind.UNPARTITIONED)
-        && (areAllKnown || shared.isUpgraded());
+        && (areAllKnown || shared.wasUpgraded);
   }
 
   /** Moves the hosts to the median of their clocks, and returns whether that changes anything. */

@@ -31,6 +31,8 @@ import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.ClusterEvent.MemberDowned;
 import org.apache.pekko.cluster.ClusterEvent.MemberEvent;
 import org.apache.pekko.cluster.ClusterEvent.MemberRemoved;
+import org.apache.pekko.cluster.MemberStatus;
+import scala.jdk.javaapi.DurationConverters;
 
 /**
  * Runs the partitions that the {@link PartitionCoordinator} assigns to this node, and routes to
@@ -71,7 +73,8 @@ final class PartitionHost {
 
   private enum Timer {
     FLUSH,
-    ORPHANED
+    ORPHANED,
+    REMOVAL_MARGIN
   }
 
   private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(3);
@@ -142,6 +145,7 @@ final class PartitionHost {
       case Addressed it -> deliver(it, false);
       case Arrived it when shared.table == Table.NONE -> buffer(it);
       case Arrived(var it) -> work.route(context, it);
+      case Probe it when mustWait(it.coordinator()) -> buffer(it);
       case Probe(var sender) -> probed(sender);
       case Assign it -> assign(it);
       case Leave it -> {
@@ -152,14 +156,8 @@ final class PartitionHost {
       case BackoffElapsed it -> reconcile();
       case Timer.FLUSH -> flush();
       case Timer.ORPHANED -> reset();
-      case MemberEvent it -> {
-        if (it.member()
-            .uniqueAddress()
-            .equals(Cluster.get(context.getSystem()).selfUniqueAddress())) {
-          left = Objects.requireNonNullElseGet(left, CompletableFuture::new);
-          reset();
-        }
-      }
+      case Timer.REMOVAL_MARGIN -> flush();
+      case MemberEvent it -> downedOrRemoved(it);
       case CurrentClusterState it -> {}
       case Locator.Request it when it.reply().isDone() -> {}
       case Object it when shared.table == Table.NONE -> toCoordinator.accept(it);
@@ -167,6 +165,27 @@ final class PartitionHost {
       default -> work.route(context, message);
     }
     return Behaviors.same();
+  }
+
+  private void downedOrRemoved(MemberEvent event) {
+    var cluster = Cluster.get(context.getSystem());
+    if (event.member().uniqueAddress().equals(cluster.selfUniqueAddress())) {
+      left = Objects.requireNonNullElseGet(left, CompletableFuture::new);
+      reset();
+    } else if (event instanceof MemberRemoved it && it.previousStatus() == MemberStatus.down()) {
+      var margin = DurationConverters.toJava(cluster.downingProvider().downRemovalMargin());
+      timers.startSingleTimer(Timer.REMOVAL_MARGIN, margin);
+    }
+  }
+
+  /**
+   * A new coordinator does not know the members that were removed before its start, and may still
+   * run their partitions. It assigns nothing until its own host has reported.
+   */
+  private boolean mustWait(ActorRef<Object> sender) {
+    return !sender.equals(coordinator)
+        && sender.path().address().hasLocalScope()
+        && timers.isTimerActive(Timer.REMOVAL_MARGIN);
   }
 
   private void deliver(Addressed message, boolean mayForward) {
@@ -236,6 +255,7 @@ final class PartitionHost {
       }
       version = next.version();
       shared.table = next.table();
+      shared.wasUpgraded = next.table().isUpgraded();
       shared.correctionMillis = next.correctionMillis();
       reconcile();
     }

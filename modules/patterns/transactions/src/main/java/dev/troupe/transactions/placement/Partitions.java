@@ -71,6 +71,9 @@ public final class Partitions {
   volatile Table table = Table.NONE;
   volatile long correctionMillis;
 
+  /** The last decision of any coordinator. It outlasts the table. */
+  volatile boolean wasUpgraded;
+
   Partitions(NodeContext node) {
     this.monotonic = node.monotonic();
     this.began = node.wall().now();
