@@ -89,6 +89,9 @@ public final class Passivation<S> {
 
   private static final int BATCH_KEY_BYTES = 16 << 10;
 
+  /** Ends the search early when all keys are in the heap, as after an upgrade. */
+  private static final int MAX_BATCH_ITEMS = 2_000;
+
   private static final Duration MAX_SLEEP = Duration.ofDays(1);
 
   private final BiConsumer<Continuation<S>, Duration> timer;
@@ -298,6 +301,7 @@ public final class Passivation<S> {
         idle.stream()
             .limit(Math.max(0, idle.size() - maxIdle / 2))
             .filter(key -> items.pages(state).of(key).equals(page))
+            .limit(MAX_BATCH_ITEMS)
             .toList();
     var selected = new ArrayList<Item>();
     int bytes = 0;

@@ -11,7 +11,7 @@ record Interventions(SagaState state, Instant now) {
 
   /**
    * @param isUpgraded commit 8d105fb8 would not compensate a step that is in flight at a
-   *     cancellation
+   *     cancellation. It cannot run a flow at all
    */
   Decision<Reply> decide(Intervention command, boolean isUpgraded) {
     Optional<Progress> saga = state.table().find(command.id());
@@ -44,7 +44,10 @@ record Interventions(SagaState state, Instant now) {
     if (saga.status() != SagaStatus.RUNNING) {
       return only(acceptedIf(saga.turned() && saga.status() != SagaStatus.ABANDONED));
     }
-    var definition = state.definition(saga).filter(it -> isUpgraded || saga.isWaiting());
+    var definition =
+        state
+            .definition(saga)
+            .filter(it -> isUpgraded || it.participants().stream().anyMatch(LocalStep::isLocal));
     if (definition.isEmpty()) {
       return only(Verdict.NEEDS_DEPLOY);
     }

@@ -247,7 +247,7 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
             state -> {
               effects.measure(state);
               effects.awaitFutureDeadlines(state, now());
-              recovery.enqueue(state.table().live());
+              recover(state.table());
               maintain(state);
               grantPermits();
             });
@@ -375,6 +375,17 @@ final class SagaShard extends PersistentActor<SagaShard.Message, Wire, SagaState
     return decision.events().isEmpty()
         ? answer(decision, command.replyTo())
         : persistAndRun(decision.events()).thenRun(s -> effects.await(s, await));
+  }
+
+  /** Waiting sagas need no permit: their timers must start, before they can be passivated. */
+  private void recover(SagaTable table) {
+    for (RequestKey saga : table.live()) {
+      if (table.find(saga).orElseThrow().isWaiting()) {
+        self.tell(new Recovered(saga));
+      } else {
+        recovery.enqueue(List.of(saga));
+      }
+    }
   }
 
   /** Pages are a format that commit 8d105fb8 cannot read. */

@@ -205,4 +205,33 @@ class PartitionsTest {
       assertThat(IntStream.range(1, 5).mapToObj(it -> taken(sim, it))).containsExactly(1, -1, 1, 0);
     }
   }
+
+  private static SagaParticipant<Integer, String> notes(ActorSystem<?> system, String text) {
+    return Transactions.get(system)
+        .participant("notes", Integer.class, String.class)
+        .statePer(it -> "note-" + it, "")
+        .action("add", (note, any) -> note + text)
+        .start();
+  }
+
+  @Tag("slow")
+  @Test
+  void concurrentChangesOfLargePassivatedStatesApplyOnce() {
+    String text = "x".repeat(20_000) + "\u20ac\ud83d\ude00";
+    try (var sim = start(1, 1, TINY)) {
+      for (int round = 0; round < 3; round++) {
+        sim.node("n1")
+            .call(
+                "burst",
+                it ->
+                    IntStream.range(0, 240)
+                        .forEach(i -> notes(it, text).perform("k" + i, "add", i % 80)));
+        SagaFlowTest.restartAfter(
+            sim.runFor(round < 2 ? ofMillis(60) : ofSeconds(30)), ofSeconds(1));
+      }
+      assertThat(IntStream.range(0, 80))
+          .allMatch(
+              i -> call(sim, it -> notes(it, text).state("note-" + i)).equals(text.repeat(3)));
+    }
+  }
 }

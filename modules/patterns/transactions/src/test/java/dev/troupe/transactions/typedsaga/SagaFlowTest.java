@@ -18,7 +18,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -36,6 +38,7 @@ class SagaFlowTest {
       flow.call("charge", String.class, it -> slowly("payment of " + it.data()))
           .onlyIf(it -> it.data() > 0)
           .undoneBy((it, paid) -> slowly("refund " + paid.orElse("unknown")));
+  private SagaFlow<Integer> deployed = flow;
   private ActorSystem<?> system;
   private Sagas<Integer> sagas;
 
@@ -45,15 +48,19 @@ class SagaFlowTest {
   }
 
   private Simulation start() {
+    return start("");
+  }
+
+  private Simulation start(String settings) {
     return Simulation.seeded(1)
-        .config("troupe.saga { shards = 1, snapshot-every = 10, max-finished = 1 }")
+        .config("troupe.saga { shards = 1, snapshot-every = 10, max-finished = 1 }\n" + settings)
         .node(
             "n1",
             node ->
                 Behaviors.setup(
                     context -> {
                       system = context.getSystem();
-                      sagas = Transactions.get(system).sagas(flow);
+                      sagas = Transactions.get(system).sagas(deployed);
                       return Behaviors.empty();
                     }))
         .start()
@@ -138,6 +145,42 @@ class SagaFlowTest {
       assertThat(find(sim).status()).isEqualTo(outcome);
       assertThat(call(sim, it -> sagas.cancel("k", "again"))).isEqualTo(isInTime);
       assertThat(calls).containsExactly("payment of 5", isInTime ? "refund payment of 5" : "ship");
+    }
+  }
+
+  @Test
+  void flowIsCancelledAlthoughNotAllNodesAreKnownToBeUpgraded() {
+    try (var sim = start("troupe.replicated-log.max-feature-level = 2")) {
+      call(sim, it -> sagas.start("k", 5));
+      assertThat(call(sim.runFor(ofMillis(500)), it -> sagas.cancel("k", "test"))).isEqualTo(true);
+      assertThat(find(sim).status()).isEqualTo(SagaStatus.COMPENSATED);
+    }
+  }
+
+  @Test
+  void sleepEndsOnTimeWhileOtherSagasRecoverSlowly() {
+    flow.run("hang", it -> new CompletableFuture<>()).onlyIf(it -> it.data() < 0).leavingNothing();
+    flow.sleep("pause", ofSeconds(5));
+    try (var sim = start("troupe.saga.max-recovering = 1")) {
+      IntStream.range(0, 20).forEach(i -> call(sim, it -> sagas.start("a" + i, -1)));
+      call(sim, it -> sagas.start("k", 0));
+      restartAfter(sim.runFor(ofSeconds(1)), ofSeconds(1));
+      assertThat(find(sim).status()).isEqualTo(SagaStatus.COMPLETED);
+    }
+  }
+
+  @Test
+  void deadlineThatPassedWithoutTheDefinitionEndsTheWaitAfterTheNextDeploy() {
+    flow.deadline(ofMinutes(1)).await(APPROVAL, ofDays(30));
+    try (var sim = start("troupe.saga { max-recovering = 1, max-resident-sagas = 20 }")) {
+      IntStream.range(0, 60).forEach(i -> call(sim, it -> sagas.start("k" + (99 - i), 5)));
+      deployed = new SagaFlow<>("order", 2, Integer.class);
+      deployed.sleep("pause", ofSeconds(1));
+      restartAfter(sim.runFor(ofSeconds(5)), ofSeconds(1));
+      deployed = flow;
+      restartAfter(sim.runFor(ofMinutes(2)), ofSeconds(1));
+      sim.runFor(ofMinutes(5));
+      assertThat(calls.stream().filter(it -> it.startsWith("refund")).count()).isEqualTo(60);
     }
   }
 }
