@@ -14,6 +14,7 @@ import dev.troupe.node.Roles.Starter;
  *
  * @param initial the fence before any token has been seen
  */
+@SuppressWarnings("deprecation") // part of the ledger demo
 public record LedgerRole(Fence initial) implements Roles.Role {
 
   @Override

@@ -34,7 +34,10 @@ public final class Ledger {
    *
    * @param settings its limits apply until the group's rules contain limits
    * @param lowered the fence before any token was raised
+   * @deprecated the ledger is a demo. Protect your own resource with {@link Fence} or {@link
+   *     SqlFence}
    */
+  @Deprecated
   public static StateGroup<?> group(LedgerSettings settings, Fence lowered) {
     return LedgerState.group(settings, lowered);
   }

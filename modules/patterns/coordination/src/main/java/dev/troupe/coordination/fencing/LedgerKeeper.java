@@ -1,5 +1,6 @@
 package dev.troupe.coordination.fencing;
 
+import dev.troupe.consensus.replicatedlog.GroupErrors;
 import dev.troupe.consensus.replicatedlog.ReadPolicy;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Applied;
@@ -7,7 +8,6 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Propose;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Request;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
-import dev.troupe.consensus.replicatedlog.client.GroupErrors;
 import dev.troupe.coordination.fencing.Ledger.Answer;
 import dev.troupe.coordination.fencing.Ledger.Change;
 import dev.troupe.coordination.fencing.Ledger.Command;
@@ -31,7 +31,11 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 /**
  * Forwards each {@link Ledger.Command} to the group once, for actors that do their own retries.
  * Other callers use the client of {@link Ledger#group}.
+ *
+ * @deprecated the ledger is a demo. Protect your own resource with {@link Fence} or {@link
+ *     SqlFence}
  */
+@Deprecated
 public final class LedgerKeeper extends AbstractBehavior<Message> {
 
   private static final LedgerCodec FORM = new LedgerCodec();

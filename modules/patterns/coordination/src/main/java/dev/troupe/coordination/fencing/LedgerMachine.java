@@ -4,7 +4,13 @@ import dev.troupe.consensus.replicatedlog.StateMachine;
 import dev.troupe.consensus.state.TypedMachine;
 import dev.troupe.core.trace.Trace;
 
-/** The ledger as a state machine, for applications that start the group's members themselves. */
+/**
+ * The ledger as a state machine, for applications that start the group's members themselves.
+ *
+ * @deprecated the ledger is a demo. Protect your own resource with {@link Fence} or {@link
+ *     SqlFence}
+ */
+@Deprecated
 public final class LedgerMachine extends TypedMachine<LedgerState> implements StateMachine {
 
   /** Creates a ledger with the standard fence. */

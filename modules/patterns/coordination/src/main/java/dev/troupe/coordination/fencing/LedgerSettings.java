@@ -11,7 +11,10 @@ import java.util.TreeMap;
  * The settings {@code troupe.ledger}, which {@code reference.conf} documents.
  *
  * @param maxDue new submissions are rejected while this many invoices are due
+ * @deprecated the ledger is a demo. Protect your own resource with {@link Fence} or {@link
+ *     SqlFence}
  */
+@Deprecated
 public record LedgerSettings(SessionSettings sessions, int maxDue) {
 
   /**

@@ -45,6 +45,7 @@ import java.util.SortedMap;
  * The ledger's state. It is mutable and belongs to one state machine, because copying it for every
  * command would make n entries cost O(n²).
  */
+@SuppressWarnings("deprecation") // part of the ledger demo
 final class LedgerState implements ReplicatedState<LedgerState> {
 
   private final LedgerSettings settings;

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** How the actor translates the group's replies. */
+@SuppressWarnings("deprecation") // part of the ledger demo
 class LedgerKeeperTest {
   private static final LedgerCodec FORM = new LedgerCodec();
   private static final NodeId N1 = new NodeId("n1");

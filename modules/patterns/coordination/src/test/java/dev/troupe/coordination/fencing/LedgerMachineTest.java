@@ -22,6 +22,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The ledger's replies remain true on another member and after a restart. */
+@SuppressWarnings("deprecation") // part of the ledger demo
 class LedgerMachineTest {
   private static final NodeId N1 = new NodeId("n1");
   private static final NodeId N2 = new NodeId("n2");

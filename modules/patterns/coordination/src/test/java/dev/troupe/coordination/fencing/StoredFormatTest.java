@@ -41,6 +41,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Logs of earlier versions are read with the same meaning, and written in the same format. */
+@SuppressWarnings("deprecation") // part of the ledger demo
 class StoredFormatTest {
   private static final LedgerCodec FORM = new LedgerCodec();
   private static final LedgerState EMPTY =
