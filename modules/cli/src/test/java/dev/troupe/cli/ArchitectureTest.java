@@ -241,9 +241,9 @@ class ArchitectureTest {
         .matching("dev.troupe.(**)")
         .should()
         .beFreeOfCycles()
-        // These are facades too. Released or sealed types cannot leave their package.
+        // So is Replicator: it and the types that Raft uses were released in one package.
         .ignoreDependency(
-            nameMatching(".*\\.replicatedlog\\.(Replicator|Forwarder|Internal)(\\$.*)?"),
+            nameMatching(".*\\.replicatedlog\\.Replicator(\\$.*)?"),
             DescribedPredicate.alwaysTrue())
         .ignoreDependency(resideInAnyPackage("dev.troupe.*"), DescribedPredicate.alwaysTrue())
         .check(TROUPE);

@@ -25,7 +25,7 @@
  *       makes this actor the id's only writer. Then it reads the snapshot and the events.
  *   <li><em>Write.</em> {@link dev.troupe.clusterjournal.ClusterJournal} sends the events with the
  *       writer's identity to the leader, batched with the node's other writes. Once a majority has
- *       the entry on disk, {@code JournalMachine} checks the writer and stores the events, and the
+ *       the entry on disk, {@code GroupState} checks the writer and stores the events, and the
  *       actor gets its acknowledgement. After a timeout the outcome is unknown: the actor stops,
  *       and its next recovery shows it.
  *   <li><em>Failover.</em> The entity recovers on another node, with a new claim. The log orders

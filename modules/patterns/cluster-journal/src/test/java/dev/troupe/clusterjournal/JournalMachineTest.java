@@ -2,6 +2,7 @@ package dev.troupe.clusterjournal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.troupe.clusterjournal.protocol.Admin;
 import dev.troupe.clusterjournal.protocol.Journal;
@@ -26,8 +27,12 @@ import dev.troupe.clusterjournal.protocol.Journal.ReadPart;
 import dev.troupe.clusterjournal.protocol.Journal.Refused;
 import dev.troupe.clusterjournal.protocol.Journal.SavePart;
 import dev.troupe.clusterjournal.protocol.Journal.Snapshot;
+import dev.troupe.clusterjournal.protocol.RefusedException;
+import dev.troupe.clusterjournal.protocol.RefusedException.Code;
+import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.state.GroupFiles;
 import dev.troupe.clusterjournal.state.JournalMachine;
+import dev.troupe.consensus.state.CborRecords;
 import dev.troupe.log.lsm.LsmTree;
 import dev.troupe.log.storage.FileStorage;
 import dev.troupe.log.storage.ForwardingStorage;
@@ -40,6 +45,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -112,6 +118,45 @@ class JournalMachineTest {
   }
 
   /** Its author may be among the members that the earlier decision has downed. */
+  private record Newer() {}
+
+  @Test
+  void refusalsKeepTheirCodesWhenReworded() {
+    byte[] newer = new CborRecords(JournalMachineTest.class).bytes(new Newer());
+    byte[] change =
+        Journal.CODEC.bytes(new Journal.SetConsumer("view", Optional.of(1L), Slices.ALL));
+
+    assertCode(catchThrowable(() -> machine.query(newer)).getMessage(), Code.UNKNOWN_REQUEST);
+    assertCode(machine.fault(newer, 0).orElseThrow(), Code.UNKNOWN_REQUEST);
+    assertCode(
+        machine.fault(Journal.CODEC.bytes(new Journal.Changes(List.of(change))), 0).orElseThrow(),
+        Code.NEEDS_UPGRADE);
+    assertThat(Code.of(Code.OTHER.attachTo(Journal.DAMAGED))).isEqualTo(Code.OTHER);
+  }
+
+  private static void assertCode(String sent, Code code) {
+    assertThat(Code.of(sent.replaceAll("[a-z]", "x"))).isEqualTo(code);
+    String released = new RefusedException(code, sent).getMessage();
+    assertThat(released).doesNotContain(code.name());
+    assertThat(Code.of(released)).isEqualTo(code);
+  }
+
+  @CborRecords.StoredAs("journal.refused")
+  private record ReleasedRefusal(String why) {}
+
+  @Test
+  void releasedAndCurrentNodesReadEachOthersRefusals() {
+    var released = new CborRecords(JournalMachineTest.class);
+    var old = new ReleasedRefusal("the consumer was evicted");
+    var current = new Journal.Refused(Journal.EVICTED, Optional.of(Code.EVICTED));
+
+    assertThat(released.message(Journal.CODEC.bytes(current))).isEqualTo(old);
+    assertThat(Journal.CODEC.message(Journal.CODEC.bytes(current))).isEqualTo(current);
+    assertThat(Journal.CODEC.message(released.bytes(old)))
+        .isEqualTo(new Journal.Refused(old.why(), Optional.empty()));
+    assertThat(Code.of(old.why())).isEqualTo(Code.EVICTED);
+  }
+
   @Test
   void downingThatIgnoresAnEarlierDecisionHasNoEffect() {
     var first = new Admin.Downed(1, List.of(7L));

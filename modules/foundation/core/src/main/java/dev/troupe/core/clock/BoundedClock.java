@@ -35,15 +35,15 @@ public record BoundedClock(ActorSystem<?> system, NodeContext node, Supplier<Dur
   }
 
   /**
-   * Completes when {@code moment} has certainly passed, given that clocks are within their bounds.
+   * Completes when {@code time} has certainly passed, given that clocks are within their bounds.
    */
-  public CompletionStage<Instant> passed(Instant moment) {
+  public CompletionStage<Instant> passed(Instant time) {
     TimeInterval now = now();
-    if (now.isAfter(moment)) {
-      return CompletableFuture.completedFuture(moment);
+    if (now.isAfter(time)) {
+      return CompletableFuture.completedFuture(time);
     }
-    Duration left = Duration.between(now.earliest(), moment).plusNanos(1);
+    Duration left = Duration.between(now.earliest(), time).plusNanos(1);
     return Patterns.after(
-        left.compareTo(MAX_SLEEP) < 0 ? left : MAX_SLEEP, system, () -> passed(moment));
+        left.compareTo(MAX_SLEEP) < 0 ? left : MAX_SLEEP, system, () -> passed(time));
   }
 }

@@ -172,7 +172,7 @@ public final class HybridClock {
   }
 
   /** Advances the clock to at least this time. */
-  void atLeast(HybridTime moment) {
-    last.updateAndGet(own -> own.isAfter(moment) ? own : moment);
+  void atLeast(HybridTime time) {
+    last.updateAndGet(own -> own.isAfter(time) ? own : time);
   }
 }

@@ -6,6 +6,8 @@ import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.RefusedException;
 import dev.troupe.clusterjournal.protocol.RefusedException.Code;
 import dev.troupe.clusterjournal.replica.Placement;
+import dev.troupe.consensus.replicatedlog.GroupErrors;
+import dev.troupe.consensus.replicatedlog.LeaderTracker;
 import dev.troupe.consensus.replicatedlog.ReadPolicy;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Applied;
@@ -18,7 +20,6 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Role;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
-import dev.troupe.consensus.replicatedlog.client.GroupErrors;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
@@ -34,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apiguardian.api.API;
@@ -103,14 +105,7 @@ public final class GroupClient {
   private final Map<Long, Pending> pending = new TreeMap<>();
   private long lastId;
 
-  /** The last known leader. */
-  private Optional<NodeId> leader;
-
-  /** The highest term in which a search has found a leader. */
-  private long term;
-
-  /** The earliest time of the next search for the leader. */
-  private long searchAt;
+  private final LeaderTracker<NodeId> tracker = new LeaderTracker<>(SEARCH_EVERY, this::witnesses);
 
   private String lastStatus = "no leader was found";
 
@@ -119,19 +114,10 @@ public final class GroupClient {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
-                timers -> {
-                  ActorRef<Reply> replies = context.messageAdapter(Reply.class, Answered::new);
-                  var client =
-                      new GroupClient(
-                          node,
-                          settings,
-                          placement,
-                          group,
-                          replies,
-                          timers,
-                          GroupErrors.get(context.getSystem()));
-                  return Behaviors.receiveMessage(client::receive);
-                }));
+                timers ->
+                    Behaviors.receiveMessage(
+                        new GroupClient(node, settings, placement, group, context, timers)
+                            ::receive)));
   }
 
   private GroupClient(
@@ -139,22 +125,19 @@ public final class GroupClient {
       ClusterJournalSettings settings,
       Placement placement,
       int group,
-      ActorRef<Reply> replies,
-      TimerScheduler<Message> timers,
-      GroupErrors errors) {
+      ActorContext<Message> context,
+      TimerScheduler<Message> timers) {
+    this.replies = context.messageAdapter(Reply.class, Answered::new);
     this.node = node;
     this.settings = settings;
     this.placement = placement;
     this.group = group;
     this.candidates = new TreeSet<>(settings.nodes());
     this.isMember = settings.membersOf(group).contains(node.id());
-    this.leader = Optional.of(node.id()).filter(any -> isMember);
-
-    this.searchAt = node.monotonic().nanos();
+    tracker.presume(Optional.of(node.id()).filter(any -> isMember));
     this.peers = node.discovery().peers(ReplicatedLog.key(ClusterJournalSettings.group(group)));
-    this.replies = replies;
     this.timers = timers;
-    this.errors = errors;
+    this.errors = GroupErrors.get(context.getSystem());
     candidates.forEach(peers::find); // starts discovery, so that the first request is not lost
   }
 
@@ -173,11 +156,8 @@ public final class GroupClient {
         checkLeaderLater();
       }
       case Retry(long id) -> {
-        if (leader.equals(
-            pending.get(id).target())) { // keep a leader that was learned since this attempt
-          leader = Optional.empty();
-        }
-        send(id, leader);
+        pending.get(id).target().ifPresent(tracker::suspect);
+        send(id, tracker.leader());
       }
     }
     return Behaviors.same();
@@ -204,7 +184,9 @@ public final class GroupClient {
     boolean needsNoLeader =
         ask.after() == GroupRequests.LINEARIZABLE || ask.after() == GroupRequests.STALE;
     // Only the first attempt goes to the local member, which may be far behind.
-    send(lastId, needsNoLeader && isMember && !wasRemoved() ? Optional.of(node.id()) : leader);
+    send(
+        lastId,
+        needsNoLeader && isMember && !wasRemoved() ? Optional.of(node.id()) : tracker.leader());
   }
 
   /** A removed member is not notified, and would delay each read until its retry. */
@@ -266,24 +248,24 @@ public final class GroupClient {
 
   /** Asks all nodes for the leader at once. In turn, each dead node would cost a timeout. */
   private void search() {
-    long now = node.monotonic().nanos();
-    if (now >= searchAt) {
-      searchAt = now + SEARCH_EVERY.toNanos();
-      candidates.addAll(placement.voters(group));
-      candidates.forEach(member -> peers.tell(member, new GetStatus(0, replies)));
-    }
+    tracker
+        .search(node.monotonic().nanos())
+        .forEach(it -> peers.tell(it, new GetStatus(0, replies)));
+  }
+
+  private SortedSet<NodeId> witnesses() {
+    candidates.addAll(placement.voters(group));
+    return candidates;
   }
 
   private void observed(Status status) {
     status.leader().ifPresent(candidates::add);
     if (status.role() == Role.LEADER) {
-      leader = Optional.of(status.node());
       isMember = status.members().contains(node.id());
-      if (status.term() > term) { // the previous leader may never reply
-        term = status.term();
+      if (tracker.confirm(status.node(), status.term())) { // the previous leader may never reply
         overdue().stream()
-            .filter(id -> !pending.get(id).target().equals(leader))
-            .forEach(id -> send(id, leader));
+            .filter(id -> !pending.get(id).target().equals(tracker.leader()))
+            .forEach(id -> send(id, tracker.leader()));
       }
     }
   }
@@ -296,11 +278,11 @@ public final class GroupClient {
       case ReplicatedLog.Refused no when pending.get(no.id()).ask().allowsAnyMember() ->
           retryLinearizably(no.id());
       case ReplicatedLog.Refused no when no.lasting() && Code.of(no.why()) != Code.DAMAGED ->
-          end(no.id()).completeExceptionally(new RefusedException(no.why()));
+          end(no.id()).completeExceptionally(new RefusedException(Code.of(no.why()), no.why()));
       case NotLeader(long id, var other)
           when other.isPresent() && !other.equals(pending.get(id).target()) -> {
-        leader = other;
-        send(id, leader);
+        tracker.presume(other);
+        send(id, tracker.leader());
       }
       default -> {
         lastStatus = GroupErrors.reason(reply);

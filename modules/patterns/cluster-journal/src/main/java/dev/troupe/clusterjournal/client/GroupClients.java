@@ -137,9 +137,9 @@ public final class GroupClients implements GroupRequests {
                     : client.queueFor(change).change(encoded, isWithdrawn))
         .thenApply(
             answer -> {
-              if (answer instanceof Refused(String why)) {
-                throw Code.of(why) == Code.EVICTED
-                    ? new RefusedException(why)
+              if (answer instanceof Refused(String why, var code)) {
+                throw code.orElseGet(() -> Code.of(why)) == Code.EVICTED
+                    ? new RefusedException(Code.EVICTED, why)
                     : new IllegalStateException(why);
               }
               return answer;

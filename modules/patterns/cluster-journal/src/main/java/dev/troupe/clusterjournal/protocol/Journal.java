@@ -1,6 +1,7 @@
 package dev.troupe.clusterjournal.protocol;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.troupe.clusterjournal.protocol.RefusedException.Code;
 import dev.troupe.consensus.state.CborRecords;
 import java.util.List;
 import java.util.Optional;
@@ -425,8 +426,17 @@ public final class Journal {
   /** Not applied, because another writer has claimed the id since. */
   public record Fenced() {}
 
-  /** Not applied, and a retry would not be either. */
-  public record Refused(String why) {}
+  /**
+   * Not applied, and a retry would not be either.
+   *
+   * @param code empty from a node of commit 8d105fb8
+   */
+  public record Refused(String why, Optional<Code> code) {
+
+    public Refused(String why) {
+      this(why, Optional.of(Code.OTHER));
+    }
+  }
 
   /**
    * @param isLast whether no requested events follow these

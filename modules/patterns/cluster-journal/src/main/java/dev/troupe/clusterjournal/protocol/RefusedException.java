@@ -4,8 +4,8 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * A group's lasting refusal of a request. The released reply has no field for a code, so each code
- * travels as a fixed phrase in the reason. Only this class looks for those phrases.
+ * A group's lasting refusal of a request. Raft's released reply has no field for a code, so the
+ * code travels as a suffix of the reason, such as {@code [DAMAGED]}.
  */
 @API(status = API.Status.INTERNAL)
 public final class RefusedException extends IllegalArgumentException {
@@ -24,7 +24,24 @@ public final class RefusedException extends IllegalArgumentException {
       this.phrase = phrase;
     }
 
+    /** Returns the reason as it is sent. */
+    public String attachTo(String reason) {
+      return reason + suffix();
+    }
+
+    private String suffix() {
+      return " [" + name() + "]";
+    }
+
+    /** Returns the code of a received reason. Its wording counts only if it has no code. */
     public static Code of(String reason) {
+      return Stream.of(values())
+          .filter(it -> reason.endsWith(it.suffix()))
+          .findFirst()
+          .orElseGet(() -> ofPhrase(reason));
+    }
+
+    private static Code ofPhrase(String reason) {
       return Stream.of(values())
           .filter(it -> it == EVICTED ? reason.equals(it.phrase) : reason.contains(it.phrase))
           .findFirst()
@@ -32,11 +49,14 @@ public final class RefusedException extends IllegalArgumentException {
     }
   }
 
-  public RefusedException(String reason) {
-    super(reason);
+  private final Code code;
+
+  public RefusedException(Code code, String reason) {
+    super(reason.replace(code.suffix(), ""));
+    this.code = code;
   }
 
   public Code code() {
-    return Code.of(getMessage());
+    return code;
   }
 }

@@ -266,7 +266,7 @@ public final class JournalRestore {
         .thenAccept(
             replies -> {
               for (Object reply : replies) {
-                if (reply instanceof Refused(String reason)) {
+                if (reply instanceof Refused(String reason, var code)) {
                   throw new NotEmptyException(reason);
                 }
               }

@@ -6,10 +6,12 @@ import dev.troupe.clusterjournal.protocol.Journal.ConsumerOffset;
 import dev.troupe.clusterjournal.protocol.Journal.Done;
 import dev.troupe.clusterjournal.protocol.Journal.Refused;
 import dev.troupe.clusterjournal.protocol.Journal.SetConsumer;
+import dev.troupe.clusterjournal.protocol.RefusedException.Code;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.log.lsm.LsmTree;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import org.apiguardian.api.API;
@@ -63,7 +65,7 @@ public final class Consumers {
       if (before != null
           && before.position() == ConsumerOffset.EVICTED
           && position != ConsumerOffset.EVICTED) {
-        return new Refused(Journal.EVICTED);
+        return new Refused(Journal.EVICTED, Optional.of(Code.EVICTED));
       }
       if (offsets.size() >= MAX_CONSUMERS) {
         return new Refused(

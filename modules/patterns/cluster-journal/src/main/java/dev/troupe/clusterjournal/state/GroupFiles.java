@@ -2,6 +2,7 @@ package dev.troupe.clusterjournal.state;
 
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.Files;
+import dev.troupe.clusterjournal.protocol.RefusedException.Code;
 import dev.troupe.consensus.replicatedlog.StateMachine.SnapshotWriter;
 import dev.troupe.log.lsm.LsmTree;
 import dev.troupe.log.storage.ChecksummedFile;
@@ -268,7 +269,8 @@ public final class GroupFiles {
   public UncheckedIOException failure(IOException cause) {
     if (cause instanceof CorruptFileException || cause instanceof NoSuchFileException) {
       helper.damaged(this, cause);
-      return new UncheckedIOException(Journal.DAMAGED + ": " + cause.getMessage(), cause);
+      return new UncheckedIOException(
+          Code.DAMAGED.attachTo(Journal.DAMAGED + ": " + cause.getMessage()), cause);
     }
     return new UncheckedIOException(cause);
   }

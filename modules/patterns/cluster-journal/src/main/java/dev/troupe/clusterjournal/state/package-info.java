@@ -1,8 +1,7 @@
 /**
- * The replicated state machine of one group, on an LSM tree. {@code JournalMachine} applies
- * commands and answers queries, {@code EntityKeys} defines the keys, {@code Compaction} decides
- * what is garbage, and {@code GroupFiles} ties the table files to Raft snapshots. Nothing here uses
- * actors.
+ * The replicated state machine of one group, on an LSM tree. {@code GroupState} applies commands
+ * and answers queries, {@code EntityKeys} defines the keys, {@code Compaction} decides what is
+ * garbage, and {@code GroupFiles} ties the table files to Raft snapshots. Nothing here uses actors.
  *
  * <p><b>Queries.</b> {@code PositionIndex} is the index by position, and the command {@code
  * AdvancePosition} advances its counter. A new or restored journal skips a random range of

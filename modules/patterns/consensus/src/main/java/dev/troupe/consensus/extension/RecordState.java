@@ -18,7 +18,7 @@ record RecordState<S extends Record>(S value) implements ReplicatedState<RecordS
   record Read<S>(RecordMachine.Query<S, ?> query) implements Ask<Reply> {}
 
   @Override
-  public Step<RecordState<S>> apply(Ask.Change<?> change, long moment) {
+  public Step<RecordState<S>> apply(Ask.Change<?> change, long millis) {
     try {
       var result = ((Write<S>) change).command().applyTo(value);
       return Step.of(new RecordState<>(result.state()), Reply.of(result.reply()));

@@ -99,8 +99,8 @@ final class EntriesCodec {
         while (from.nextToken() != JsonToken.END_ARRAY) {
           long term = from.getLongValue();
           int kind = (int) next(from);
-          long moment = kind >= TIMED ? next(from) : 0;
-          entries.add(new Entry(index++, term, payload(kind % TIMED, from, context), moment));
+          long millis = kind >= TIMED ? next(from) : 0;
+          entries.add(new Entry(index++, term, payload(kind % TIMED, from, context), millis));
         }
       }
       return entries;

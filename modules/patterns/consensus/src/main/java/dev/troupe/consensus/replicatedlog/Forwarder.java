@@ -1,11 +1,10 @@
 package dev.troupe.consensus.replicatedlog;
 
+import dev.troupe.consensus.replicatedlog.ForwardedRequest.Route;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Read;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Refused;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Request;
-import dev.troupe.consensus.replicatedlog.client.Failover;
-import dev.troupe.consensus.replicatedlog.client.ForwardedRequest;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
@@ -37,9 +36,9 @@ import org.apiguardian.api.API;
  */
 public final class Forwarder {
 
-  /** Creates the actor that routes one request. */
+  /** Chooses the route of each request. */
   private interface Routing {
-    Behavior<ForwardedRequest.Step> on(Request request, FrameLimit frame);
+    Route on(Request request);
   }
 
   private Forwarder() {}
@@ -115,15 +114,15 @@ public final class Forwarder {
         group,
         members -> {
           if (own.isPresent()) {
-            var failover = new Failover(silence, () -> List.of(own.get()));
-            return routing(() -> own, members, timeout, Optional.of(failover));
+            var tracker = new LeaderTracker<ActorRef<Command>>(silence, () -> List.of(own.get()));
+            return routing(() -> own, members, timeout, Optional.of(tracker));
           }
-          var failover =
-              new Failover(
+          var tracker =
+              new LeaderTracker<ActorRef<Command>>(
                   silence, () -> known.stream().flatMap(it -> members.find(it).stream()).toList());
           var inTurn = members.inTurn(known);
           var toLeader =
-              routing(() -> failover.leader.or(inTurn), members, timeout, Optional.of(failover));
+              routing(() -> tracker.leader().or(inTurn), members, timeout, Optional.of(tracker));
           return nearFirst(node, members, settings, toLeader);
         });
   }
@@ -145,14 +144,15 @@ public final class Forwarder {
         members -> {
           Supplier<List<ActorRef<Command>>> found =
               () -> contacts.get().stream().flatMap(it -> members.find(it).stream()).toList();
-          var failover = new Failover(settings.pipeline().resendAfter(), found);
+          var tracker =
+              new LeaderTracker<ActorRef<Command>>(settings.pipeline().resendAfter(), found);
           var inTurn = members.inTurnOf(contacts);
           var toLeader =
               routing(
-                  () -> failover.leader.filter(found.get()::contains).or(inTurn),
+                  () -> tracker.leader().filter(found.get()::contains).or(inTurn),
                   members,
                   settings.waiting().patience(),
-                  Optional.of(failover));
+                  Optional.of(tracker));
           return settings.founders().contains(node.id())
               ? toLeader
               : nearFirst(node, members, settings, toLeader);
@@ -163,10 +163,8 @@ public final class Forwarder {
       Supplier<Optional<ActorRef<Command>>> firstContact,
       Peers<Command> members,
       Duration timeout,
-      Optional<Failover> failover) {
-    return (request, frame) ->
-        ForwardedRequest.create(
-            request, frame, firstContact, members, timeout, Optional.empty(), failover);
+      Optional<LeaderTracker<ActorRef<Command>>> tracker) {
+    return request -> new Route(firstContact, members, timeout, Optional.empty(), tracker);
   }
 
   /** Routes reads to this node's zone first, if there are zones, and the rest as {@code others}. */
@@ -181,15 +179,14 @@ public final class Forwarder {
     var first = new ArrayList<>(near);
     var then = new ArrayList<>(settings.founders().all());
     then.removeAll(near);
-    return (request, frame) -> {
+    return request -> {
       if (!(request instanceof Read)) {
-        return others.on(request, frame);
+        return others.on(request);
       }
       Collections.rotate(first, 1);
       Collections.rotate(then, 1);
       var order = Stream.concat(first.stream(), then.stream()).toList();
-      return ForwardedRequest.create(
-          request, frame, members.inTurn(order), members, timeout, hedge, Optional.empty());
+      return new Route(members.inTurn(order), members, timeout, hedge, Optional.empty());
     };
   }
 
@@ -207,7 +204,10 @@ public final class Forwarder {
                     .checkRequest(ForwardedRequest.payloadBytes(request))
                     .ifPresentOrElse(
                         reason -> request.replyTo().tell(new Refused(request.id(), reason, true)),
-                        () -> context.spawnAnonymous(resuming(routing.on(request, frame))));
+                        () ->
+                            context.spawnAnonymous(
+                                resuming(
+                                    ForwardedRequest.create(request, frame, routing.on(request)))));
                 return Behaviors.same();
               });
         });

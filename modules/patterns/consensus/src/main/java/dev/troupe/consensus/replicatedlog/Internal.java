@@ -1,10 +1,8 @@
 package dev.troupe.consensus.replicatedlog;
 
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Leadership;
-import dev.troupe.consensus.replicatedlog.raft.ReplicatedLogState;
 import dev.troupe.core.node.NodeId;
 import java.util.List;
-import java.util.function.BiConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apiguardian.api.API;
 
@@ -58,8 +56,8 @@ public sealed interface Internal extends ReplicatedLog.Command {
 
   record Unsubscribe(ActorRef<Leadership> subscriber) implements Internal {}
 
-  /** A function of {@code LogAccess}, which gets the protocol state and the time. */
-  record Run(BiConsumer<ReplicatedLogState, Long> function) implements Internal {}
+  /** Admits {@code LogAccess.Run}: a sealed type cannot permit one of another package. */
+  non-sealed interface Access extends Internal {}
 
   /** Reads compacted entries for {@code LogAccess}. */
   record Load(Effect.Load range, ActorRef<Loaded> replyTo) implements Internal {}

@@ -13,8 +13,8 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Following;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Leadership;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Request;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Subscribe;
-import dev.troupe.consensus.replicatedlog.client.GroupErrors;
 import dev.troupe.consensus.replicatedlog.raft.GroupMonitor;
+import dev.troupe.consensus.replicatedlog.raft.LogAccess;
 import dev.troupe.consensus.replicatedlog.raft.Observer;
 import dev.troupe.consensus.replicatedlog.raft.ProtocolTrace;
 import dev.troupe.consensus.replicatedlog.raft.ReplicatedLogState;
@@ -302,7 +302,7 @@ public final class Replicator {
         context.watchWith(subscriber, new Unsubscribe(subscriber));
         subscriber.tell(leadership);
       }
-      case Internal.Run(var function) -> function.accept(protocol, now);
+      case Internal.Access run -> ((LogAccess.Run) run).function().accept(protocol, now);
       case Unsubscribe(var subscriber) -> subscribers.remove(subscriber);
       case StoreEnded ended -> {
         protocol.end(now);

@@ -145,11 +145,11 @@ public interface StateMachine {
    * Advances the group time, and expires what is due. It is called before a command with a later
    * timestamp is applied, and at least once when {@link #nextDue} has passed.
    *
-   * @param moment the group time in milliseconds. It never decreases, and never advances faster
+   * @param millis the group time in milliseconds. It never decreases, and never advances faster
    *     than the leader's clock. It falls behind real time while there is no leader, and at each
    *     change of leader
    */
-  default void timeIs(long moment) {
+  default void timeIs(long millis) {
     // Most state machines need no time.
   }
 

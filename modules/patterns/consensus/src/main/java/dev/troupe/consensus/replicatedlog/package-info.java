@@ -62,7 +62,7 @@
  *
  * <p><b>Structure.</b> This package has the API, and the records that are stored or sent by name.
  * The actor {@code Replicator} runs the protocol of the subpackage {@code raft}, and never blocks
- * on the disk: {@code storage} writes its log. {@code client} routes requests to the leader.
+ * on the disk: {@code storage} writes its log. {@code Forwarder} routes requests to the leader.
  *
  * <p><b>Batching.</b> The entries that arrive during one write to the leader's disk form the next
  * batch, for all disks, which write concurrently. If the leader's disk stalls, batches go out with

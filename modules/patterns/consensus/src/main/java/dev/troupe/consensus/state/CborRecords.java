@@ -37,6 +37,13 @@ public final class CborRecords {
     String value();
   }
 
+  /** A record of a newer build. Nodes of commit 8d105fb8 recognize it by its message. */
+  public static final class UnknownRecordException extends IllegalArgumentException {
+    UnknownRecordException(String name) {
+      super(name + " is not known to this build: use the one that wrote it");
+    }
+  }
+
   static final int VERSION = 1;
 
   static final ObjectMapper CBOR = mapper().build();
@@ -158,8 +165,7 @@ public final class CborRecords {
       String name = from.nextTextValue();
       Class<?> type = name == null ? null : records.get(name);
       if (type == null) {
-        throw new IllegalArgumentException(
-            "%s is not known to this build: use the one that wrote it".formatted(name));
+        throw new UnknownRecordException(name);
       }
       from.nextToken();
       return CBOR.readValue(from, type);

@@ -22,9 +22,9 @@ public interface ReplicatedState<S extends ReplicatedState<S>> {
   /**
    * Applies a committed change.
    *
-   * @param moment the group time in milliseconds, see {@link #pass}; 0 unless {@link #needsTime}
+   * @param millis the group time in milliseconds, see {@link #pass}; 0 unless {@link #needsTime}
    */
-  Step<S> apply(Change<?> change, long moment);
+  Step<S> apply(Change<?> change, long millis);
 
   /** Returns the result of a query, or empty if an {@link Awaited} query has none yet. */
   Optional<?> answer(Ask<?> question);
@@ -54,9 +54,9 @@ public interface ReplicatedState<S extends ReplicatedState<S>> {
    * Expires what is due at this time. It is called whenever the group time advances: before a
    * change, and when {@link #nextDue} has passed. The step's reply is ignored.
    *
-   * @param moment the group time in milliseconds, see {@code StateMachine.timeIs}
+   * @param millis the group time in milliseconds, see {@code StateMachine.timeIs}
    */
-  default Step<S> pass(long moment) {
+  default Step<S> pass(long millis) {
     return Step.of(self(), null);
   }
 

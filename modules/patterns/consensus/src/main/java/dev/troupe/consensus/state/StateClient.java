@@ -2,6 +2,7 @@ package dev.troupe.consensus.state;
 
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.replicatedlog.FrameLimit;
+import dev.troupe.consensus.replicatedlog.GroupErrors;
 import dev.troupe.consensus.replicatedlog.ReadPolicy;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Applied;
@@ -15,7 +16,6 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.SessionExpired;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.SessionOpened;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
-import dev.troupe.consensus.replicatedlog.client.GroupErrors;
 import dev.troupe.consensus.state.Ask.Awaited;
 import dev.troupe.consensus.state.Ask.Change;
 import dev.troupe.consensus.state.Ask.Refusal;

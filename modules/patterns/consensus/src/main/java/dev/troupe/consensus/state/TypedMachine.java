@@ -43,7 +43,7 @@ public class TypedMachine<S extends ReplicatedState<S>> implements StateMachine 
   private SortedMap<String, Long> limits = Collections.emptySortedMap();
   private int featureLevel = FeatureLevel.INITIAL;
   private SizeLimits sizes = SizeLimits.DEFAULT;
-  private long moment;
+  private long millis;
   private long applied;
 
   /**
@@ -111,7 +111,7 @@ public class TypedMachine<S extends ReplicatedState<S>> implements StateMachine 
   @Override
   public byte[] apply(long index, byte[] command) {
     applied = index;
-    var step = state.apply((Change<?>) form.message(command), moment);
+    var step = state.apply((Change<?>) form.message(command), millis);
     Optional<byte[]> reply;
     try {
       reply = form.bytesWithin(step.reply(), sizes.replyBytes());
@@ -154,7 +154,7 @@ public class TypedMachine<S extends ReplicatedState<S>> implements StateMachine 
 
   @Override
   public void timeIs(long now) {
-    moment = now;
+    millis = now;
     take(state.pass(now));
   }
 
@@ -167,7 +167,7 @@ public class TypedMachine<S extends ReplicatedState<S>> implements StateMachine 
   @API(status = API.Status.INTERNAL)
   public void continueAfterRestore(long firstToken) {
     if ((ReplicatedState<S>) state instanceof RestorableState<S> restorable) {
-      take(restorable.afterRestore(firstToken, moment));
+      take(restorable.afterRestore(firstToken, millis));
     }
   }
 

@@ -150,11 +150,6 @@ final class Candidacy implements Role {
   }
 
   @Override
-  public Role flush(long now) {
-    return this;
-  }
-
-  @Override
   public void leave(long now) {
     // A candidate holds no pending requests.
   }

@@ -129,16 +129,7 @@ final class Following implements Role {
       server.tell(new ReplicatedLog.Following(server.term(), leader));
       server.carried.leaderIs(from).ifPresent(server::answer);
     } else if (!leader.get().equals(from)) {
-      // Impossible while votes are durable and each counts once, but it must be visible if it
-      // happens.
-      server.report(
-          "two-leaders-in-one-term",
-          "generation",
-          server.term(),
-          "known",
-          leader.get().name(),
-          "claims",
-          from.name());
+      Role.reportRival(server, leader.get(), from);
       return false;
     }
     server.bindUntil(now + server.settings.timing().shortest().toNanos());
@@ -259,11 +250,6 @@ final class Following implements Role {
 
   @Override
   public Role stored(long now) {
-    return this;
-  }
-
-  @Override
-  public Role flush(long now) {
     return this;
   }
 

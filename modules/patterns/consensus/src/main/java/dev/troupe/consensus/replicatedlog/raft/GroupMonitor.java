@@ -1,10 +1,10 @@
 package dev.troupe.consensus.replicatedlog.raft;
 
 import dev.troupe.consensus.quorum.QuorumHealth;
+import dev.troupe.consensus.replicatedlog.GroupErrors;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Follower;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Missing;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
-import dev.troupe.consensus.replicatedlog.client.GroupErrors;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.trace.Trace;
 import java.time.Duration;

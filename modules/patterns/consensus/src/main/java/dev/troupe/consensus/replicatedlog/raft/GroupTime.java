@@ -26,7 +26,7 @@ final class GroupTime {
   private final long heartbeatMillis;
 
   /** Group time in nanoseconds, as of {@link #readAt} on the monotonic clock. */
-  private long moment;
+  private long nanos;
 
   private long readAt;
 
@@ -42,7 +42,7 @@ final class GroupTime {
 
   /** Starts a term at the given group time, whatever this member counted in an earlier term. */
   void lead(long fromMillis, long now) {
-    moment = TimeUnit.MILLISECONDS.toNanos(fromMillis);
+    nanos = TimeUnit.MILLISECONDS.toNanos(fromMillis);
     electedAt = fromMillis;
     writtenAt = fromMillis;
     readAt = now;
@@ -50,15 +50,15 @@ final class GroupTime {
 
   /** Returns the group time in milliseconds. It is at least 1, because 0 means "no timestamp". */
   long at(long now) {
-    moment += Math.clamp(now - readAt, 0, maxStep);
+    nanos += Math.clamp(now - readAt, 0, maxStep);
     readAt = now;
-    return Math.max(1, TimeUnit.NANOSECONDS.toMillis(moment));
+    return Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos));
   }
 
   /** Follows the one jump that the applied time can make: to the time of a restored state. */
   void notBefore(long millis) {
     if (millis > writtenAt) {
-      moment = Math.max(moment, TimeUnit.MILLISECONDS.toNanos(millis));
+      nanos = Math.max(nanos, TimeUnit.MILLISECONDS.toNanos(millis));
       writtenAt = millis;
     }
   }
@@ -90,6 +90,6 @@ final class GroupTime {
   long when(long millis) {
     return millis == Long.MAX_VALUE
         ? Long.MAX_VALUE
-        : readAt + (TimeUnit.MILLISECONDS.toNanos(Math.max(0, millis)) - moment);
+        : readAt + (TimeUnit.MILLISECONDS.toNanos(Math.max(0, millis)) - nanos);
   }
 }

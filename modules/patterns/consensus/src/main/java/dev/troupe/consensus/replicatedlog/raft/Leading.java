@@ -231,17 +231,7 @@ final class Leading implements Role {
       }
       case Letter.Limits(var configured) -> limits.replied(from, configured);
       case AskReadIndex ask -> read(new Member(from, ask.id()), ask.lease(), now);
-      case Append append ->
-          // Impossible while votes are durable and each counts once, but it must be visible if it
-          // happens.
-          server.report(
-              "two-leaders-in-one-term",
-              "generation",
-              server.term(),
-              "known",
-              server.self.name(),
-              "claims",
-              from.name());
+      case Append append -> Role.reportRival(server, server.self, from);
       default -> {
         // A late vote, or a late response to a request of an earlier role.
       }

@@ -53,7 +53,7 @@ final class Log {
   }
 
   /** The latest timestamp of the entries in memory, or 0 if none has one. */
-  long moment() {
+  long millis() {
     return entries.stream().mapToLong(Entry::moment).max().orElse(0);
   }
 

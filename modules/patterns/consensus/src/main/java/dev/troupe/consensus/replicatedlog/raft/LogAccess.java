@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.failedStage;
 
 import dev.troupe.consensus.replicatedlog.Effect;
 import dev.troupe.consensus.replicatedlog.Entry;
+import dev.troupe.consensus.replicatedlog.GroupErrors;
 import dev.troupe.consensus.replicatedlog.Internal;
 import dev.troupe.consensus.replicatedlog.Members;
 import dev.troupe.consensus.replicatedlog.ReadPolicy;
@@ -13,7 +14,6 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.StateMachine;
 import dev.troupe.consensus.replicatedlog.Taken;
 import dev.troupe.consensus.replicatedlog.Transcript;
-import dev.troupe.consensus.replicatedlog.client.GroupErrors;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.ask.Asks;
 import dev.troupe.core.extension.UnavailableException;
@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -35,6 +36,9 @@ import org.apiguardian.api.API;
 /** What a backup or a restore needs from a member on this node. Thread-safe. */
 @API(status = API.Status.INTERNAL)
 public record LogAccess(ActorSystem<?> system, ActorRef<ReplicatedLog.Command> member) {
+
+  /** A function that the member calls with its protocol state and the time. */
+  public record Run(BiConsumer<ReplicatedLogState, Long> function) implements Internal.Access {}
 
   /** A query that the member answers by itself. */
   static final Bytes BARRIER = Bytes.of("\0troupe.replicated-log.barrier");
@@ -107,8 +111,7 @@ public record LogAccess(ActorSystem<?> system, ActorRef<ReplicatedLog.Command> m
                       T result = reader.apply(applied(state.server()));
                       state.holdCommits(holds, now);
                       if (holds) {
-                        var release =
-                            new Internal.Run((later, time) -> later.holdCommits(false, time));
+                        var release = new Run((later, time) -> later.holdCommits(false, time));
                         system
                             .scheduler()
                             .scheduleOnce(
@@ -168,7 +171,7 @@ public record LogAccess(ActorSystem<?> system, ActorRef<ReplicatedLog.Command> m
   /** On a leader, makes all members keep the later entries, as they do for a lagging member. */
   public void keepAfter(long index) {
     member.tell(
-        new Internal.Run(
+        new Run(
             (state, now) -> {
               var needed = new TreeMap<>(state.server().needed());
               needed.put(BACKUP, index + 1);
@@ -219,7 +222,7 @@ public record LogAccess(ActorSystem<?> system, ActorRef<ReplicatedLog.Command> m
         .<ReplicatedLog.Command, CompletionStage<T>>ask(
             member,
             replyTo ->
-                new Internal.Run(
+                new Run(
                     (state, now) ->
                         replyTo.tell(
                             completedStage(state).thenApply(it -> function.apply(it, now)))),

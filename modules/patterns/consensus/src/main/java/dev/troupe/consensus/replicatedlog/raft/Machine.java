@@ -84,7 +84,7 @@ public final class Machine {
   /** The total size of all entries applied since the group began. */
   private long bytes;
 
-  private long moment;
+  private long millis;
   private boolean isSeeded;
 
   /** The last applied configuration; null before the first. */
@@ -124,8 +124,8 @@ public final class Machine {
   }
 
   /** The group time at the last applied entry. */
-  long moment() {
-    return moment;
+  long millis() {
+    return millis;
   }
 
   /** The group time of the next expiry. */
@@ -141,9 +141,9 @@ public final class Machine {
     }
     applied = entry.index();
     bytes += entry.bytes();
-    if (entry.moment() > moment) {
-      moment = entry.moment();
-      user.timeIs(moment);
+    if (entry.moment() > millis) {
+      millis = entry.moment();
+      user.timeIs(millis);
     }
     return switch (entry.payload()) {
       case Blank blank -> new Noted();
@@ -196,8 +196,8 @@ public final class Machine {
     follow(members);
     user.membersAre(members);
     user.continueAfterRestore(firstToken);
-    moment = Math.max(moment, former.moment);
-    user.timeIs(moment);
+    millis = Math.max(millis, former.millis);
+    user.timeIs(millis);
     isSeeded = true;
   }
 
@@ -279,7 +279,7 @@ public final class Machine {
       out.writeByte(version);
       out.writeLong(bytes);
       if (version >= TIMED) {
-        out.writeLong(moment);
+        out.writeLong(millis);
       }
       sessions.write(out);
     } catch (IOException e) {
@@ -321,7 +321,7 @@ public final class Machine {
   }
 
   /** The fields at the start of an image. */
-  private record Head(int version, long bytes, long moment) {
+  private record Head(int version, long bytes, long millis) {
 
     static Head read(DataInputStream in, Snapshot of) throws IOException {
       int version = in.readByte();
@@ -362,7 +362,7 @@ public final class Machine {
     try (var in = new DataInputStream(new ByteArrayInputStream(snapshot.image().array()))) {
       var head = Head.read(in, snapshot);
       bytes = head.bytes();
-      moment = head.moment();
+      millis = head.millis();
       isSeeded = head.version() == SEEDED;
       seed.clear();
       follow(snapshot.members());
@@ -370,7 +370,7 @@ public final class Machine {
       user.restore(in);
       user.membersAre(snapshot.members());
       if (user.needsTime()) {
-        user.timeIs(moment);
+        user.timeIs(millis);
       }
       applied = snapshot.index();
     } catch (IOException e) {

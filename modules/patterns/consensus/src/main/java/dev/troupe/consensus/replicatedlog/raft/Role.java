@@ -32,7 +32,9 @@ sealed interface Role permits Following, Candidacy, Leading {
   Role stored(long now);
 
   /** Ends a batch of messages: writes and sends what they have produced. */
-  Role flush(long now);
+  default Role flush(long now) {
+    return this;
+  }
 
   /** Whether {@link #flush} has something to do. */
   default boolean wantsFlush() {
@@ -41,4 +43,18 @@ sealed interface Role permits Following, Candidacy, Leading {
 
   /** Called when the role ends. Replies to its pending requests. */
   void leave(long now);
+
+  /**
+   * Impossible while votes are durable and each counts once, but it must be visible if it happens.
+   */
+  static void reportRival(Server server, NodeId known, NodeId rival) {
+    server.report(
+        "two-leaders-in-one-term",
+        "generation",
+        server.term(),
+        "known",
+        known.name(),
+        "claims",
+        rival.name());
+  }
 }

@@ -317,7 +317,7 @@ public final class Server {
 
   /** Starts the clock of a new leader at the last timestamp in its log. */
   void startTime(long now) {
-    time.lead(Math.max(Math.max(machine.moment(), log.moment()), announcedTime), now);
+    time.lead(Math.max(Math.max(machine.millis(), log.millis()), announcedTime), now);
     announcedTime = 0;
   }
 
@@ -342,8 +342,8 @@ public final class Server {
 
   /** Appends a leader's new entry, with a timestamp if the state machine needs the group time. */
   Entry append(Entry.Payload payload, long now) {
-    long moment = machine.needsTime() ? time.stamp(now) : 0;
-    var entry = new Entry(log.lastIndex() + 1, term, payload, moment);
+    long millis = machine.needsTime() ? time.stamp(now) : 0;
+    var entry = new Entry(log.lastIndex() + 1, term, payload, millis);
     append(entry);
     return entry;
   }
@@ -402,7 +402,7 @@ public final class Server {
       provenance.committed(entry);
       then.applied(entry, machine.apply(entry));
     }
-    time.notBefore(machine.moment());
+    time.notBefore(machine.millis());
     if (snapshots.isDue() && !machine.seed.isIncomplete()) {
       submitEntries(); // the entries that the snapshot covers must reach the disk first
       effects.addAll(snapshots.take());

@@ -93,7 +93,7 @@ class FeatureLevelFormatTest {
     assertThat(snapshot.members()).isEqualTo(members);
     var reader = machine();
     reader.restore(snapshot);
-    assertThat(reader.moment()).isEqualTo(1_500);
+    assertThat(reader.millis()).isEqualTo(1_500);
     assertThat(reader.peek(put)).isEqualTo(new Sessions.Done(3, bytes(new Stock.Amount(5))));
     assertThat(reader.query(bytes(new Stock.Get("app/settings"))))
         .isEqualTo(bytes(new Stock.Amount(5)));

@@ -1,4 +1,4 @@
-package dev.troupe.consensus.replicatedlog.client;
+package dev.troupe.consensus.replicatedlog;
 
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.NotLeader;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Overloaded;

@@ -1,6 +1,5 @@
-package dev.troupe.consensus.replicatedlog.client;
+package dev.troupe.consensus.replicatedlog;
 
-import dev.troupe.consensus.replicatedlog.FrameLimit;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Applied;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.ChangeMembers;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.ChangeRules;
@@ -26,24 +25,20 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.apiguardian.api.API;
 
 /**
  * Routes one request to a member that can answer it. At most one member has the request at a time,
  * except for a hedged read, where the first reply wins.
  */
-@API(status = API.Status.INTERNAL)
-public final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.Step> {
+final class ForwardedRequest {
 
   /** Not a divisor of a second, so that a retry does not start just as the timeout expires. */
   private static final Duration PAUSE = Duration.ofMillis(49);
 
-  public sealed interface Step {}
+  sealed interface Step {}
 
   private record Answered(Reply reply) implements Step {}
 
@@ -55,12 +50,9 @@ public final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.St
 
   private final Request request;
   private final FrameLimit frame;
-  private final Supplier<Optional<ActorRef<Command>>> firstContact;
-  private final Peers<Command> members;
+  private final Route route;
   private final TimerScheduler<Step> timers;
   private final ActorRef<Reply> answers;
-  private final Optional<Duration> hedge;
-  private final Optional<Failover> failover;
 
   /** The member that was asked last. */
   private ActorRef<Command> asked;
@@ -77,49 +69,38 @@ public final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.St
   /**
    * @param firstContact supplies the member to try first, and again while there is no leader
    * @param hedge for reads only: how long to wait for a reply before also trying the next member
+   * @param tracker lets the request end before its timeout, if its member is silent and a witness
+   *     names another leader. Nothing is resent to a leader that is merely slow
    */
-  public static Behavior<Step> create(
-      Request request,
-      FrameLimit frame,
+  record Route(
       Supplier<Optional<ActorRef<Command>>> firstContact,
       Peers<Command> members,
       Duration timeout,
       Optional<Duration> hedge,
-      Optional<Failover> failover) {
+      Optional<LeaderTracker<ActorRef<Command>>> tracker) {}
+
+  static Behavior<Step> create(Request request, FrameLimit frame, Route route) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
-                timers -> {
-                  timers.startSingleTimer(new TooLate(), timeout);
-                  return new ForwardedRequest(
-                      request, frame, firstContact, members, hedge, failover, context, timers);
-                }));
+                timers ->
+                    Behaviors.receiveMessage(
+                        new ForwardedRequest(request, frame, route, context, timers)::receive)));
   }
 
   private ForwardedRequest(
       Request request,
       FrameLimit frame,
-      Supplier<Optional<ActorRef<Command>>> firstContact,
-      Peers<Command> members,
-      Optional<Duration> hedge,
-      Optional<Failover> failover,
+      Route route,
       ActorContext<Step> context,
       TimerScheduler<Step> timers) {
-    super(context);
     this.request = request;
     this.frame = frame;
-    this.firstContact = firstContact;
-    this.members = members;
-    this.hedge = hedge;
-    this.failover = failover;
+    this.route = route;
     this.timers = timers;
+    timers.startSingleTimer(new TooLate(), route.timeout);
     this.answers = context.messageAdapter(Reply.class, Answered::new);
     tryFirstContact();
-  }
-
-  @Override
-  public Receive<Step> createReceive() {
-    return newReceiveBuilder().onMessage(Step.class, this::receive).build();
   }
 
   private Behavior<Step> receive(Step step) {
@@ -127,16 +108,17 @@ public final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.St
       case Answered(NotLeader(long id, var leader)) -> {
         presumeLeader(Optional.empty());
         goOn(leader);
-        yield this;
+        yield Behaviors.same();
       }
-      case Answered(Refused no) when hedge.isPresent() && !refused && !no.lasting() -> {
+      case Answered(Refused no) when route.hedge.isPresent() && !refused && !no.lasting() -> {
         refused = true; // the member may lag, and another may not
         tryFirstContact();
-        yield this;
+        yield Behaviors.same();
       }
       case Answered(Status witness) when asksWitnesses() -> {
-        var other = witness.leader().flatMap(members::find).filter(it -> sent && !it.equals(asked));
-        yield other.isPresent() ? giveUp(other) : this;
+        var other =
+            witness.leader().flatMap(route.members::find).filter(it -> sent && !it.equals(asked));
+        yield other.isPresent() ? giveUp(other) : Behaviors.same();
       }
       case Answered(Reply reply) -> {
         if (reply instanceof Applied) {
@@ -146,11 +128,11 @@ public final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.St
       }
       case Probe probe -> {
         witnesses().forEach(witness -> witness.tell(new GetStatus(request.id(), answers)));
-        yield this;
+        yield Behaviors.same();
       }
       case Again again -> {
         tryFirstContact();
-        yield this;
+        yield Behaviors.same();
       }
       case TooLate late -> giveUp(Optional.empty());
     };
@@ -158,21 +140,22 @@ public final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.St
 
   /** Not for operators' requests: nobody retries them, and their reply can be a status too. */
   private boolean asksWitnesses() {
-    return failover.isPresent()
+    return route.tracker.isPresent()
         && (request instanceof Propose
             || request instanceof Read
             || request instanceof OpenSession);
   }
 
   private List<ActorRef<Command>> witnesses() {
-    return failover
+    return route
+        .tracker
         .filter(it -> sent && asksWitnesses())
         .map(it -> it.witnessesOf(asked))
         .orElse(List.of());
   }
 
   private void presumeLeader(Optional<ActorRef<Command>> leader) {
-    failover.ifPresent(it -> it.leader = leader);
+    route.tracker.ifPresent(it -> it.presume(leader));
   }
 
   private Behavior<Step> giveUp(Optional<ActorRef<Command>> leader) {
@@ -181,7 +164,7 @@ public final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.St
   }
 
   private void tryFirstContact() {
-    firstContact.get().ifPresentOrElse(this::ask, this::pause);
+    route.firstContact.get().ifPresentOrElse(this::ask, this::pause);
   }
 
   private void pause() {
@@ -197,17 +180,16 @@ public final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.St
     sent = true;
     asked = member;
     if (!witnesses().isEmpty()) {
-      timers.startTimerWithFixedDelay(new Probe(), failover.orElseThrow().interval);
+      timers.startTimerWithFixedDelay(new Probe(), route.tracker.orElseThrow().interval);
     }
     member.tell(answeredHere());
-    hedge.ifPresent(silence -> timers.startSingleTimer(new Again(), silence));
+    route.hedge.ifPresent(silence -> timers.startSingleTimer(new Again(), silence));
   }
 
   /** Follows one redirect to the leader. After a second redirect, it pauses and starts over. */
   private void goOn(Optional<NodeId> leader) {
     sent = false;
-    var found =
-        named.isEmpty() ? leader.flatMap(members::find) : Optional.<ActorRef<Command>>empty();
+    var found = leader.filter(any -> named.isEmpty()).flatMap(route.members::find);
     if (found.isPresent()) {
       named = leader;
       ask(found.get());
@@ -250,7 +232,7 @@ public final class ForwardedRequest extends AbstractBehavior<ForwardedRequest.St
     };
   }
 
-  public static int payloadBytes(Request request) {
+  static int payloadBytes(Request request) {
     return switch (request) {
       case Propose propose -> propose.command().length();
       case Read read -> read.query().length();
