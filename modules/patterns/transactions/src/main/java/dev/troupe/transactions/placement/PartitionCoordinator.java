@@ -248,7 +248,7 @@ final class PartitionCoordinator {
 
   private void decide() {
     var hosts = peers.values().stream().filter(it -> it.kind == Kind.HOST).toList();
-    // Whoever takes over the name then expects that all of its work has stopped with this actor.
+    // The next owner of the name then expects that all of its work has stopped with this actor.
     boolean isConfined =
         has(Kind.UNPARTITIONED)
             || cluster != null && !config.getString("pekko.cluster.singleton.use-lease").isEmpty();
