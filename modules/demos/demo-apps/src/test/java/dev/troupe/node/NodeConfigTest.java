@@ -48,7 +48,7 @@ class NodeConfigTest {
         "troupe.node.roles = [] | troupe.node.roles",
         "troupe.node.http.port = 70000 | troupe.node.http.port",
         "troupe.node.http.port = many | troupe.node.http.port",
-        "troupe.node.data = \"\" | troupe.node.data",
+        "troupe.node.data = \"\" | troupe.data-directory",
         "troupe.node.roles = [contender] | add ledger",
         "troupe.node.roles = [ledger], troupe.replicated-log.voters = [] | troupe.replicated-log.voters",
         "troupe.replicated-log.lease = 5s | troupe.replicated-log.lease",
@@ -83,7 +83,7 @@ class NodeConfigTest {
     Path file = Files.createFile(folder.resolve("file"));
     assertThatThrownBy(() -> start("troupe.node.data = \"" + file.resolve("data") + "\""))
         .isInstanceOf(SettingsException.class)
-        .hasMessageContaining("troupe.node.data")
+        .hasMessageContaining("troupe.data-directory")
         .hasMessageContaining(file.toString());
   }
 
@@ -144,7 +144,29 @@ class NodeConfigTest {
         .hasMessageContainingAll(words);
   }
 
-  @Test
+  @ParameterizedTest
+@ValueSource(strings = {
+"troupe { node-name = b, data-directory = /data/${troupe.node-name}, voters = [a, b] }",
+"troupe { node { id = b, data = /data/${troupe.node.id} }, replicated-log.voters = [a, b] }",
+"troupe { node-name = b, node.data = /data/${troupe.node.id}, voters = [a, b] }"})
+void currentAndFormerIdentityOverrideAProfile(String identity) throws IOException {
+Files.copy(Path.of("../../../conf/profiles/hosts.conf"), folder.resolve("hosts.conf"));
+var config = NodeConfig.load(Files.writeString(folder.resolve("own.conf"), "include \"hosts.conf\"\n" + identity));
+
+assertThat(config.getString("troupe.node-name")).isEqualTo("b");
+assertThat(config.getString("troupe.cluster-journal.node")).isEqualTo("b");
+assertThat(config.getString("troupe.data-directory")).isEqualTo("/data/b");
+assertThat(config.getStringList("troupe.replicated-log.voters")).containsExactly("a", "b");
+}
+
+@Test
+void namesAreHostnamesWithoutSeedNodes() {
+var config = NodeConfig.over(ConfigFactory.parseString("troupe { node-name = b, voters = [a, b], data-directory = d, node.roles = [member] }"));
+
+assertThat(Addresses.contacts(NodeSettings.from(config, Roles.standard()), config)).containsExactly("pekko://troupe@a:25520", "pekko://troupe@b:25520");
+}
+
+@Test
   void shippedExamplesLoad() {
     Path conf = Path.of("../../../conf");
     assertThat(NodeConfig.load(conf.resolve("node.conf")).getString("troupe.node.id"))

@@ -37,7 +37,8 @@ class NodeMainTest {
     String text =
         """
         include required(file("%1$s"))
-        troupe.node { data = "%2$s", trace = "%2$s/trace.jsonl", http.host = "%3$s" }
+        troupe.data-directory = "%2$s"
+            troupe.node { trace = "%2$s/trace.jsonl", http.host = "%3$s" }
         troupe.invoicing.batch-delay = 100ms
         pekko.remote.artery.canonical.hostname = "%3$s"
         pekko.cluster.seed-nodes = ["pekko://troupe@%3$s:25520"]
@@ -86,8 +87,8 @@ class NodeMainTest {
     Path file = Files.createFile(folder.resolve("file"));
     String data = file.resolve("data").toString();
     assertRefused(
-        start("n.conf", "troupe.node.data = \"" + data + "\""),
-        "troupe.node.data = " + data,
+        start("n.conf", "troupe.data-directory = \"" + data + "\""),
+        "troupe.data-directory = " + data,
         "name a writable folder");
   }
 
@@ -142,7 +143,7 @@ class NodeMainTest {
               pekko.remote.artery.canonical.hostname = "%1$s"
               """
                   .formatted(other)),
-          "troupe.node.data = " + folder.resolve("data"),
+          "troupe.data-directory = " + folder.resolve("data"),
           "locked",
           "Stop the lock holder first");
 
@@ -314,8 +315,8 @@ class NodeMainTest {
       assertThat(other.errors().lines()).hasSize(1);
     }
     assertRefused(
-        start("stranger.conf", "troupe.node.id = node-2"),
-        "troupe.node.id",
+        start("stranger.conf", "troupe.node-name = node-2"),
+        "troupe.node-name",
         "has the data of node-1",
         "use a separate folder");
   }

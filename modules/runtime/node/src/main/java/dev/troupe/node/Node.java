@@ -42,7 +42,7 @@ public final class Node {
   /** The version of Troupe. */
   public static final String VERSION = "0.1.0";
 
-  private static final String SEEDS = "pekko.cluster.seed-nodes";
+  
 
   /** If joining takes longer, the API starts anyway and can report what the node is waiting for. */
   private static final Duration JOINING_FIRST = Duration.ofSeconds(3);
@@ -83,7 +83,7 @@ public final class Node {
     var starters = roles.starters(settings.id(), settings.roles(), config);
     var endpoints = EndpointSettings.from(config);
     RequestTimeout.check(config);
-    TlsStores.check(config);
+    TlsStores.check(config); var contacts = Addresses.contacts(settings, config);
     settings.data().check(config);
     Addresses.check(settings, config);
     var metrics = new Metrics();
@@ -95,7 +95,7 @@ public final class Node {
     var system =
         createSystem(
             guardian, settings, trace, messages, config, listener, metrics, instrumentation);
-    Formation.start(system, new Keys(config).texts(SEEDS), context.join());
+    Formation.start(system, contacts, context.join());
     Watchdog.start(system, context.join(), false);
     var member = new CountDownLatch(1);
     ShutdownHandoff.install(system, context.join(), config);
@@ -152,8 +152,8 @@ public final class Node {
                 Map.of(
                     "pekko.cluster.roles",
                     roles,
-                    SEEDS, // formation joins instead, because each of Pekko's attempts is expensive
-                    // for the members
+                    // Formation joins instead: each of Pekko's attempts is expensive for the members.
+NodeConfig.SEEDS,
                     List.of(),
                     "troupe.cluster.formation", // the node always starts these two itself
                     false,

@@ -1,5 +1,7 @@
 package dev.troupe.node;
 
+import com.typesafe.config.ConfigOriginFactory;
+import dev.troupe.core.settings.Keys;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -18,7 +20,19 @@ import java.util.Objects;
  */
 public final class NodeConfig {
 
-  private NodeConfig() {}
+  static final String NAME = "troupe.node-name";
+static final String DATA = "troupe.data-directory";
+static final String VOTERS = "troupe.voters";
+static final String SEEDS = "pekko.cluster.seed-nodes";
+
+/** Lets a file substitute the former names, and gives the actor protocols their voters. */
+private static final Config ALIASES = ConfigFactory.parseString(
+          """
+          troupe.node { id = ${?troupe.node-name}, data = ${?troupe.data-directory} }
+          troupe.replicated-log.voters = ${?troupe.voters}
+          """);
+
+private NodeConfig() {}
 
   /**
    * @throws SettingsException if the file cannot be read or has an unknown key; a misspelled key
@@ -37,7 +51,7 @@ public final class NodeConfig {
           .filter(Objects::nonNull)
           .distinct()
           .forEach(included -> checkText(Path.of(included)));
-      return over(read.resolve());
+      return over(read.withFallback(ALIASES).resolve());
     } catch (ConfigException e) {
       throw new SettingsException("the configuration file cannot be used: " + e.getMessage());
     }
@@ -60,8 +74,27 @@ public final class NodeConfig {
         ConfigFactory.parseResources("troupe-node.conf")
             .withFallback(ConfigFactory.defaultReference());
     refuseUnknown(settings, defaults);
-    return settings.withFallback(defaults).resolve();
-  }
+    Config own = settings.withFallback(ALIASES);
+Config resolved = own.withFallback(defaults).resolve();
+own = alias(alias(own, resolved, "troupe.node.id", NAME), resolved, "troupe.node.data", DATA);
+if (isAddressedByName(resolved)) {
+own = own.withFallback(ConfigFactory.parseString("pekko.remote.artery.canonical.hostname = ${" + NAME + "}"));
+}
+return own.withFallback(defaults).resolve();
+}
+
+/** Without seed nodes, the names of the nodes are their hostnames, as with the starter. */
+static boolean isAddressedByName(Config config) {
+var keys = new Keys(config);
+return keys.texts(SEEDS).isEmpty() && !keys.texts(VOTERS).isEmpty();
+}
+
+/** The former name wins, because a file may set it after it includes one of our profiles. */
+private static Config alias(Config own, Config resolved, String former, String current) {
+var value = resolved.getValue(former);
+var origin = ConfigOriginFactory.newSimple(value.origin().description() + ", as " + former);
+return value.equals(resolved.getValue(current)) ? own : own.withValue(current, value.withOrigin(origin));
+}
 
   private static void refuseUnknown(Config settings, Config defaults) {
     for (String root : settings.root().keySet()) {

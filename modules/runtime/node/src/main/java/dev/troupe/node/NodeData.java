@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A node's data folder, with the journal, the snapshots and the id of the owning node.
  *
- * @param folder the value of {@code troupe.node.data}
+ * @param folder the value of {@code troupe.data-directory}
  */
 record NodeData(Path folder) {
 
@@ -95,12 +95,12 @@ record NodeData(Path folder) {
     writable();
     try {
       var owner = owner();
-      String id = config.getString("troupe.node.id");
+      String id = config.getString("troupe.node-name");
       if (owner.isPresent() && !owner.get().equals(id)) {
         throw SettingsException.of(
             config,
-            "troupe.node.id",
-            "troupe.node.data = %s has the data of %s, not of %s: use a separate folder, or start the node as %s"
+            "troupe.node-name",
+            "troupe.data-directory = %s has the data of %s, not of %s: use a separate folder, or start the node as %s"
                 .formatted(folder, owner.get(), id, owner.get()));
       }
       var settings = JournalSettings.from(config, "troupe.journal");
@@ -149,7 +149,7 @@ record NodeData(Path folder) {
 
   private SettingsException unusable(IOException e) {
     return new SettingsException(
-        "troupe.node.data = %s cannot be used: %s".formatted(folder, e.getMessage()));
+        "troupe.data-directory = %s cannot be used: %s".formatted(folder, e.getMessage()));
   }
 
   /** Tests by writing, because permissions do not reveal a full or read-only disk. */
@@ -159,7 +159,7 @@ record NodeData(Path folder) {
       Files.delete(Files.createTempFile(folder, "writable", ".probe"));
     } catch (IOException e) {
       throw new SettingsException(
-          "troupe.node.data = %s cannot be written (%s): name a writable folder"
+          "troupe.data-directory = %s cannot be written (%s): name a writable folder"
               .formatted(folder, e));
     }
   }

@@ -42,7 +42,7 @@ record NodeSettings(
     return new NodeSettings(
         id(keys),
         roles(keys, known),
-        new NodeData(Path.of(keys.text("troupe.node.data"))),
+        new NodeData(Path.of(keys.text("troupe.data-directory"))),
         file(config, "troupe.node.trace"),
         file(config, "troupe.node.messages"),
         keys.text("troupe.node.http.host"),
@@ -57,11 +57,11 @@ record NodeSettings(
   }
 
   private static NodeId id(Keys keys) {
-    String text = keys.text("troupe.node.id");
+    String text = keys.text("troupe.node-name");
     try {
       return new NodeId(text);
     } catch (IllegalArgumentException e) {
-      throw keys.refuse("troupe.node.id", e.getMessage());
+      throw keys.refuse("troupe.node-name", e.getMessage());
     }
   }
 

@@ -27,7 +27,7 @@ class NodeDataTest {
 
   private void start(String id) {
     var data = new NodeData(folder);
-    Config settings = ConfigFactory.parseString("troupe.node.id = " + id);
+    Config settings = ConfigFactory.parseString("troupe.node-name = " + id);
     data.check(data.plugins().withFallback(NodeConfig.over(settings)));
   }
 
@@ -37,7 +37,7 @@ class NodeDataTest {
     start("node-1");
     assertThatThrownBy(() -> start("node-2"))
         .isInstanceOf(SettingsException.class)
-        .hasMessageContainingAll("troupe.node.id", "node-2", folder.toString(), "data of node-1");
+        .hasMessageContainingAll("troupe.node-name", "node-2", folder.toString(), "data of node-1");
     start("node-1");
   }
 

@@ -75,9 +75,9 @@ final class NodeFolder {
   void writeConfiguration(
       NodeSpec node, Config extra, int httpPort, String host, List<String> seeds, boolean watched) {
     Map<String, Object> own = new LinkedHashMap<>();
-    own.put("troupe.node.id", node.id());
+    own.put("troupe.node-name", node.id());
     own.put("troupe.node.roles", node.roles());
-    own.put("troupe.node.data", data().toString());
+    own.put("troupe.data-directory", data().toString());
     own.put("troupe.node.trace", trace().toString());
     if (watched) {
       own.put("troupe.node.messages", messages().toString());

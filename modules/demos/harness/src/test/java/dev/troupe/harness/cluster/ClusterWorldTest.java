@@ -82,9 +82,9 @@ class ClusterWorldTest {
     assertThat(get(world.http("node-2"), "/ready")).isEmpty();
     String host = world.http("node-2").getHost();
     Config conf = ConfigFactory.parseFile(folder.resolve("node-2/node.conf").toFile());
-    assertThat(conf.getString("troupe.node.id")).isEqualTo("node-2");
+    assertThat(conf.getString("troupe.node-name")).isEqualTo("node-2");
     assertThat(conf.getStringList("troupe.node.roles")).containsExactly("member");
-    assertThat(Path.of(conf.getString("troupe.node.data"))).isDirectory();
+    assertThat(Path.of(conf.getString("troupe.data-directory"))).isDirectory();
     assertThat(conf.getString("pekko.remote.artery.canonical.hostname")).isEqualTo(host);
     assertThat(conf.getInt("pekko.remote.artery.canonical.port")).isEqualTo(25_520);
     assertThat(conf.getInt("pekko.remote.artery.bind.port")).isEqualTo(25_521);

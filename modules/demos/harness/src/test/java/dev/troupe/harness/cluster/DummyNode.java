@@ -28,7 +28,7 @@ public final class DummyNode {
 
   private DummyNode(Config config) {
     this.config = config;
-    this.id = config.getString("troupe.node.id");
+    this.id = config.getString("troupe.node-name");
     this.trace = Path.of(config.getString("troupe.node.trace"));
   }
 

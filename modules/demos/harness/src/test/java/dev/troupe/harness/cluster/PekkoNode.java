@@ -38,7 +38,7 @@ public final class PekkoNode {
   private final Path trace;
 
   private PekkoNode(Config config) {
-    this.id = config.getString("troupe.node.id");
+    this.id = config.getString("troupe.node-name");
     this.trace = Path.of(config.getString("troupe.node.trace"));
   }
 

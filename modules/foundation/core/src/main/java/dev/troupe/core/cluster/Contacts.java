@@ -1,5 +1,6 @@
 package dev.troupe.core.cluster;
 
+import org.apiguardian.api.API;
 import com.typesafe.config.Config;
 import dev.troupe.core.settings.Keys;
 import java.util.List;
@@ -7,7 +8,8 @@ import java.util.regex.Pattern;
 import org.apache.pekko.actor.Address;
 
 /** Derives the addresses of the nodes that form the cluster from the names of the voters. */
-final class Contacts {
+@API(status = API.Status.INTERNAL)
+public final class Contacts {
 
   static final String SEEDS = "pekko.cluster.seed-nodes";
 
@@ -23,7 +25,7 @@ final class Contacts {
    * @param name this node's name
    * @throws dev.troupe.core.settings.SettingsException if the addresses cannot be derived
    */
-  static List<String> of(Config config, Address self, String name) {
+  public static List<String> of(Config config, Address self, String name) {
     var keys = new Keys(config);
     if (!keys.texts(SEEDS).isEmpty()) {
       return keys.texts(SEEDS);

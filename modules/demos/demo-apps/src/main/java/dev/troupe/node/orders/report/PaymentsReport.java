@@ -87,7 +87,7 @@ public final class PaymentsReport {
     }
     var database = new JdbcDataSource();
     if (where.equals("embedded")) {
-      Path file = Path.of(config.getString("troupe.node.data"), "views", "payments");
+      Path file = Path.of(config.getString("troupe.data-directory"), "views", "payments");
       database.setURL(
           "jdbc:h2:file:%s;WRITE_DELAY=0;DB_CLOSE_DELAY=-1".formatted(file.toAbsolutePath()));
     } else if (where.startsWith("jdbc:h2:")) {
