@@ -145,28 +145,36 @@ class NodeConfigTest {
   }
 
   @ParameterizedTest
-@ValueSource(strings = {
-"troupe { node-name = b, data-directory = /data/${troupe.node-name}, voters = [a, b] }",
-"troupe { node { id = b, data = /data/${troupe.node.id} }, replicated-log.voters = [a, b] }",
-"troupe { node-name = b, node.data = /data/${troupe.node.id}, voters = [a, b] }"})
-void currentAndFormerIdentityOverrideAProfile(String identity) throws IOException {
-Files.copy(Path.of("../../../conf/profiles/hosts.conf"), folder.resolve("hosts.conf"));
-var config = NodeConfig.load(Files.writeString(folder.resolve("own.conf"), "include \"hosts.conf\"\n" + identity));
+  @ValueSource(
+      strings = {
+        "troupe { node-name = b, data-directory = /data/${troupe.node-name}, voters = [a, b] }",
+        "troupe { node { id = b, data = /data/${troupe.node.id} }, replicated-log.voters = [a, b] }",
+        "troupe { node-name = b, node.data = /data/${troupe.node.id}, voters = [a, b] }"
+      })
+  void currentAndFormerIdentityOverrideAProfile(String identity) throws IOException {
+    Files.copy(Path.of("../../../conf/profiles/hosts.conf"), folder.resolve("hosts.conf"));
+    var config =
+        NodeConfig.load(
+            Files.writeString(folder.resolve("own.conf"), "include \"hosts.conf\"\n" + identity));
 
-assertThat(config.getString("troupe.node-name")).isEqualTo("b");
-assertThat(config.getString("troupe.cluster-journal.node")).isEqualTo("b");
-assertThat(config.getString("troupe.data-directory")).isEqualTo("/data/b");
-assertThat(config.getStringList("troupe.replicated-log.voters")).containsExactly("a", "b");
-}
+    assertThat(config.getString("troupe.node-name")).isEqualTo("b");
+    assertThat(config.getString("troupe.cluster-journal.node")).isEqualTo("b");
+    assertThat(config.getString("troupe.data-directory")).isEqualTo("/data/b");
+    assertThat(config.getStringList("troupe.replicated-log.voters")).containsExactly("a", "b");
+  }
 
-@Test
-void namesAreHostnamesWithoutSeedNodes() {
-var config = NodeConfig.over(ConfigFactory.parseString("troupe { node-name = b, voters = [a, b], data-directory = d, node.roles = [member] }"));
+  @Test
+  void namesAreHostnamesWithoutSeedNodes() {
+    var config =
+        NodeConfig.over(
+            ConfigFactory.parseString(
+                "troupe { node-name = b, voters = [a, b], data-directory = d, node.roles = [member] }"));
 
-assertThat(Addresses.contacts(NodeSettings.from(config, Roles.standard()), config)).containsExactly("pekko://troupe@a:25520", "pekko://troupe@b:25520");
-}
+    assertThat(Addresses.contacts(NodeSettings.from(config, Roles.standard()), config))
+        .containsExactly("pekko://troupe@a:25520", "pekko://troupe@b:25520");
+  }
 
-@Test
+  @Test
   void shippedExamplesLoad() {
     Path conf = Path.of("../../../conf");
     assertThat(NodeConfig.load(conf.resolve("node.conf")).getString("troupe.node.id"))

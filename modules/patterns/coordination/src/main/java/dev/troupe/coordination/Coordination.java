@@ -71,35 +71,13 @@ public record Coordination(
    */
   public static Coordination start(ActorContext<?> context, NodeContext node, boolean hasMember) {
     Config config = context.getSystem().settings().config();
-    return start(context, node, hasMember, config, group(CoordinationSettings.from(config)));
-  }
 
-  /** Starts the service with its own configuration and state machine. */
-  @API(status = API.Status.INTERNAL)
-  public static Coordination start(
-      ActorContext<?> context,
-      NodeContext node,
-      boolean hasMember,
-      Config config,
-      StateGroup<?> agreed) {
-    var log = settings(context.getSystem(), config);
-    return start(context, node, hasMember, config, agreed.create(node, log, hasMember));
-  }
-
-  /** Starts the service with this client of the group. */
-  @API(status = API.Status.INTERNAL)
-  public static Coordination start(
-      ActorContext<?> context,
-      NodeContext node,
-      boolean hasMember,
-      Config config,
-      Behavior<StateClient.Message> client) {
     var started = Started.in(context.getSystem());
     synchronized (started) {
       if (!started.isShared) {
         var settings = CoordinationSettings.from(config);
         var log = ReplicatedLogSettings.from(config, GROUP);
-        var group = context.spawn(client, GROUP);
+        var group = context.spawn(group(settings).create(node, log, hasMember), GROUP);
         var leases =
             context.spawn(
                 LeaseHolder.create(node, group, settings.lease(), log.timing().drift()), "leases");

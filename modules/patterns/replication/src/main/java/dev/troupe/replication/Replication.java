@@ -67,7 +67,8 @@ public final class Replication implements Extension {
           config.withValue("troupe.store.replication-factor", ConfigValueFactory.fromAnyRef(1));
     }
     var settings = StoreSettings.from(config);
-    var behavior = HintedStore.create(troupe.node(), settings, HintsSettings.from(config), false);
+    boolean health = !config.getStringList("troupe.heartbeat.nodes").isEmpty();
+    var behavior = HintedStore.create(troupe.node(), settings, HintsSettings.from(config), health);
     this.system = system;
     this.store = troupe.spawnEssential(behavior, PersistentActor.NODE_LOCAL + "store");
     this.ring = settings.ring();

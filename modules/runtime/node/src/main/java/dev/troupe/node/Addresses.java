@@ -1,13 +1,13 @@
 package dev.troupe.node;
 
-import java.util.List;
-import org.apache.pekko.actor.Address;
-import dev.troupe.core.cluster.Contacts;
 import com.typesafe.config.Config;
+import dev.troupe.core.cluster.Contacts;
 import dev.troupe.core.settings.SettingsException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.List;
+import org.apache.pekko.actor.Address;
 
 /** Checks that the node's addresses can be bound, and reports bind failures uniformly. */
 final class Addresses {
@@ -34,14 +34,16 @@ final class Addresses {
   }
 
   /** Returns the addresses of the nodes that form the cluster. */
-static List<String> contacts(NodeSettings settings, Config config) {
-if (!NodeConfig.isAddressedByName(config)) { return config.getStringList(NodeConfig.SEEDS); }
-var own = config.getConfig("pekko.remote.artery.canonical");
-var self = new Address("pekko", "troupe", own.getString("hostname"), own.getInt("port"));
-return Contacts.of(config, self, settings.id().name());
-}
+  static List<String> contacts(NodeSettings settings, Config config) {
+    if (!NodeConfig.isAddressedByName(config)) {
+      return config.getStringList(NodeConfig.SEEDS);
+    }
+    var own = config.getConfig("pekko.remote.artery.canonical");
+    var self = new Address("pekko", "troupe", own.getString("hostname"), own.getInt("port"));
+    return Contacts.of(config, self, settings.id().name());
+  }
 
-private static void listen(String host, int port) throws IOException {
+  private static void listen(String host, int port) throws IOException {
     try (var socket = new ServerSocket()) {
       socket.setReuseAddress(true);
       socket.bind(new InetSocketAddress(host, port));
@@ -53,24 +55,24 @@ private static void listen(String host, int port) throws IOException {
   }
 
   static SettingsException artery(Config config, Throwable cause) {
-    return refusal(
-        section(config, "port"),
-        arteryHost(config),
-        arteryPort(config),
-        cause);
+    return refusal(section(config, "port"), arteryHost(config), arteryPort(config), cause);
   }
 
   /** Artery binds to {@code bind} if that is set, and otherwise to {@code canonical}. */
   private static String section(Config config, String part) {
-String bind = "pekko.remote.artery.bind";
-return config.getString(bind + "." + part).isEmpty() ? "pekko.remote.artery.canonical" : bind;
-}
+    String bind = "pekko.remote.artery.bind";
+    return config.getString(bind + "." + part).isEmpty() ? "pekko.remote.artery.canonical" : bind;
+  }
 
-private static String arteryHost(Config config) { return config.getString(section(config, "hostname") + ".hostname"); }
+  private static String arteryHost(Config config) {
+    return config.getString(section(config, "hostname") + ".hostname");
+  }
 
-private static int arteryPort(Config config) { return config.getInt(section(config, "port") + ".port"); }
+  private static int arteryPort(Config config) {
+    return config.getInt(section(config, "port") + ".port");
+  }
 
-private static SettingsException refusal(String key, String host, int port, Throwable cause) {
+  private static SettingsException refusal(String key, String host, int port, Throwable cause) {
     Throwable root = cause;
     while (root.getCause() != null) {
       root = root.getCause();

@@ -2,24 +2,20 @@ package dev.troupe.node;
 
 import com.typesafe.config.Config;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
-import dev.troupe.consensus.state.StateClient;
 import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.coordination.Coordination;
 import dev.troupe.coordination.CoordinationSettings;
+import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.settings.Keys;
 import dev.troupe.node.Roles.Starter;
 import java.util.List;
 import java.util.function.BiFunction;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.Terminated;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * The role {@code coordination}: a member of the group of that name, and the node's client of it.
- * With an agreed ring, every store node has this role, so that it can take over a leaving node's
- * vote.
+ * The role {@code coordination}: {@link CoordinationService}, with a member of its group. With an
+ * agreed ring, every store node has this role, so that it can take over a leaving node's vote.
  *
  * @param group creates the group's definition
  */
@@ -38,24 +34,25 @@ public record CoordinationRole(BiFunction<NodeContext, CoordinationSettings, Sta
         StoreRole.isAgreed(config)
             ? new Keys(config).texts("troupe.store.nodes").stream().map(NodeId::new).toList()
             : List.of();
+    // The extension runs a member only on an initial voter, and only on the embedded journal. A
+    // node
+    // can also be added to the group later, and keeps its log in its default journal.
+    boolean isPlainVoter =
+        equals(STANDARD)
+            && ring.isEmpty()
+            && log.founders().isVoter(id)
+            && config.getString("pekko.persistence.journal.plugin").equals("troupe.journal")
+            && config
+                .getString("pekko.persistence.snapshot-store.plugin")
+                .equals("troupe.snapshot-store");
     return (node, spawner) -> {
       StateGroup<?> definition = group.apply(node, settings);
       var client =
           ring.isEmpty()
               ? definition.create(node, log, true)
               : definition.createStandby(node, log, ring);
-      spawner.spawn(host(node, config, client), Coordination.GROUP);
+      var parent = isPlainVoter ? spawner : spawner.replacing("group-coordination", client);
+      parent.start(CoordinationService::get);
     };
-  }
-
-  private static Behavior<Void> host(
-      NodeContext node, Config config, Behavior<StateClient.Message> client) {
-    return Behaviors.setup(
-        context -> {
-          Coordination.start(context, node, true, config, client);
-          return Behaviors.receive(Void.class)
-              .onSignal(Terminated.class, ended -> Behaviors.stopped())
-              .build();
-        });
   }
 }

@@ -2,10 +2,9 @@ package dev.troupe.node;
 
 import dev.troupe.core.node.NodeContext;
 import java.util.List;
-import org.apache.pekko.actor.typed.ActorRef;
+import java.util.Map;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -37,18 +36,7 @@ public final class Guardian {
       NodeContext node, List<Roles.Starter> starters, TerminationListener listener) {
     return Behaviors.setup(
         context -> {
-          var spawner =
-              new Roles.Spawner() {
-                @Override
-                public <M> ActorRef<M> spawn(Behavior<M> behavior, String name) {
-                  // The listener reports the failure, so Pekko need not log it too.
-                  var silent = SupervisorStrategy.stop().withLoggingEnabled(false);
-                  ActorRef<M> actor =
-                      context.spawn(Behaviors.supervise(behavior).onFailure(silent), name);
-                  context.watch(actor);
-                  return actor;
-                }
-              };
+          var spawner = new Spawner(context, Map.of());
           try {
             starters.forEach(starter -> starter.start(node, spawner));
           } catch (RuntimeException e) {

@@ -9,7 +9,6 @@ import dev.troupe.core.extension.NodeSetup;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.live.LiveNode;
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.core.settings.Keys;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.core.trace.Trace;
 import dev.troupe.journal.JournalFailureSetup;
@@ -41,8 +40,6 @@ public final class Node {
 
   /** The version of Troupe. */
   public static final String VERSION = "0.1.0";
-
-  
 
   /** If joining takes longer, the API starts anyway and can report what the node is waiting for. */
   private static final Duration JOINING_FIRST = Duration.ofSeconds(3);
@@ -83,7 +80,8 @@ public final class Node {
     var starters = roles.starters(settings.id(), settings.roles(), config);
     var endpoints = EndpointSettings.from(config);
     RequestTimeout.check(config);
-    TlsStores.check(config); var contacts = Addresses.contacts(settings, config);
+    TlsStores.check(config);
+    var contacts = Addresses.contacts(settings, config);
     settings.data().check(config);
     Addresses.check(settings, config);
     var metrics = new Metrics();
@@ -152,8 +150,9 @@ public final class Node {
                 Map.of(
                     "pekko.cluster.roles",
                     roles,
-                    // Formation joins instead: each of Pekko's attempts is expensive for the members.
-NodeConfig.SEEDS,
+                    // Formation joins instead: each of Pekko's attempts is expensive for the
+                    // members.
+                    NodeConfig.SEEDS,
                     List.of(),
                     "troupe.cluster.formation", // the node always starts these two itself
                     false,

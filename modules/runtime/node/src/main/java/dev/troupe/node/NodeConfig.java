@@ -1,10 +1,10 @@
 package dev.troupe.node;
 
-import com.typesafe.config.ConfigOriginFactory;
-import dev.troupe.core.settings.Keys;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigOriginFactory;
+import dev.troupe.core.settings.Keys;
 import dev.troupe.core.settings.KnownKeys;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.text.NotUtf8Exception;
@@ -21,18 +21,19 @@ import java.util.Objects;
 public final class NodeConfig {
 
   static final String NAME = "troupe.node-name";
-static final String DATA = "troupe.data-directory";
-static final String VOTERS = "troupe.voters";
-static final String SEEDS = "pekko.cluster.seed-nodes";
+  static final String DATA = "troupe.data-directory";
+  static final String VOTERS = "troupe.voters";
+  static final String SEEDS = "pekko.cluster.seed-nodes";
 
-/** Lets a file substitute the former names, and gives the actor protocols their voters. */
-private static final Config ALIASES = ConfigFactory.parseString(
+  /** Lets a file substitute the former names, and gives the actor protocols their voters. */
+  private static final Config ALIASES =
+      ConfigFactory.parseString(
           """
           troupe.node { id = ${?troupe.node-name}, data = ${?troupe.data-directory} }
           troupe.replicated-log.voters = ${?troupe.voters}
           """);
 
-private NodeConfig() {}
+  private NodeConfig() {}
 
   /**
    * @throws SettingsException if the file cannot be read or has an unknown key; a misspelled key
@@ -75,26 +76,31 @@ private NodeConfig() {}
             .withFallback(ConfigFactory.defaultReference());
     refuseUnknown(settings, defaults);
     Config own = settings.withFallback(ALIASES);
-Config resolved = own.withFallback(defaults).resolve();
-own = alias(alias(own, resolved, "troupe.node.id", NAME), resolved, "troupe.node.data", DATA);
-if (isAddressedByName(resolved)) {
-own = own.withFallback(ConfigFactory.parseString("pekko.remote.artery.canonical.hostname = ${" + NAME + "}"));
-}
-return own.withFallback(defaults).resolve();
-}
+    Config resolved = own.withFallback(defaults).resolve();
+    own = alias(alias(own, resolved, "troupe.node.id", NAME), resolved, "troupe.node.data", DATA);
+    if (isAddressedByName(resolved)) {
+      own =
+          own.withFallback(
+              ConfigFactory.parseString(
+                  "pekko.remote.artery.canonical.hostname = ${" + NAME + "}"));
+    }
+    return own.withFallback(defaults).resolve();
+  }
 
-/** Without seed nodes, the names of the nodes are their hostnames, as with the starter. */
-static boolean isAddressedByName(Config config) {
-var keys = new Keys(config);
-return keys.texts(SEEDS).isEmpty() && !keys.texts(VOTERS).isEmpty();
-}
+  /** Without seed nodes, the names of the nodes are their hostnames, as with the starter. */
+  static boolean isAddressedByName(Config config) {
+    var keys = new Keys(config);
+    return keys.texts(SEEDS).isEmpty() && !keys.texts(VOTERS).isEmpty();
+  }
 
-/** The former name wins, because a file may set it after it includes one of our profiles. */
-private static Config alias(Config own, Config resolved, String former, String current) {
-var value = resolved.getValue(former);
-var origin = ConfigOriginFactory.newSimple(value.origin().description() + ", as " + former);
-return value.equals(resolved.getValue(current)) ? own : own.withValue(current, value.withOrigin(origin));
-}
+  /** The former name wins, because a file may set it after it includes one of our profiles. */
+  private static Config alias(Config own, Config resolved, String former, String current) {
+    var value = resolved.getValue(former);
+    var origin = ConfigOriginFactory.newSimple(value.origin().description() + ", as " + former);
+    return value.equals(resolved.getValue(current))
+        ? own
+        : own.withValue(current, value.withOrigin(origin));
+  }
 
   private static void refuseUnknown(Config settings, Config defaults) {
     for (String root : settings.root().keySet()) {

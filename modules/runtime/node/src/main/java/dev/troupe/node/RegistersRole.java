@@ -11,6 +11,8 @@ import dev.troupe.core.node.NodeId;
 import dev.troupe.node.Roles.Starter;
 import dev.troupe.node.registers.Registers;
 import dev.troupe.node.registers.RegistersSettings;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 
@@ -19,37 +21,40 @@ import org.apache.pekko.actor.typed.Behavior;
  * node's clients reach it. The initial voters, and later the log, define the membership. A node
  * that is in neither waits to be added.
  *
- * @param bodies creates the two actors
+ * @param member creates the member
+ * @param forwarder creates the forwarder, given the member
  */
-public record RegistersRole(Bodies bodies) implements Roles.Role {
+public record RegistersRole(
+    Function<Parts, Behavior<Command>> member,
+    BiFunction<Parts, ActorRef<Command>, Behavior<Request>> forwarder)
+    implements Roles.Role {
 
-  /** Creates the actors of this role. */
-  public interface Bodies {
+  /** The role with the production actors. */
+  public static final RegistersRole STANDARD =
+      new RegistersRole(parts -> parts.member(parts.log()), Parts::forwarder);
 
-    default Behavior<Command> member(
-        NodeContext node, ReplicatedLogSettings log, RegistersSettings limits) {
-      return Replicator.create(node, Registers.GROUP, () -> Registers.machine(limits), log);
+  /** Everything that the actors are created from. */
+  public record Parts(NodeContext node, ReplicatedLogSettings log, RegistersSettings limits) {
+
+    /** Creates the production member, with these settings. */
+    public Behavior<Command> member(ReplicatedLogSettings settings) {
+      return Replicator.create(node, Registers.GROUP, () -> Registers.machine(limits), settings);
     }
 
-    default Behavior<Request> forwarder(
-        NodeContext node,
-        ActorRef<Command> member,
-        ReplicatedLogSettings log,
-        RegistersSettings limits) {
+    /** Creates the production forwarder. */
+    public Behavior<Request> forwarder(ActorRef<Command> member) {
       return Forwarder.create(node, Registers.GROUP, member, limits.patience());
     }
   }
-
-  /** The production actors. */
-  public static final Bodies STANDARD = new Bodies() {};
 
   @Override
   public Starter prepare(NodeId id, Config config) {
     var limits = RegistersSettings.from(config);
     var log = ReplicatedLogSettings.from(config, Registers.GROUP).withLimits(limits.limits());
     return (node, spawner) -> {
-      var member = spawner.spawn(bodies.member(node, log, limits), Registers.GROUP);
-      spawner.spawn(bodies.forwarder(node, member, log, limits), Registers.GROUP + "-forwarder");
+      var parts = new Parts(node, log, limits);
+      var own = spawner.spawn(member.apply(parts), Registers.GROUP);
+      spawner.spawn(forwarder.apply(parts, own), Registers.GROUP + "-forwarder");
     };
   }
 }

@@ -1,6 +1,8 @@
 package dev.troupe.node;
 
 import com.typesafe.config.Config;
+import dev.troupe.consensus.paxos.PaxosKeeper;
+import dev.troupe.consensus.paxos.PaxosSettings;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.settings.SettingsException;
@@ -22,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apache.pekko.actor.typed.ActorRef;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**
@@ -51,11 +53,6 @@ public record Roles(SortedMap<String, Role> byName, Health.Start health, Member 
     void start(NodeContext node, Spawner spawner);
   }
 
-  /** Spawns an actor that the node depends on. If the actor stops, the node stops. */
-  public interface Spawner {
-    <M> ActorRef<M> spawn(Behavior<M> behavior, String name);
-  }
-
   /** Creates a node's gossip member. */
   @FunctionalInterface
   public interface Member {
@@ -75,13 +72,29 @@ public record Roles(SortedMap<String, Role> byName, Health.Start health, Member 
   public static Roles standard() {
     var roles = new TreeMap<String, Role>();
     roles.put("store", StoreRole.STANDARD);
-    roles.put("registers", new RegistersRole(RegistersRole.STANDARD));
+    roles.put("registers", RegistersRole.STANDARD);
     roles.put("coordination", CoordinationRole.STANDARD);
-    roles.put("decrees", DecreesRole.standard());
+    roles.put("decrees", decrees(UnaryOperator.identity()));
     roles.put("watcher", Roles::nothing);
     roles.put("member", Roles::nothing);
     Application.installed().forEach(application -> roles.putAll(application.roles()));
     return new Roles(roles, HealthState::new, GossipKeeper::create);
+  }
+
+  /**
+   * Returns the role {@code decrees}, which runs one Paxos instance per name, with adjusted
+   * settings.
+   */
+  public static Role decrees(UnaryOperator<PaxosSettings> adjust) {
+    return (id, config) -> {
+      var settings = adjust.apply(PaxosSettings.from(config));
+      return (node, spawner) -> spawner.spawn(PaxosKeeper.create(node, settings), "decrees");
+    };
+  }
+
+  /** Returns these roles with one that has no settings to check. */
+  public Roles starting(String name, Starter starter) {
+    return with(name, (id, config) -> starter);
   }
 
   /** Returns these roles with one added or replaced. */
@@ -109,22 +122,16 @@ public record Roles(SortedMap<String, Role> byName, Health.Start health, Member 
   /**
    * Prepares everything that a node hosts.
    *
-   * @param names the node's roles, which must all exist
+   * @param roles the node's roles, which must all exist
    * @throws SettingsException if a setting is invalid; it names the key
    */
-  public List<Starter> starters(NodeId id, List<String> names, Config config) {
+  public List<Starter> starters(NodeId id, List<String> roles, Config config) {
     var starters = new ArrayList<Starter>();
-    names.forEach(name -> starters.add(byName.get(name).prepare(id, config)));
-    if (names.contains("store") && !names.contains("coordination") && StoreRole.isAgreed(config)) {
+    roles.forEach(name -> starters.add(byName.get(name).prepare(id, config)));
+    if (roles.contains("store") && !roles.contains("coordination") && StoreRole.isAgreed(config)) {
       starters.add(CoordinationRole.STANDARD.prepare(id, config));
     }
-    starters.addAll(ofEveryNode(id, names, config));
-    return starters;
-  }
-
-  /** Prepares what every node hosts, regardless of its roles. */
-  private List<Starter> ofEveryNode(NodeId id, List<String> roles, Config config) {
-    var starters = new ArrayList<Starter>();
+    // Every node hosts the rest, regardless of its roles.
     if (!config.getStringList("troupe.heartbeat.nodes").isEmpty()) {
       starters.add(heartbeat(id, roles, config));
     }

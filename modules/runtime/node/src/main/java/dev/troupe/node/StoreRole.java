@@ -7,6 +7,7 @@ import dev.troupe.core.settings.Keys;
 import dev.troupe.core.settings.SettingsException;
 import dev.troupe.management.endpoints.CoordinationEndpoints;
 import dev.troupe.node.Roles.Starter;
+import dev.troupe.replication.Replication;
 import dev.troupe.replication.antientropy.AntiEntropySettings;
 import dev.troupe.replication.hints.HintedStore;
 import dev.troupe.replication.hints.HintsSettings;
@@ -15,10 +16,10 @@ import dev.troupe.replication.partition.Sharing;
 import dev.troupe.replication.store.Store;
 import dev.troupe.replication.store.StoreSettings;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * The role {@code store}: the node holds replicas, coordinates requests and stores hints.
+ * The role {@code store}: {@link Replication}, which holds replicas, coordinates requests and
+ * stores hints.
  *
  * @param start creates the node's store
  * @param plan chooses the partitions to move when nodes join or leave
@@ -85,18 +86,18 @@ public record StoreRole(Start start, Plan plan) implements Roles.Role {
     var antiEntropy = AntiEntropySettings.from(config);
     boolean beats = !config.getStringList("troupe.heartbeat.nodes").isEmpty();
     return (node, spawner) -> {
-      spawner.spawn(
-          Behaviors.<Store.Command>setup(
-              context -> {
-                var sharing =
-                    isAgreed
-                        ? Sharing.agreed(new AgreedRing(context.getSystem()), plan)
-                        : Sharing.fixed(store.ring().directory());
-                return start.create(new Parts(node, store, hints, antiEntropy, sharing, beats));
-              }),
-          "store");
-      if (isAgreed) {
+      var sharing =
+          isAgreed
+              ? Sharing.agreed(new AgreedRing(spawner.system()), plan)
+              : Sharing.fixed(store.ring().directory());
+      var parts = new Parts(node, store, hints, antiEntropy, sharing, beats);
+      if (isAgreed) { // The extension supports only a fixed ring.
+        spawner.spawn(start.create(parts), "store");
         spawner.spawn(VoteHandover.create(node), "vote-handover");
+      } else if (equals(STANDARD)) {
+        spawner.start(Replication::get);
+      } else {
+        spawner.replacing("node-local-store", start.create(parts)).start(Replication::get);
       }
     };
   }

@@ -41,7 +41,9 @@ final class FaultParser {
   /** Settings that the launcher chooses for each node. */
   private static final List<String> LAUNCHER_SETTINGS =
       List.of(
-          "troupe.node-name", "troupe.data-directory", "troupe.node.id",
+          "troupe.node-name",
+          "troupe.data-directory",
+          "troupe.node.id",
           "troupe.node.roles",
           "troupe.node.data",
           "troupe.node.trace",

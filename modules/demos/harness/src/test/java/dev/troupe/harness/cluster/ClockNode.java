@@ -3,6 +3,7 @@ package dev.troupe.harness.cluster;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.node.NodeMain;
 import dev.troupe.node.Roles;
+import dev.troupe.node.Spawner;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -15,7 +16,7 @@ public final class ClockNode {
     NodeMain.run(args, Roles.standard().with("clock", (id, config) -> ClockNode::start));
   }
 
-  private static void start(NodeContext node, Roles.Spawner spawner) {
+  private static void start(NodeContext node, Spawner spawner) {
     spawner.spawn(
         Behaviors.<String>withTimers(
             timers -> {

@@ -8,7 +8,6 @@ import dev.troupe.node.Roles;
 import dev.troupe.scenarios.clustering.SigningSingleton.Right;
 import dev.troupe.scenarios.coordination.checkers.CountsRise;
 import dev.troupe.scenarios.coordination.checkers.OneLeaderAtATime;
-import dev.troupe.scenarios.stage.Children;
 import dev.troupe.scenarios.stage.ClientContext;
 import dev.troupe.scenarios.stage.Job;
 import dev.troupe.scenarios.stage.Listener;
@@ -84,16 +83,10 @@ public final class Clustering {
             COUNTERS,
             (id, config) -> {
               var counts = Counts.of(config);
-              return (node, spawner) ->
-                  spawner.spawn(
-                      Behaviors.<Void>setup(
-                          context -> {
-                            Counter.start(context.getSystem(), node, counts, areSavedFirst);
-                            Children.watched(
-                                context, Customers.create(node, Counts.NAMES), "customers");
-                            return Behaviors.empty();
-                          }),
-                      COUNTERS);
+              return (node, spawner) -> {
+                Counter.start(spawner.system(), node, counts, areSavedFirst);
+                spawner.spawn(Customers.create(node, Counts.NAMES), "customers");
+              };
             });
   }
 
@@ -116,19 +109,12 @@ public final class Clustering {
 
   private static Roles carts(String journal) {
     return Roles.standard()
-        .with(
+        .starting(
             CARTS,
-            (id, config) ->
-                (node, spawner) ->
-                    spawner.spawn(
-                        Behaviors.<Void>setup(
-                            context -> {
-                              Cart.start(context.getSystem(), node, journal);
-                              Children.watched(
-                                  context, Customers.create(node, Cart.NAMES), "customers");
-                              return Behaviors.empty();
-                            }),
-                        CARTS));
+            (node, spawner) -> {
+              Cart.start(spawner.system(), node, journal);
+              spawner.spawn(Customers.create(node, Cart.NAMES), "customers");
+            });
   }
 
   private static Clients hearingOfAdditions(ClientContext context) {

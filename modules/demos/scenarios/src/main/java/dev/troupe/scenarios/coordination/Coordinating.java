@@ -103,7 +103,7 @@ public final class Coordinating {
   /** An application elects its own leader. */
   public static Job leading() {
     return job("leading", context -> new Listener(context, "signed", "since"))
-        .running(Roles.standard().with("boss", LeaderApplication::elected))
+        .running(Roles.standard().starting("boss", LeaderApplication::elected))
         .twin(
             "registry",
             "each node follows the first node that appears alive",

@@ -1,13 +1,12 @@
 package dev.troupe.scenarios.coordination;
 
 import com.typesafe.config.Config;
-import dev.troupe.coordination.Coordination;
-import dev.troupe.coordination.registry.Election;
+import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.node.Roles;
+import dev.troupe.node.Spawner;
 import dev.troupe.replication.store.HealthFeed;
-import dev.troupe.scenarios.stage.Children;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -28,27 +27,9 @@ final class LeaderApplication {
   private LeaderApplication() {}
 
   /** Elects the leader through the coordination service. */
-  static Roles.Starter elected(NodeId id, Config config) {
-    return (node, spawner) -> spawner.spawn(campaigning(node), "boss");
-  }
-
-  private static Behavior<Coordination> campaigning(NodeContext node) {
-    return Behaviors.setup(
-        context -> {
-          context.pipeToSelf(Coordination.of(context.getSystem()), (started, failure) -> started);
-          return Behaviors.receiveMessage(
-              coordination -> {
-                Children.watched(
-                    context,
-                    Election.campaign(
-                        coordination,
-                        "boss",
-                        node.id().name(),
-                        won -> signing(node, won.lease()::isValid)),
-                    "campaign");
-                return Behaviors.same();
-              });
-        });
+  static void elected(NodeContext node, Spawner spawner) {
+    CoordinationService.get(spawner.system())
+        .runWhileLocked("boss", held -> signing(node, held.lease()::isValid));
   }
 
   /** Takes the first node that appears alive as the leader. */

@@ -7,7 +7,7 @@ import dev.troupe.harness.recording.Marks;
 import dev.troupe.harness.recording.Marks.Colour;
 import dev.troupe.harness.recording.Marks.Symbol;
 import dev.troupe.node.Roles;
-import dev.troupe.node.Roles.Spawner;
+import dev.troupe.node.Spawner;
 import dev.troupe.scenarios.journal.checkers.EveryNoteIsTold;
 import dev.troupe.scenarios.journal.checkers.FullDiskOnlyRefuses;
 import dev.troupe.scenarios.journal.checkers.NothingNotedIsLost;
@@ -111,23 +111,21 @@ public final class Noting {
 
   private static Roles telling(boolean byOutbox) {
     return Roles.standard()
-        .with(
+        .starting(
             PagePublisher.READER,
-            (id, config) ->
-                (node, spawner) -> spawner.spawn(PagePublisher.reader(node), PagePublisher.READER))
-        .with(
+            (node, spawner) -> spawner.spawn(PagePublisher.reader(node), PagePublisher.READER))
+        .starting(
             NOTES,
-            (id, config) ->
-                (node, spawner) -> {
-                  var book = spawner.spawn(notebook(node, true), NOTES);
-                  var front = book;
-                  if (byOutbox) {
-                    spawner.spawn(PagePublisher.outbox(node), "outbox");
-                  } else {
-                    front = spawner.spawn(PagePublisher.once(node, book), "teller");
-                  }
-                  spawner.spawn(Writer.create(node, front), "writer");
-                });
+            (node, spawner) -> {
+              var book = spawner.spawn(notebook(node, true), NOTES);
+              var front = book;
+              if (byOutbox) {
+                PagePublisher.startOutbox(spawner.system(), node);
+              } else {
+                front = spawner.spawn(PagePublisher.once(node, book), "teller");
+              }
+              spawner.spawn(Writer.create(node, front), "writer");
+            });
   }
 
   private static Behavior<Notebook.Command> notebook(NodeContext node, boolean snapshots) {
@@ -135,8 +133,7 @@ public final class Noting {
   }
 
   private static Roles roles(Lack lack) {
-    return Roles.standard()
-        .with(NOTES, (id, config) -> (node, spawner) -> start(node, spawner, lack));
+    return Roles.standard().starting(NOTES, (node, spawner) -> start(node, spawner, lack));
   }
 
   private static void start(NodeContext node, Spawner spawner, Lack lack) {

@@ -16,8 +16,8 @@ import dev.troupe.scenarios.noting.Notebook.Note;
 import dev.troupe.scenarios.noting.Notebook.Noted;
 import dev.troupe.scenarios.stage.ApplicationCode;
 import dev.troupe.scenarios.stage.Children;
+import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.outbox.Message;
-import dev.troupe.transactions.outbox.Outbox;
 import dev.troupe.transactions.outbox.Receipt;
 import dev.troupe.transactions.outbox.Sink;
 import dev.troupe.transactions.outbox.Sink.Delivery;
@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Publishes each page of ten notes to a reader on another node. */
@@ -58,30 +58,18 @@ final class PagePublisher {
   }
 
   /** Reads the notes from the journal, and resends each page until the reader acknowledges it. */
-  static Behavior<Void> outbox(NodeContext node) {
-    return Behaviors.setup(
-        context -> {
-          var reader = node.discovery().peers(KEY);
-          Sink sink = Sink.actors(context.getSystem(), message -> reader.find(new NodeId(READER)));
-          Outbox.start(
-              context,
-              node,
-              NOTES,
-              NOTES,
-              event -> page((Event) event.event()),
-              (message, deadline) ->
-                  ApplicationCode.call(node, () -> sink.send(message, deadline)));
-          return Behaviors.receive(Void.class)
-              .onSignal(Terminated.class, ended -> Behaviors.stopped())
-              .build();
-        });
+  static void startOutbox(ActorSystem<?> system, NodeContext node) {
+    var reader = node.discovery().peers(KEY);
+    Sink sink = Sink.actors(system, message -> reader.find(new NodeId(READER)));
+    Transactions.get(system)
+        .outbox(NOTES, Event.class)
+        .map(Long.class, note -> page(note).orElse(null))
+        .to((message, deadline) -> ApplicationCode.call(node, () -> sink.send(message, deadline)));
   }
 
   /** Returns the page's number if this note completes a page. */
-  private static Optional<String> page(Event note) {
-    return note.number() % AT_ONCE == 0
-        ? Optional.of(Long.toString(note.number() / AT_ONCE))
-        : Optional.empty();
+  private static Optional<Long> page(Event note) {
+    return note.number() % AT_ONCE == 0 ? Optional.of(note.number() / AT_ONCE) : Optional.empty();
   }
 
   /** A naive proxy for a notebook: sends a page once after it is persisted, without retries. */
@@ -115,7 +103,7 @@ final class PagePublisher {
       NodeContext node, Peers<Delivery> reader, Event last, ActorRef<Receipt> nobody) {
     String key = NOTES + "|" + node.id();
     page(last)
-        .map(page -> new Message(key, last.number(), page, node.wall().now()))
+        .map(page -> new Message(key, last.number(), page.toString(), node.wall().now()))
         .ifPresent(page -> reader.tell(new NodeId(READER), new Delivery(page, nobody)));
   }
 }

@@ -4,7 +4,6 @@ import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.Operation.Type;
 import dev.troupe.consensus.paxos.PaxosSettings;
 import dev.troupe.harness.recording.Recording;
-import dev.troupe.node.DecreesRole;
 import dev.troupe.node.Roles;
 import dev.troupe.scenarios.paxos.checkers.DuelsEnd;
 import dev.troupe.scenarios.paxos.checkers.OneValuePerDecree;
@@ -36,7 +35,7 @@ public final class Deciding {
         .twin(
             "paxos",
             "a rejected proposer retries immediately",
-            Roles.standard().with("decrees", new DecreesRole(Deciding::impatient)))
+            Roles.standard().with("decrees", Roles.decrees(Deciding::impatient)))
         .checkedBy(new OneValuePerDecree(), new DuelsEnd())
         .reached("node-crashed", run -> run.later("crashed"))
         .reached(

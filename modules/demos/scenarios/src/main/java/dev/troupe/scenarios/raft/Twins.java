@@ -4,20 +4,20 @@ import dev.troupe.consensus.quorum.Majority;
 import dev.troupe.consensus.quorum.QuorumRule;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Command;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Request;
-import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.consensus.replicatedlog.Replicator;
-import dev.troupe.core.node.NodeContext;
+import dev.troupe.consensus.replicatedlog.StateMachine;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.node.RegistersRole;
-import dev.troupe.node.RegistersRole.Bodies;
+import dev.troupe.node.RegistersRole.Parts;
 import dev.troupe.node.Roles;
 import dev.troupe.node.registers.Registers;
-import dev.troupe.node.registers.RegistersSettings;
 import dev.troupe.scenarios.stage.Job;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -28,20 +28,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 final class Twins {
 
   private static final int NODES_OF_A_ZONE = 2;
-
-  @FunctionalInterface
-  private interface Member {
-    Behavior<Command> create(NodeContext node, ReplicatedLogSettings log, RegistersSettings limits);
-  }
-
-  @FunctionalInterface
-  private interface Forwarder {
-    Behavior<Request> create(
-        NodeContext node,
-        ActorRef<Command> member,
-        ReplicatedLogSettings log,
-        RegistersSettings limits);
-  }
 
   private Twins() {}
 
@@ -57,37 +43,33 @@ final class Twins {
         .twin(
             "snapshot",
             "the log is truncated before its snapshot is durable",
-            members(
-                (node, log, limits) ->
-                    Replicator.create(
-                        node,
-                        Registers.GROUP,
-                        () -> new LateSnapshot(Registers.machine(limits)),
-                        log)))
-        .twin(
-            "order",
-            "each node broadcasts its writes, without a log",
-            forwarders(
-                (node, member, log, limits) ->
-                    FanOutNode.create(
-                        node, member, log.founders().voters(), Registers.machine(limits))))
+            members(Twins::lateSnapshots))
+        .twin("order", "each node broadcasts its writes, without a log", forwarders(Twins::fanOut))
         .twin(
             "quorum",
             "a majority of the reachable nodes is a quorum",
-            members(
-                (node, log, limits) ->
-                    Behaviors.setup(
-                        context ->
-                            RegistersRole.STANDARD.member(
-                                node,
-                                log.withQuorum(ReachableMajority.of(node, context)),
-                                limits))))
+            members(Twins::reachableMajority))
         .twin(
             "four-of-five",
             "four of five must agree",
             agreeing((all, some) -> some.size() >= Math.ceilDiv(all.size(), 2) + 1))
         .twin("every-zone", "a node of every zone must agree", agreeing(Twins::isInEveryZone))
         .twin("everybody", "every node must agree", agreeing((all, some) -> some.containsAll(all)));
+  }
+
+  private static Behavior<Command> lateSnapshots(Parts parts) {
+    Supplier<StateMachine> machine = () -> new LateSnapshot(Registers.machine(parts.limits()));
+    return Replicator.create(parts.node(), Registers.GROUP, machine, parts.log());
+  }
+
+  private static Behavior<Request> fanOut(Parts parts, ActorRef<Command> member) {
+    var voters = parts.log().founders().voters();
+    return FanOutNode.create(parts.node(), member, voters, Registers.machine(parts.limits()));
+  }
+
+  private static Behavior<Command> reachableMajority(Parts parts) {
+    return Behaviors.setup(
+        it -> parts.member(parts.log().withQuorum(ReachableMajority.of(parts.node(), it))));
   }
 
   /** Each zone has two nodes, and the last one the remainder: for five nodes, 2, 2 and 1. */
@@ -109,46 +91,20 @@ final class Twins {
 
   private static Roles deciding(QuorumRule rule) {
     return members(
-        (node, log, limits) ->
-            Behaviors.intercept(
-                DivergedFollowers::new,
-                RegistersRole.STANDARD.member(node, log.withQuorum(rule), limits)));
+        it -> Behaviors.intercept(DivergedFollowers::new, it.member(it.log().withQuorum(rule))));
   }
 
   /** Puts the interceptor in front of the forwarder. */
   private static Roles reading(Supplier<BehaviorInterceptor<Request, Request>> interceptor) {
-    return forwarders(
-        (node, member, log, limits) ->
-            Behaviors.intercept(
-                interceptor, RegistersRole.STANDARD.forwarder(node, member, log, limits)));
+    return forwarders((parts, member) -> Behaviors.intercept(interceptor, parts.forwarder(member)));
   }
 
-  private static Roles members(Member naive) {
-    return roles(
-        new Bodies() {
-          @Override
-          public Behavior<Command> member(
-              NodeContext node, ReplicatedLogSettings log, RegistersSettings limits) {
-            return naive.create(node, log, limits);
-          }
-        });
+  private static Roles members(Function<Parts, Behavior<Command>> naive) {
+    return Roles.standard().with("registers", new RegistersRole(naive, Parts::forwarder));
   }
 
-  private static Roles forwarders(Forwarder naive) {
-    return roles(
-        new Bodies() {
-          @Override
-          public Behavior<Request> forwarder(
-              NodeContext node,
-              ActorRef<Command> member,
-              ReplicatedLogSettings log,
-              RegistersSettings limits) {
-            return naive.create(node, member, log, limits);
-          }
-        });
-  }
-
-  private static Roles roles(Bodies bodies) {
-    return Roles.standard().with("registers", new RegistersRole(bodies));
+  private static Roles forwarders(BiFunction<Parts, ActorRef<Command>, Behavior<Request>> naive) {
+    return Roles.standard()
+        .with("registers", new RegistersRole(RegistersRole.STANDARD.member(), naive));
   }
 }

@@ -2,8 +2,8 @@ package dev.troupe.scenarios.resilience;
 
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.node.Roles;
-import dev.troupe.resilience.Dependency;
 import dev.troupe.resilience.Guard;
+import dev.troupe.resilience.Resilience;
 import dev.troupe.resilience.ResilienceSettings;
 import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.resilience.deadline.TimeLimiter;
@@ -65,7 +65,7 @@ public final class Calling {
 
   private static Guard guarded(
       ActorSystem<?> system, NodeContext node, ResilienceSettings settings) {
-    return Dependency.of(system, node, NEXT, settings);
+    return Resilience.get(system).dependency(NEXT);
   }
 
   /** Without circuit breaker and bulkhead. */

@@ -18,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Builds nodes that are services, and the users who call the first one. */
 final class Services {
@@ -100,15 +98,8 @@ final class Services {
       List<NodeId> others,
       boolean isFirst) {
     return (node, spawner) -> {
-      Behavior<Service.Message> service =
-          Behaviors.setup(
-              context ->
-                  Service.create(
-                      node,
-                      others,
-                      asking.of(context.getSystem(), node, config, others),
-                      capacity));
-      var started = spawner.spawn(service, "service");
+      var strategy = asking.of(spawner.system(), node, config, others);
+      var started = spawner.spawn(Service.create(node, others, strategy, capacity), "service");
       if (isFirst) {
         spawner.spawn(Users.create(node, wants, started), "users");
       }

@@ -38,6 +38,20 @@ public final class SimulatedStage implements Stage {
   /** Roles with a view of payments. */
   private static final List<String> PAID = List.of("payments", "shop");
 
+  /** The sections that the extensions and plugins read from their actor system. */
+  private static final List<String> EXTENSIONS =
+      List.of(
+          "journal",
+          "outbox",
+          "cqrs",
+          "replicated-log",
+          "coordination",
+          "store",
+          "hints",
+          "anti-entropy",
+          "heartbeat",
+          "resilience");
+
   private final Messages messages;
 
   /** The parsed settings. */
@@ -98,10 +112,10 @@ public final class SimulatedStage implements Stage {
         new SimulatedWorld(side.seed(), LinkSettings.LOCAL_NETWORK, messages, prepared.guardians());
     world.onReconfigure(prepared::reconfigure);
     world.configure(
-        given
-            .withOnlyPath("troupe.journal")
-            .withFallback(given.withOnlyPath("troupe.outbox"))
-            .withFallback(given.withOnlyPath("troupe.cqrs")));
+        EXTENSIONS.stream()
+            .map(it -> given.withOnlyPath("troupe." + it))
+            .reduce(Config::withFallback)
+            .orElseThrow());
     if (side.job().isInCluster()) {
       world.formCluster(SimulatedMember.settings(given));
     }

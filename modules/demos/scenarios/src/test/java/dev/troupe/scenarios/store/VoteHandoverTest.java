@@ -9,6 +9,7 @@ import dev.troupe.coordination.Coordination;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.ProtocolKey;
+import dev.troupe.node.Guardian;
 import dev.troupe.node.Roles;
 import dev.troupe.replication.partition.Partitioning;
 import dev.troupe.replication.partition.Partitioning.Part;
@@ -91,19 +92,13 @@ class VoteHandoverTest {
     return Behaviors.setup(
         context -> {
           var config = context.getSystem().settings().config();
-          var spawner =
-              new Roles.Spawner() {
-                @Override
-                public <M> ActorRef<M> spawn(Behavior<M> behavior, String name) {
-                  ActorRef<M> child = context.spawn(behavior, name);
-                  context.watch(child);
-                  return child;
-                }
-              };
-          Roles.standard()
-              .starters(node.id(), List.of("store"), config)
-              .forEach(starter -> starter.start(node, spawner));
-          return Behaviors.empty();
+          var starters = Roles.standard().starters(node.id(), List.of("store"), config);
+          return Guardian.create(
+              node,
+              starters,
+              (name, cause) -> {
+                throw new AssertionError(name + " has stopped", cause);
+              });
         });
   }
 

@@ -1,11 +1,11 @@
 package dev.troupe.core.cluster;
 
-import org.apiguardian.api.API;
 import com.typesafe.config.Config;
 import dev.troupe.core.settings.Keys;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.apache.pekko.actor.Address;
+import org.apiguardian.api.API;
 
 /** Derives the addresses of the nodes that form the cluster from the names of the voters. */
 @API(status = API.Status.INTERNAL)

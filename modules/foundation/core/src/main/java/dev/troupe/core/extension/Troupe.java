@@ -47,6 +47,13 @@ public final class Troupe implements Extension {
 
   private record Monitored(NodeContext node, Trace trace) implements Delegated {}
 
+  /** Spawns essential actors, and stops the node if one of them stops. */
+  @API(status = API.Status.INTERNAL)
+  public interface Parent {
+    <M> ActorRef<M> spawn(Behavior<M> behavior, String name);
+  }
+
+  private final ThreadLocal<Parent> parent = new ThreadLocal<>();
   private final ActorSystem<?> system;
   private final NodeContext node;
   private final List<String> voters;
@@ -120,6 +127,9 @@ public final class Troupe implements Extension {
    */
   @API(status = API.Status.INTERNAL)
   public <M> ActorRef<M> spawnEssential(Behavior<M> behavior, String name) {
+    if (parent.get() != null) {
+      return parent.get().spawn(behavior, name);
+    }
     var actor = system.systemActorOf(behavior, "troupe-" + name, Props.empty());
     Behavior<Void> watcher =
         Behaviors.setup(
@@ -134,6 +144,17 @@ public final class Troupe implements Extension {
         "troupe-watcher-" + name,
         Props.empty());
     return actor;
+  }
+
+  /** Starts extensions on this thread, and leaves their essential actors to another parent. */
+  @API(status = API.Status.INTERNAL)
+  public void startUnder(Parent other, Runnable extensions) {
+    parent.set(other);
+    try {
+      extensions.run();
+    } finally {
+      parent.remove();
+    }
   }
 
   private Behavior<Void> shutDownAfter(String name) {

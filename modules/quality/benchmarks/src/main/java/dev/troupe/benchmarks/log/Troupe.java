@@ -18,6 +18,7 @@ import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.node.Roles;
+import dev.troupe.node.Spawner;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +72,7 @@ public final class Troupe implements Contestant {
     replies = replyAddresses.get(name);
   }
 
-  private void host(NodeContext node, Roles.Spawner spawner) {
+  private void host(NodeContext node, Spawner spawner) {
     var voters = ConfigFactory.parseMap(Map.of("troupe.replicated-log.voters", IDS));
     var settings = ReplicatedLogSettings.from(voters.withFallback(ConfigFactory.load()), GROUP);
     String name = node.id().name();
