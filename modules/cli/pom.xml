@@ -201,6 +201,7 @@
                   <includes>
                     <include>lib/**</include>
                     <include>troupe-*.tar.gz</include>
+                    <include>production/**</include>
                   </includes>
                 </fileset>
               </filesets>
@@ -267,6 +268,15 @@
                   <tarfileset dir="${home}/scripts" includes="jdk" prefix="${unpacked}/bin"/>
                   <tarfileset dir="${project.build.directory}/lib" prefix="${unpacked}/lib"/>
                   <tarfileset dir="${settings}" prefix="${unpacked}/conf"/>
+                  <tarfileset dir="${home}" includes="LICENSE" prefix="${unpacked}"/>
+                </tar>
+                <tar destfile="${project.build.directory}/production/${unpacked}-production.tar.gz" compression="gzip" longfile="posix">
+                  <tarfileset dir="${home}/scripts" includes="troupe" prefix="${unpacked}/bin" filemode="755"/>
+                  <tarfileset dir="${home}/scripts" includes="jdk" prefix="${unpacked}/bin"/>
+                  <tarfileset dir="${project.build.directory}/lib" prefix="${unpacked}/lib"
+                      excludes="troupe-demo-apps-* troupe-scenarios-* troupe-harness-* troupe-reports-* troupe-mutants-*
+                                troupe-simulation-* troupe-checkers-* h2-* j2html-* byte-buddy-agent-* java-diff-utils-*"/>
+                  <tarfileset dir="${settings}" excludes="node.conf scenarios/" prefix="${unpacked}/conf"/>
                   <tarfileset dir="${home}" includes="LICENSE" prefix="${unpacked}"/>
                 </tar>
               </target>

@@ -25,14 +25,12 @@ final class RenamedCommands {
 
   private RenamedCommands() {}
 
-  /** Makes the subcommands of the root command accept the former names. */
+  /** Makes the subcommands of a command, at any depth, accept the former names. */
   static CommandLine install(CommandLine root) {
-    for (String path : TABLE.stream().map(Rename::command).distinct().toList()) {
-      CommandLine command = root;
-      for (String name : path.split(" ")) {
-        command = command.getSubcommands().get(name);
-      }
+    for (CommandLine command : root.getSubcommands().values()) {
+      String path = command.getCommandSpec().qualifiedName().substring(Troupe.NAME.length() + 1);
       install(command, TABLE.stream().filter(it -> it.command().equals(path)).toList());
+      install(command);
     }
     return root;
   }

@@ -10,11 +10,9 @@ import dev.troupe.cli.journal.ForceNewClusterCommand;
 import dev.troupe.cli.journal.JournalCommand;
 import dev.troupe.cli.lock.LockCommand;
 import dev.troupe.cli.log.LogCommand;
-import dev.troupe.cli.mutation.MutantsCommand;
 import dev.troupe.cli.node.EndpointsCommand;
 import dev.troupe.cli.node.GroupCommand;
 import dev.troupe.cli.node.NodeCommand;
-import dev.troupe.cli.run.RunCommand;
 import dev.troupe.cli.saga.SagaCommand;
 import dev.troupe.cli.store.StoreCommand;
 import dev.troupe.cli.support.CommandGroup;
@@ -25,11 +23,9 @@ import dev.troupe.cli.work.JobsCommand;
 import dev.troupe.cli.work.OutboxCommand;
 import dev.troupe.cli.work.ViewCommand;
 import dev.troupe.core.settings.SettingsException;
-import dev.troupe.harness.script.ScriptException;
-import dev.troupe.harness.world.WorldException;
-import dev.troupe.mutants.MutantException;
+import dev.troupe.log.storage.StorageLockedException;
 import dev.troupe.node.Node;
-import dev.troupe.scenarios.UnknownScenarioException;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
@@ -51,10 +47,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
         "Patterns of distributed systems as Apache Pekko actor protocols: run them, and break them.",
     version = {"troupe " + Node.VERSION, "Java ${java.version} (${java.vendor})"},
     subcommands = {
-      RunCommand.class,
-      CheckCommand.class,
-      DetectorCommand.class,
-      UpCommand.class,
       NodeCommand.class,
       SagaCommand.class,
       JobsCommand.class,
@@ -66,12 +58,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       JournalCommand.class,
       ForceNewClusterCommand.class,
       LogCommand.class,
-      ListCommand.class,
-      EndpointsCommand.class,
-      PatternsCommand.class,
-      MutantsCommand.class,
-      PackageCommand.class,
-      PrepareCommand.class
+      EndpointsCommand.class
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
@@ -97,6 +84,10 @@ public final class Troupe extends CommandGroup {
    * EX_SOFTWARE from BSD's sysexits. Java's code for an uncaught exception, 1, has another meaning.
    */
   static final int DEFECT = 70;
+
+  /** False in the production archive. */
+  private static final boolean HAS_DEMOS =
+      Troupe.class.getResource("/dev/troupe/scenarios/Scripts.class") != null;
 
   @Option(
       names = {"-h", "--help"},
@@ -136,7 +127,11 @@ public final class Troupe extends CommandGroup {
   }
 
   public static CommandLine commandLine() {
-    return RenamedCommands.install(new CommandLine(new Troupe()))
+    var root = new CommandLine(new Troupe());
+    if (HAS_DEMOS) {
+      DemoCommands.ALL.forEach(root::addSubcommand);
+    }
+    return RenamedCommands.install(root)
         .setParameterExceptionHandler(Troupe::badParameter)
         .setExecutionExceptionHandler((e, command, parsed) -> failed(e, command));
   }
@@ -185,12 +180,15 @@ public final class Troupe extends CommandGroup {
   /** Reports an error that the user can fix in one sentence. Anything else is an internal error. */
   private static int failed(Exception e, CommandLine command) {
     return switch (e) {
-      case ScriptException bad -> refused(command, bad.problems().toArray(String[]::new));
-      case UnknownScenarioException bad -> refused(command, bad.getMessage());
       case SettingsException bad -> refused(command, bad.getMessage());
-      case MutantException bad -> refused(command, bad.getMessage());
-      case WorldException bad -> refused(command, bad.getMessage());
+      case StorageLockedException bad ->
+          refused(
+              command,
+              bad.getMessage() + " A copy of the folder can be inspected while the node runs.");
+      case IOException bad -> refused(command, bad.getMessage());
       case UncheckedIOException bad -> refused(command, bad.getMessage());
+      case Exception bad when HAS_DEMOS && DemoCommands.isBadInput(bad) ->
+          refused(command, DemoCommands.problems(bad));
       default -> defect(e, command);
     };
   }

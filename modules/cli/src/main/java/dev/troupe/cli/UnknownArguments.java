@@ -1,6 +1,6 @@
 package dev.troupe.cli;
 
-import dev.troupe.harness.script.SpellingSuggestion;
+import dev.troupe.text.SpellingSuggestion;
 import java.util.Arrays;
 import java.util.List;
 import picocli.CommandLine;
@@ -24,11 +24,7 @@ final class UnknownArguments {
 
   private static String told(String what, String word, List<String> known) {
     return "there is no %s '%s'%s; there are: %s"
-        .formatted(
-            what,
-            word,
-            SpellingSuggestion.to(word, known).map("; did you mean '%s'?"::formatted).orElse(""),
-            String.join(", ", known));
+        .formatted(what, word, SpellingSuggestion.hint(word, known), String.join(", ", known));
   }
 
   private static List<String> commands(CommandLine command) {

@@ -281,6 +281,21 @@ class ArchitectureTest {
     return type.getEnclosingClass().map(ArchitectureTest::topLevel).orElse(type);
   }
 
+  @Test
+  void commandsOfTheProductionArchiveNeedNoDemoOrTestTool() {
+    noClasses()
+        .that()
+        .resideInAPackage("dev.troupe.cli..")
+        .and()
+        .haveNameNotMatching(
+            ".*\\.cli\\.((run|check|detector|up|catalog|mutation|install)\\..*|DemoCommands|support.StartLimit)")
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching(
+            "dev\\.troupe\\.(demos|scenarios|harness|reports|mutants|simulation|checkers)\\..*")
+        .check(TROUPE);
+  }
+
   /** Each role implements {@code Roles.Role}, and {@code Roles} lists the standard ones. */
   @Test
   void cycleDetectionFindsAKnownCycle() {

@@ -160,7 +160,7 @@ class CommandLineTest {
     assertThat(troupe("up", "--seed", "7")).isEqualTo(2);
     assertThat(err.toString()).startsWith("troupe: --seed and --recovery-timeout go with --chaos");
     assertThat(troupe("up", "--chaos", "0s")).isEqualTo(2);
-    assertThat(err.toString()).contains("give a duration above 0, as 60s or 5m, not '0s'");
+    assertThat(err.toString()).contains("give a duration above 0, such as 60s or 5m, not '0s'");
   }
 
   @Test

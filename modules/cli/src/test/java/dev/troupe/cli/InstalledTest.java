@@ -47,6 +47,7 @@ class InstalledTest {
   private final HttpClient client = HttpClient.newHttpClient();
   private BareMachine machine;
   private Path work;
+  private Path installation = unpacked;
   private Process started;
 
   @BeforeAll
@@ -179,6 +180,32 @@ class InstalledTest {
     endsWithAllItStarted(0);
   }
 
+  @Test
+  void productionArchiveRunsANodeAndItsCommandsWithoutTheDemos() throws Exception {
+    Path archive = only(ProjectCopy.HOME.resolve("modules/cli/target/production"), "troupe-.*");
+    var tar = new ProcessBuilder("tar", "xzf", archive.toString(), "-C", work.toString());
+    assertThat(tar.inheritIO().start().waitFor()).isZero();
+    installation = only(work, "troupe-.*");
+    String host = "127.%d.7.9".formatted(new SplittableRandom(System.nanoTime()).nextInt(1, 255));
+    String url = "http://" + host + ":8080";
+    Files.writeString(
+        work.resolve("node.conf"),
+        """
+        troupe { node-name = "%1$s", voters = ["%1$s"], data-directory = data }
+        troupe.node { roles = [coordination], http.host = "%1$s" }
+        """
+            .formatted(host));
+    assertThat(run("mutants").err()).contains("there is no command 'mutants'");
+
+    start("node", "node.conf");
+    await(() -> get(url + "/ready").contains("\"ready\":true"));
+
+    assertThat(get(url + "/")).contains("/locks").doesNotContain("/invoices");
+    var shown = run("lock", "show", "door", "--node", url);
+    assertThat(shown.code()).as(shown.err()).isZero();
+    endsWithAllItStarted(0);
+  }
+
   /** With enough nodes that a sweep needs minutes for its seeds. */
   @Test
   void sweepStopsOnRequestInTheMiddleOfASeed() throws Exception {
@@ -204,8 +231,9 @@ class InstalledTest {
     started = machine.start(work, command(arguments));
   }
 
-  private static List<String> command(String... arguments) {
-    var command = new ArrayList<>(BareMachine.asAUser(unpacked.resolve("bin/troupe").toString()));
+  private List<String> command(String... arguments) {
+    var command =
+        new ArrayList<>(BareMachine.asAUser(installation.resolve("bin/troupe").toString()));
     command.addAll(List.of(arguments));
     return command;
   }

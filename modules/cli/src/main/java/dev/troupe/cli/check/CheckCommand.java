@@ -12,8 +12,8 @@ import dev.troupe.cli.support.Memory;
 import dev.troupe.cli.support.OutputPaths;
 import dev.troupe.cli.support.SizeConverter;
 import dev.troupe.cli.support.TextFormat;
-import dev.troupe.harness.script.SpellingSuggestion;
 import dev.troupe.reports.html.CounterexamplePage;
+import dev.troupe.text.SpellingSuggestion;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -215,11 +215,7 @@ public final class CheckCommand implements Callable<Integer> {
         model == null
             ? "choose a model with --model; there are:"
             : "there is no model '%s'%s; there are:"
-                .formatted(
-                    model,
-                    SpellingSuggestion.to(model, Models.names())
-                        .map("; did you mean '%s'?"::formatted)
-                        .orElse(""));
+                .formatted(model, SpellingSuggestion.hint(model, Models.names()));
     return new ParameterException(
         spec.commandLine(), problem + "\n" + String.join("\n", Models.lines()));
   }

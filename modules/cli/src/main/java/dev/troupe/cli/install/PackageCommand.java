@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
@@ -21,6 +22,11 @@ public final class PackageCommand implements Runnable {
 
   @Spec CommandSpec spec;
 
+  @Option(
+      names = "--production",
+      description = "the archive without demos, scenarios and test tools")
+  boolean production;
+
   @Override
   public void run() {
     Path target = Installation.folder().resolve("modules/cli/target").toAbsolutePath().normalize();
@@ -30,7 +36,7 @@ public final class PackageCommand implements Runnable {
           "an archive is built from the project's sources, which %s does not contain: copy this folder instead"
               .formatted(Installation.folder()));
     }
-    try (Stream<Path> files = Files.list(target)) {
+    try (Stream<Path> files = Files.list(production ? target.resolve("production") : target)) {
       files
           .filter(file -> file.getFileName().toString().matches("troupe-.*\\.tar\\.gz"))
           .forEach(spec.commandLine().getOut()::println);

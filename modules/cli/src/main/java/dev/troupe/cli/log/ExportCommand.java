@@ -37,17 +37,14 @@ final class ExportCommand implements Callable<Integer> {
   Path file;
 
   @Override
-  public Integer call() {
+  public Integer call() throws IOException {
     if (file != null) {
       OutputPaths.file(spec, "--file", file);
     }
-    return LogFolder.told(
-        () -> {
-          LogFolder folder = LogFolder.journal(spec, dir);
-          try (var journal = JournalView.open(folder.storage())) {
-            return export(folder, journal);
-          }
-        });
+    LogFolder folder = LogFolder.journal(spec, dir);
+    try (var journal = JournalView.open(folder.storage())) {
+      return export(folder, journal);
+    }
   }
 
   private int export(LogFolder folder, JournalView journal) throws IOException {

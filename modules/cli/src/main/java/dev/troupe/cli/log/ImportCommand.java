@@ -33,19 +33,16 @@ final class ImportCommand implements Callable<Integer> {
   Path file;
 
   @Override
-  public Integer call() {
+  public Integer call() throws IOException {
     if (file != null && (Files.notExists(file) || Files.isDirectory(file))) {
       throw refused("--file %s: there is no such file".formatted(file));
     }
-    return LogFolder.told(
-        () -> {
-          try (InputStream in = file == null ? System.in : Files.newInputStream(file);
-              Reader lines = Utf8.reader(in)) {
-            long events = load(lines);
-            spec.commandLine().getOut().println("%,d events were imported.".formatted(events));
-            return 0;
-          }
-        });
+    try (InputStream in = file == null ? System.in : Files.newInputStream(file);
+        Reader lines = Utf8.reader(in)) {
+      long events = load(lines);
+      spec.commandLine().getOut().println("%,d events were imported.".formatted(events));
+      return 0;
+    }
   }
 
   private long load(Reader lines) throws IOException {

@@ -35,34 +35,31 @@ public final class LogCommand extends CommandGroup {
 
   /** Opens the journal with the same code as a node, but truncates nothing. */
   @Command(name = "verify", description = "Reads the whole log and reports all damage.")
-  int verify(@Parameters(paramLabel = "DIR", description = FOLDER) Path dir) {
-    return LogFolder.told(
-        () -> {
-          LogFolder folder = LogFolder.find(spec, dir);
-          var tally = new ProgressCounter(spec.commandLine().getErr(), "records");
-          var report = LogVerifier.verify(folder.storage(), (offset, record) -> tally.one());
-          say("%s: records: %,d, files: %,d", folder.path(), report.records(), report.segments());
-          for (Damage damage : report.damages()) {
-            say("%s, position %d: %s.", damage.file(), damage.position(), damage.what());
-            say(
-                damage.tornTail()
-                    ? "    This looks like a write torn by a crash."
-                    : "    This data was durable and is now corrupt.");
-          }
-          boolean isTorn = report.damages().stream().allMatch(Damage::tornTail);
-          boolean opens = folder.opens(spec.commandLine().getOut(), !isTorn);
-          if (isTorn && opens) {
-            say(
-                report.damages().isEmpty()
-                    ? "The log is intact."
-                    : "The log can be opened, which truncates the torn write.");
-            return 0;
-          }
-          say(
-              "To see the possible repairs, run: %s log repair %s",
-              Installation.command(), folder.path());
-          return 1;
-        });
+  int verify(@Parameters(paramLabel = "DIR", description = FOLDER) Path dir) throws IOException {
+    LogFolder folder = LogFolder.find(spec, dir);
+    var tally = new ProgressCounter(spec.commandLine().getErr(), "records");
+    var report = LogVerifier.verify(folder.storage(), (offset, record) -> tally.one());
+    say("%s: records: %,d, files: %,d", folder.path(), report.records(), report.segments());
+    for (Damage damage : report.damages()) {
+      say("%s, position %d: %s.", damage.file(), damage.position(), damage.what());
+      say(
+          damage.tornTail()
+              ? "    This looks like a write torn by a crash."
+              : "    This data was durable and is now corrupt.");
+    }
+    boolean isTorn = report.damages().stream().allMatch(Damage::tornTail);
+    boolean opens = folder.opens(spec.commandLine().getOut(), !isTorn);
+    if (isTorn && opens) {
+      say(
+          report.damages().isEmpty()
+              ? "The log is intact."
+              : "The log can be opened, which truncates the torn write.");
+      return 0;
+    }
+    say(
+        "To see the possible repairs, run: %s log repair %s",
+        Installation.command(), folder.path());
+    return 1;
   }
 
   /** Prints what a node would read, or the raw records if a node cannot open the journal. */
@@ -80,32 +77,29 @@ public final class LogCommand extends CommandGroup {
       @Option(
               names = "--deleted",
               description = "include deleted events that are still in the files")
-          boolean deleted) {
+          boolean deleted)
+      throws IOException {
     if (limit < 1) {
       throw new ParameterException(
           spec.commandLine(), "--limit must be at least 1, but is " + limit);
     }
-    return LogFolder.told(
-        () -> {
-          LogFolder folder = LogFolder.find(spec, dir);
-          var dump = new LogDump(spec.commandLine().getOut(), Optional.ofNullable(id), limit);
-          if (folder.isJournal() && !deleted) {
-            try (var journal = JournalView.open(folder.storage())) {
-              journal.events(name -> id == null || name.equals(id), dump);
-              if (dump.isEmpty()) {
-                warn(
-                    "There is no event%s.", id == null ? "" : " of '" + TextFormat.clean(id) + "'");
-              }
-              return dump.end();
-            } catch (StorageLockedException running) {
-              throw running;
-            } catch (IOException refused) {
-              warn("A node cannot open the journal: %s", refused.getMessage());
-              warn("These are the intact records in file order, including deleted events:");
-            }
-          }
-          return dump.files(folder);
-        });
+    LogFolder folder = LogFolder.find(spec, dir);
+    var dump = new LogDump(spec.commandLine().getOut(), Optional.ofNullable(id), limit);
+    if (folder.isJournal() && !deleted) {
+      try (var journal = JournalView.open(folder.storage())) {
+        journal.events(name -> id == null || name.equals(id), dump);
+        if (dump.isEmpty()) {
+          warn("There is no event%s.", id == null ? "" : " of '" + TextFormat.clean(id) + "'");
+        }
+        return dump.end();
+      } catch (StorageLockedException running) {
+        throw running;
+      } catch (IOException refused) {
+        warn("A node cannot open the journal: %s", refused.getMessage());
+        warn("These are the intact records in file order, including deleted events:");
+      }
+    }
+    return dump.files(folder);
   }
 
   private void say(String line, Object... values) {

@@ -6,10 +6,8 @@ import dev.troupe.journal.tools.JournalView;
 import dev.troupe.journal.tools.LostEvents;
 import dev.troupe.log.segment.LogVerifier;
 import dev.troupe.log.storage.FileStorage;
-import dev.troupe.log.storage.StorageLockedException;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -118,24 +116,6 @@ record LogFolder(Path path, FileStorage storage, boolean isJournal) {
       lost.gaps().forEach(gap -> out.println("    " + TextFormat.clean(gap)));
     }
     return opens;
-  }
-
-  /** Work on files. */
-  interface Work {
-    int run() throws IOException;
-  }
-
-  /** Runs the work, and reports an I/O failure by its message alone. */
-  static int told(Work work) {
-    try {
-      return work.run();
-    } catch (StorageLockedException running) {
-      throw new UncheckedIOException(
-          running.getMessage() + " A copy of the folder can be inspected while the node runs.",
-          running);
-    } catch (IOException refused) {
-      throw new UncheckedIOException(refused.getMessage(), refused);
-    }
   }
 
   private static ParameterException refused(CommandSpec spec, Path folder, String reason) {

@@ -33,16 +33,13 @@ final class RepairCommand implements Callable<Integer> {
   private PrintWriter out;
 
   @Override
-  public Integer call() {
+  public Integer call() throws IOException {
     out = spec.commandLine().getOut();
-    return LogFolder.told(() -> repair(LogFolder.find(spec, dir)));
-  }
-
-  private int repair(LogFolder folder) throws IOException {
+    LogFolder folder = LogFolder.find(spec, dir);
     long durable = folder.isJournal() ? JournalFolder.durable(folder.storage()) : 0;
     List<Step> steps = LogRepair.plan(folder.storage(), durable);
     List<Step> possible = steps.stream().filter(Step::isPossible).toList();
-    steps.forEach(step -> out.println(told(step)));
+    steps.forEach(step -> out.println(describe(step)));
     if (!possible.isEmpty() && !yes) {
       out.println("Nothing was changed. To apply the repair, run the command again with --yes.");
       return 1;
@@ -61,7 +58,7 @@ final class RepairCommand implements Callable<Integer> {
     return opens && !isRefused ? 0 : 1;
   }
 
-  private static String told(Step step) {
+  private static String describe(Step step) {
     String where = "%s, position %d: ".formatted(step.file(), step.position());
     if (!step.isPossible()) {
       return where

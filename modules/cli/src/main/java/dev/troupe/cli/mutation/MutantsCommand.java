@@ -2,13 +2,13 @@ package dev.troupe.cli.mutation;
 
 import dev.troupe.cli.support.Installation;
 import dev.troupe.cli.support.OutputPaths;
-import dev.troupe.harness.script.SpellingSuggestion;
 import dev.troupe.mutants.Mutant;
 import dev.troupe.mutants.MutantCatalog;
 import dev.troupe.mutants.MutantRunner;
 import dev.troupe.mutants.MutantRunner.Result;
 import dev.troupe.mutants.Table;
 import dev.troupe.reports.outcome.Outcome;
+import dev.troupe.text.SpellingSuggestion;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -95,10 +95,7 @@ public final class MutantsCommand implements Callable<Integer> {
 
   private static String unknown(String name, List<String> known) {
     return "there is no pattern or mutant '%s'%s; there are: %s"
-        .formatted(
-            name,
-            SpellingSuggestion.to(name, known).map("; did you mean '%s'?"::formatted).orElse(""),
-            String.join(", ", known));
+        .formatted(name, SpellingSuggestion.hint(name, known), String.join(", ", known));
   }
 
   private int listed(List<Mutant> mutants) {

@@ -2,7 +2,6 @@ package dev.troupe.cli.remote;
 
 import dev.troupe.core.access.Tokens;
 import dev.troupe.core.settings.SettingsException;
-import dev.troupe.harness.support.Tooling;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -72,7 +71,7 @@ public final class Credentials {
           "%s: %s; pass a node's URL, such as http://127.0.0.1:8080, in this option or in TROUPE_NODE (the command 'up' prints the URLs)"
               .formatted(option, fault));
     }
-    var http = Tooling.httpClientBuilder(NodeClient.TIMEOUT);
+    var http = NodeClient.httpBuilder();
     file(caFile).map(Credentials::trusting).ifPresent(http::sslContext);
     return new NodeClient(node, http.build(), token());
   }

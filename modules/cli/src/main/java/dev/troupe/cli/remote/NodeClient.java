@@ -1,11 +1,10 @@
 package dev.troupe.cli.remote;
 
-import static dev.troupe.harness.support.Tooling.JSON;
-
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.cli.support.TextFormat;
 import dev.troupe.harness.support.Tooling;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -23,6 +22,7 @@ import javax.net.ssl.SSLException;
 
 /** An HTTP client for one node. */
 public final class NodeClient {
+  private static final ObjectMapper JSON = new ObjectMapper();
 
   /** Longer than a node's own timeouts. */
   static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -52,7 +52,7 @@ public final class NodeClient {
   private final Duration timeout;
 
   NodeClient(URI node) {
-    this(node, Tooling.httpClient(TIMEOUT), Optional.empty());
+    this(node, httpBuilder().build(), Optional.empty());
   }
 
   NodeClient(URI node, HttpClient client, Optional<String> token) {
@@ -142,5 +142,10 @@ public final class NodeClient {
 
   private UncheckedIOException unusable(String what, IOException cause) {
     return new UncheckedIOException("%s %s".formatted(node, what), cause);
+  }
+
+  /** A node's API speaks only HTTP/1.1. */
+  static HttpClient.Builder httpBuilder() {
+    return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT);
   }
 }

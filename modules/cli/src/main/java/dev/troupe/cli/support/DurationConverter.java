@@ -33,6 +33,7 @@ public final class DurationConverter implements ITypeConverter<Duration> {
         // reported below
       }
     }
-    throw new TypeConversionException("give a duration above 0, as 60s or 5m, not '" + text + "'");
+    throw new TypeConversionException(
+        "give a duration above 0, such as 60s or 5m, not '" + text + "'");
   }
 }

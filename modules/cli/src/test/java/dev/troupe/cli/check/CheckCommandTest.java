@@ -157,7 +157,8 @@ class CheckCommandTest {
       err.getBuffer().setLength(0);
       assertThat(check(file, "--model", "every-invoice-once", "--time-limit=" + limit))
           .isEqualTo(2);
-      assertThat(err.toString()).contains("give a duration above 0, as 60s or 5m, not '" + limit);
+      assertThat(err.toString())
+          .contains("give a duration above 0, such as 60s or 5m, not '" + limit);
     }
     assertThat(check(file, "--model", "every-invoice-once", "--time-limit", "500ms")).isEqualTo(3);
   }

@@ -1,6 +1,6 @@
 package dev.troupe.scenarios;
 
-import dev.troupe.harness.script.SpellingSuggestion;
+import dev.troupe.text.SpellingSuggestion;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -13,9 +13,7 @@ public final class UnknownScenarioException extends RuntimeException {
             .formatted(
                 name,
                 folder,
-                SpellingSuggestion.to(name, known)
-                    .map("; did you mean '%s'?"::formatted)
-                    .orElse(""),
+                SpellingSuggestion.hint(name, known),
                 known.isEmpty() ? "none" : String.join(", ", known)));
   }
 }

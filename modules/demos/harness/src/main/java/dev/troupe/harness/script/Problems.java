@@ -1,6 +1,7 @@
 package dev.troupe.harness.script;
 
 import com.typesafe.config.ConfigOrigin;
+import dev.troupe.text.SpellingSuggestion;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,10 +30,7 @@ final class Problems {
 
   /** Reports an unknown name, with the known names and the nearest one. */
   void unknown(ConfigOrigin origin, String what, String name, Collection<String> known) {
-    String guess =
-        SpellingSuggestion.to(name, known)
-            .map(near -> "; did you mean '%s'?".formatted(near))
-            .orElse("");
+    String guess = SpellingSuggestion.hint(name, known);
     String all = known.isEmpty() ? "; none is known" : "; known: " + String.join(", ", known);
     add(origin, "%s '%s' is not known%s%s", what, name, guess, all);
   }

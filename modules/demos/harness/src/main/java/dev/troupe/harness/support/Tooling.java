@@ -19,14 +19,11 @@ public final class Tooling {
 
   /** Creates a client for a node's API, which speaks only HTTP/1.1. */
   public static HttpClient httpClient(Duration connectTimeout) {
-    return httpClientBuilder(connectTimeout).build();
-  }
 
-  /** Returns the builder of such a client. */
-  public static HttpClient.Builder httpClientBuilder(Duration connectTimeout) {
     return HttpClient.newBuilder()
         .version(HttpClient.Version.HTTP_1_1)
-        .connectTimeout(connectTimeout);
+        .connectTimeout(connectTimeout)
+        .build();
   }
 
   /** Deletes a folder with all its content, if it exists. */

@@ -1,4 +1,4 @@
-package dev.troupe.harness.script;
+package dev.troupe.text;
 
 import java.util.Collection;
 import java.util.Optional;
@@ -6,6 +6,11 @@ import java.util.Optional;
 /** Suggests a correction for a mistyped name. */
 public final class SpellingSuggestion {
   private SpellingSuggestion() {}
+
+  /** Returns a clause for an error message that suggests the closest name, or the empty string. */
+  public static String hint(String name, Collection<String> known) {
+    return to(name, known).map("; did you mean '%s'?"::formatted).orElse("");
+  }
 
   /** The first known name with the fewest edits, if half of the letters or fewer differ. */
   public static Optional<String> to(String name, Collection<String> known) {
