@@ -1,11 +1,5 @@
 package dev.troupe.cli;
 
-import dev.troupe.cli.catalog.ListCommand;
-import dev.troupe.cli.catalog.PatternsCommand;
-import dev.troupe.cli.check.CheckCommand;
-import dev.troupe.cli.detector.DetectorCommand;
-import dev.troupe.cli.install.PackageCommand;
-import dev.troupe.cli.install.PrepareCommand;
 import dev.troupe.cli.journal.ForceNewClusterCommand;
 import dev.troupe.cli.journal.JournalCommand;
 import dev.troupe.cli.lock.LockCommand;
@@ -18,7 +12,6 @@ import dev.troupe.cli.store.StoreCommand;
 import dev.troupe.cli.support.CommandGroup;
 import dev.troupe.cli.support.Installation;
 import dev.troupe.cli.support.Memory;
-import dev.troupe.cli.up.UpCommand;
 import dev.troupe.cli.work.JobsCommand;
 import dev.troupe.cli.work.OutboxCommand;
 import dev.troupe.cli.work.ViewCommand;

@@ -2,9 +2,8 @@ package dev.troupe.cli.remote;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.cli.support.TextFormat;
-import dev.troupe.harness.support.Tooling;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.troupe.cli.support.TextFormat;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;

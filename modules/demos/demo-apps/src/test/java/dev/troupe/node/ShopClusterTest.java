@@ -183,7 +183,8 @@ class ShopClusterTest {
     assertThatThrownBy(() -> ShopRoles.STANDARD.stock(id, config))
         .isInstanceOf(SettingsException.class)
         .hasMessageContaining("troupe.saga.owners.stock");
-    assertThatThrownBy(() -> new PaymentsRole(PaymentsReport::create).prepare(id, config))
+    assertThatThrownBy(
+            () -> new PaymentsRole(ShopRoles.STANDARD, PaymentsReport::create).prepare(id, config))
         .isInstanceOf(SettingsException.class)
         .hasMessageContaining("payments");
   }

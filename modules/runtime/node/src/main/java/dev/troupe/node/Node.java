@@ -44,13 +44,12 @@ public final class Node {
   /** If joining takes longer, the API starts anyway and can report what the node is waiting for. */
   private static final Duration JOINING_FIRST = Duration.ofSeconds(3);
 
+  private final Metrics metrics = new Metrics();
+  private final Config config;
+  private final NodeSettings settings;
+  private final Guardian.TerminationListener listener;
   private final ActorSystem<Void> system;
   private final ApiServer http;
-
-  private Node(ActorSystem<Void> system, ApiServer http) {
-    this.system = system;
-    this.http = http;
-  }
 
   /**
    * Starts a node in this JVM and returns when its API is being served. The node first gets a short
@@ -63,7 +62,7 @@ public final class Node {
    *     unusable; nothing is left running
    */
   public static Node start(Config config, Roles roles, Guardian.TerminationListener listener) {
-    return start(config, roles, listener, Instrumentation.load());
+    return new Node(config, roles, listener, Instrumentation.load());
   }
 
   /**
@@ -71,12 +70,14 @@ public final class Node {
    *
    * @throws SettingsException as above
    */
-  static Node start(
+  Node(
       Config config,
       Roles roles,
       Guardian.TerminationListener listener,
       Instrumentation instrumentation) {
-    var settings = NodeSettings.from(config, roles);
+    this.config = config;
+    this.listener = listener;
+    this.settings = NodeSettings.from(config, roles);
     var starters = roles.starters(settings.id(), settings.roles(), config);
     var endpoints = EndpointSettings.from(config);
     RequestTimeout.check(config);
@@ -84,15 +85,8 @@ public final class Node {
     var contacts = Addresses.contacts(settings, config);
     settings.data().check(config);
     Addresses.check(settings, config);
-    var metrics = new Metrics();
-    var trace = open(settings, "troupe.node.trace", settings.trace());
-    var messages = open(settings, "troupe.node.messages", settings.messages());
-
     var context = new CompletableFuture<NodeContext>();
-    var guardian = guardian(metrics, starters, listener, context);
-    var system =
-        createSystem(
-            guardian, settings, trace, messages, config, listener, metrics, instrumentation);
+    system = createSystem(guardian(starters, context), instrumentation);
     Formation.start(system, contacts, context.join());
     Watchdog.start(system, context.join(), false);
     var member = new CountDownLatch(1);
@@ -106,7 +100,7 @@ public final class Node {
     try {
       member.await(JOINING_FIRST.toMillis(), TimeUnit.MILLISECONDS);
       var api = Api.handler(system, context.join(), endpoints, metrics, settings.tokens());
-      return new Node(system, ApiServer.bind(system, settings, api));
+      http = ApiServer.bind(system, settings, api);
     } catch (SettingsException e) {
       system.terminate();
       throw e;
@@ -118,11 +112,8 @@ public final class Node {
   }
 
   /** The node context needs the actor system, so it is created when the guardian starts. */
-  private static Behavior<Void> guardian(
-      Metrics metrics,
-      List<Roles.Starter> starters,
-      Guardian.TerminationListener listener,
-      CompletableFuture<NodeContext> made) {
+  private Behavior<Void> guardian(
+      List<Roles.Starter> starters, CompletableFuture<NodeContext> made) {
     return Behaviors.setup(
         context -> {
           metrics.bindTo(context.getSystem());
@@ -133,15 +124,9 @@ public final class Node {
         });
   }
 
-  private static ActorSystem<Void> createSystem(
-      Behavior<Void> guardian,
-      NodeSettings settings,
-      Trace trace,
-      Trace messages,
-      Config config,
-      Guardian.TerminationListener listener,
-      Metrics metrics,
-      Instrumentation instrumentation) {
+  private ActorSystem<Void> createSystem(Behavior<Void> guardian, Instrumentation instrumentation) {
+    var trace = open("troupe.node.trace", settings.trace());
+    var messages = open("troupe.node.messages", settings.messages());
     // Cluster roles publish the node's id and roles to the other members.
     var roles = new ArrayList<>(settings.roles());
     roles.add("id-" + settings.id());
@@ -179,7 +164,7 @@ public final class Node {
     }
   }
 
-  private static Trace open(NodeSettings settings, String key, Optional<Path> file) {
+  private Trace open(String key, Optional<Path> file) {
     if (file.isEmpty()) {
       return Trace.none();
     }

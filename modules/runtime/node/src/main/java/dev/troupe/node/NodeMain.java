@@ -62,8 +62,7 @@ public final class NodeMain {
       if (Boolean.getBoolean("troupe.exit-on-stdin-end")) {
         endWithStandardInput(instrumentation::change);
       }
-      var node =
-          Node.start(NodeConfig.load(Path.of(args[0])), roles, NodeMain::end, instrumentation);
+      var node = new Node(NodeConfig.load(Path.of(args[0])), roles, NodeMain::end, instrumentation);
       endOnRequestWithZero(node.system());
       LOG.info("The API is at {}", node.url());
     } catch (SettingsException e) {
@@ -167,14 +166,14 @@ public final class NodeMain {
   }
 
   /** The launcher holds the other end of standard input, so the node exits when it is gone. */
-  private static void endWithStandardInput(Consumer<String> heard) {
+  private static void endWithStandardInput(Consumer<String> onLine) {
     Thread watcher =
         new Thread(
             () -> {
               try {
                 new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
                     .lines()
-                    .forEach(heard);
+                    .forEach(onLine);
               } catch (UncheckedIOException e) {
                 // treated as end of input
               } catch (SettingsException e) {

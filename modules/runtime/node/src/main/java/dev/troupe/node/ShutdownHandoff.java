@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Hands off a node's hints during a graceful shutdown, after its API has stopped and before it
  * leaves the cluster. Hints that remain after the timeout stay on disk.
  */
-final class ShutdownHandoff {
+record ShutdownHandoff(ActorSystem<?> system, NodeContext node, Duration timeout) {
 
   /** Pekko sets no value for this key. */
   static final String PHASE = "pekko.coordinated-shutdown.phases.before-cluster-shutdown.timeout";
@@ -30,31 +30,21 @@ final class ShutdownHandoff {
   private static final String ANY_PHASE = "pekko.coordinated-shutdown.default-phase-timeout";
   private static final Duration GRACE = Duration.ofSeconds(1);
 
-  private final ActorSystem<?> system;
-  private final NodeContext node;
-  private final Duration timeout;
-
-  private ShutdownHandoff(ActorSystem<?> system, NodeContext node, Duration timeout) {
-    this.system = system;
-    this.node = node;
-    this.timeout = timeout;
-  }
-
   /** Returns a timeout for the shutdown phase that is long enough for the handoff. */
   static Duration phase(Config config) {
-    Duration own = patience(config).plus(GRACE);
+    Duration own = timeout(config).plus(GRACE);
     Duration usual = config.getDuration(config.hasPath(PHASE) ? PHASE : ANY_PHASE);
     return own.compareTo(usual) > 0 ? own : usual;
   }
 
-  private static Duration patience(Config config) {
+  private static Duration timeout(Config config) {
     return RenamedSettings.apply(config).getDuration("troupe.hints.handover-timeout");
   }
 
   /** Adds the handoff to the coordinated shutdown. */
   static void install(ActorSystem<?> system, NodeContext node, Config config) {
     node.discovery().peers(Hints.KEY).find(node.id()); // start discovery now
-    var handOver = new ShutdownHandoff(system, node, patience(config));
+    var handOver = new ShutdownHandoff(system, node, timeout(config));
     CoordinatedShutdown.get(system)
         .addTask(
             CoordinatedShutdown.PhaseBeforeClusterShutdown(),
@@ -67,10 +57,10 @@ final class ShutdownHandoff {
     if (hints.isEmpty() || wasDowned()) {
       return CompletableFuture.completedFuture(Done.getInstance());
     }
-    CompletionStage<HandedOver> answer =
+    CompletionStage<HandedOver> reply =
         Asks.get(system).ask(hints.get(), Hints.HandOver::new, timeout);
-    return answer.handle(
-        (done, silence) -> {
+    return reply.handle(
+        (done, failure) -> {
           report(Optional.ofNullable(done));
           return Done.getInstance();
         });

@@ -3,6 +3,7 @@ package dev.troupe.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.node.TestNode;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -61,6 +62,17 @@ class GuardianTest {
               return null;
             });
     assertThat(ended).containsExactly("ledger: disk full");
+  }
+
+  @Test
+  void failedActorOfAnExtensionStopsTheNodeWithItsCause() {
+    awaitEnd(
+        guardian(
+            (node, spawner) ->
+                spawner.start(
+                    system ->
+                        Troupe.get(system).spawnEssential(fails(), "store").tell("disk full"))));
+    assertThat(ended).containsExactly("store: disk full");
   }
 
   @Test

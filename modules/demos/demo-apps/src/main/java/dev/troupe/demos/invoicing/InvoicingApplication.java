@@ -32,7 +32,10 @@ public final class InvoicingApplication implements Application {
   @Override
   public Map<String, Roles.Role> roles() {
     return Map.of(
-        "contender", InvoicingApplication::contender, "ledger", new LedgerRole(Fence.lowered()));
+        "contender",
+        InvoicingApplication::prepareContender,
+        "ledger",
+        new LedgerRole(Fence.lowered()));
   }
 
   @Override
@@ -79,7 +82,7 @@ public final class InvoicingApplication implements Application {
         : List.of();
   }
 
-  private static Starter contender(NodeId id, Config config) {
+  private static Starter prepareContender(NodeId id, Config config) {
     var settings = ReplicatedLogSettings.from(config, Invoicing.GROUP);
     var invoicing = InvoicingSettings.from(config);
     return (node, spawner) -> {

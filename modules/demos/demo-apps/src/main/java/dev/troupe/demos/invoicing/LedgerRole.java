@@ -19,8 +19,8 @@ public record LedgerRole(Fence initial) implements Roles.Role {
 
   @Override
   public Starter prepare(NodeId id, Config config) {
-    var state = Ledger.group(LedgerSettings.from(config), initial);
-    var settings = ReplicatedLogSettings.from(config, state.name());
-    return (node, spawner) -> spawner.spawn(state.create(node, settings, true), state.name());
+    var group = Ledger.group(LedgerSettings.from(config), initial);
+    var settings = ReplicatedLogSettings.from(config, group.name());
+    return (node, spawner) -> spawner.spawn(group.create(node, settings, true), group.name());
   }
 }

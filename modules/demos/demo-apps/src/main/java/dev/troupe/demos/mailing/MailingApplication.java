@@ -10,7 +10,7 @@ public final class MailingApplication implements Application {
 
   @Override
   public Map<String, Roles.Role> roles() {
-    return Map.of("mailer", new MailerRole(MailerRole.STANDARD));
+    return Map.of("mailer", new MailerRole(MailerRole::raftMember));
   }
 
   @Override

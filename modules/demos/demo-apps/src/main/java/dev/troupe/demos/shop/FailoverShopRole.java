@@ -40,8 +40,8 @@ public record FailoverShopRole(SortedMap<String, Roles.Role> parts) implements R
           JOURNAL,
           "the role shop needs a journal that all nodes share: use troupe.cluster-journal or a database plugin");
     }
-    var homes = homes(config);
-    return (node, spawner) -> spawner.spawn(moving(node, homes), NAME);
+    var owners = owners(config);
+    return (node, spawner) -> spawner.spawn(withFailover(node, owners), NAME);
   }
 
   /**
@@ -49,7 +49,7 @@ public record FailoverShopRole(SortedMap<String, Roles.Role> parts) implements R
    *
    * @throws SettingsException if a setting is invalid; it names the key
    */
-  public SortedMap<NodeId, List<Starter>> homes(Config config) {
+  private SortedMap<NodeId, List<Starter>> owners(Config config) {
     var orders = OrdersSettings.from(config);
     if (orders.choreographed()) {
       throw SettingsException.of(
@@ -57,21 +57,22 @@ public record FailoverShopRole(SortedMap<String, Roles.Role> parts) implements R
           "troupe.orders.choreographed",
           "the role shop supports only orchestrated orders: set it to false, or give the nodes the roles orders, stock, payments and shipping");
     }
-    var homes = new TreeMap<NodeId, List<Starter>>();
-    orders.homes().forEach(home -> add("orders", home, config, homes));
-    ShopSettings.from(config).services().forEach((name, home) -> add(name, home, config, homes));
-    return homes;
+    var owners = new TreeMap<NodeId, List<Starter>>();
+    orders.homes().forEach(owner -> add("orders", owner, config, owners));
+    ShopSettings.from(config).services().forEach((name, owner) -> add(name, owner, config, owners));
+    return owners;
   }
 
   private void add(
-      String part, NodeId home, Config config, SortedMap<NodeId, List<Starter>> homes) {
-    homes
-        .computeIfAbsent(home, first -> new ArrayList<>())
-        .add(parts.get(part).prepare(home, config));
+      String part, NodeId owner, Config config, SortedMap<NodeId, List<Starter>> owners) {
+    owners
+        .computeIfAbsent(owner, first -> new ArrayList<>())
+        .add(parts.get(part).prepare(owner, config));
   }
 
-  private static Behavior<Void> moving(NodeContext node, SortedMap<NodeId, List<Starter>> homes) {
-    var names = List.copyOf(homes.keySet());
+  private static Behavior<Void> withFailover(
+      NodeContext node, SortedMap<NodeId, List<Starter>> owners) {
+    var names = List.copyOf(owners.keySet());
     return Behaviors.setup(
         context -> {
           var system = context.getSystem();
@@ -80,7 +81,7 @@ public record FailoverShopRole(SortedMap<String, Roles.Role> parts) implements R
                   Void.class,
                   NAME,
                   names.size(),
-                  number -> home(node, names.get(number), homes.get(names.get(number))),
+                  number -> owner(node, names.get(number), owners.get(names.get(number))),
                   ShardedDaemonProcessSettings.create(system).withRole(NAME),
                   Optional.empty());
           return Behaviors.empty();
@@ -88,10 +89,10 @@ public record FailoverShopRole(SortedMap<String, Roles.Role> parts) implements R
   }
 
   /** Runs an owner on this node. It stops if any of its actors stops, and is then restarted. */
-  public static Behavior<Void> home(NodeContext node, NodeId name, List<Starter> hosted) {
+  private static Behavior<Void> owner(NodeContext node, NodeId name, List<Starter> hosted) {
     return Behaviors.setup(
         context -> {
-          var home =
+          var owner =
               new LiveNode(
                   name,
                   node.monotonic(),
@@ -100,7 +101,7 @@ public record FailoverShopRole(SortedMap<String, Roles.Role> parts) implements R
                   node.trace());
           node.trace().emit("home-opened", "home", name);
           return Guardian.create(
-              home,
+              owner,
               hosted,
               (protocol, cause) ->
                   node.trace().emit("home-closed", "home", name, "cause", protocol + ": " + cause));

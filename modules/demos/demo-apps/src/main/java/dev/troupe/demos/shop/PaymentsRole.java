@@ -24,11 +24,6 @@ public record PaymentsRole(
     BiFunction<NodeContext, Optional<DataSource>, Behavior<PaymentsReport.Command>> report)
     implements Roles.Role {
 
-  public PaymentsRole(
-      BiFunction<NodeContext, Optional<DataSource>, Behavior<PaymentsReport.Command>> report) {
-    this(ShopRoles.STANDARD, report);
-  }
-
   @Override
   public Starter prepare(NodeId id, Config config) {
     var settings = PaymentsSettings.from(config);

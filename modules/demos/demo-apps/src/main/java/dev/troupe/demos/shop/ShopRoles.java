@@ -96,8 +96,8 @@ public record ShopRoles(UnaryOperator<Sink> sinks) {
 
   Starter service(NodeId id, Config config, Supplier<Business> business) {
     String name = business.get().name();
-    NodeId home = SagaSettings.from(config).home(name);
-    if (!home.equals(id)) {
+    NodeId owner = SagaSettings.from(config).home(name);
+    if (!owner.equals(id)) {
       throw SettingsException.of(
           RenamedSettings.apply(config),
           "troupe.saga.owners." + name,

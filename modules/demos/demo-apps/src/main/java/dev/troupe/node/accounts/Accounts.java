@@ -6,12 +6,12 @@ import dev.troupe.core.node.NodeId;
 import dev.troupe.core.settings.Keys;
 import dev.troupe.transactions.twophase.TwoPhase.Order;
 import dev.troupe.transactions.twophase.Work;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * The settings of {@code troupe.accounts}.
@@ -46,22 +46,16 @@ public record Accounts(SortedMap<String, NodeId> homes, int opening) {
 
   /** Returns the orders that add these amounts, in cents, to these accounts. */
   public List<Order> orders(SortedMap<String, Long> changes) {
-    var byHome = new TreeMap<NodeId, SortedMap<String, Long>>();
-    changes.forEach(
-        (account, cents) ->
-            byHome
-                .computeIfAbsent(homes.get(account), home -> new TreeMap<>())
-                .put(account, cents));
-    return byHome.entrySet().stream()
-        .map(
-            here ->
-                new Order(
-                    here.getKey(),
-                    List.copyOf(here.getValue().keySet()),
-                    here.getValue().values().stream()
-                        .map(String::valueOf)
-                        .collect(Collectors.joining(" "))))
-        .toList();
+    var byOwner = new TreeMap<NodeId, List<String>>();
+    for (String account : changes.keySet()) {
+      byOwner.computeIfAbsent(homes.get(account), owner -> new ArrayList<>()).add(account);
+    }
+    var orders = new ArrayList<Order>();
+    for (var owned : byOwner.entrySet()) {
+      var cents = owned.getValue().stream().map(it -> changes.get(it).toString()).toList();
+      orders.add(new Order(owned.getKey(), owned.getValue(), String.join(" ", cents)));
+    }
+    return orders;
   }
 
   /**

@@ -120,7 +120,8 @@ final class BatchSender extends AbstractBehavior<BatchSender.Command> {
     send(book);
     sent++;
     if (sent == (size + 1) / 2) {
-      trace("batch-half-sent", "sent", sent, "of", size);
+      node.trace()
+          .emit("batch-half-sent", "generation", batch.token().number(), "sent", sent, "of", size);
     }
     if (sent == size) {
       trace("batch-sent", "size", size);
@@ -146,13 +147,7 @@ final class BatchSender extends AbstractBehavior<BatchSender.Command> {
     }
   }
 
-  private void trace(String what, String name, Object value, Object... more) {
-    var details = new Object[4 + more.length];
-    details[0] = "generation";
-    details[1] = batch.token().number();
-    details[2] = name;
-    details[3] = value;
-    System.arraycopy(more, 0, details, 4, more.length);
-    node.trace().emit(what, details);
+  private void trace(String what, String name, Object value) {
+    node.trace().emit(what, "generation", batch.token().number(), name, value);
   }
 }

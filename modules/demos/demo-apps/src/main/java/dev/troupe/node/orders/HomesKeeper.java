@@ -3,13 +3,13 @@ package dev.troupe.node.orders;
 import dev.troupe.core.Wire;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.settings.SettingsException;
+import dev.troupe.demos.StartupCheck;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
@@ -63,8 +63,6 @@ public final class HomesKeeper
     }
   }
 
-  private record Fits() {}
-
   private final Settled now;
   private final Runnable fits;
 
@@ -77,24 +75,9 @@ public final class HomesKeeper
    * Creates the check for a node that owns orders, and starts {@code orders} once it has passed.
    */
   public static Behavior<?> before(Behavior<?> orders, NodeId self, ShopSettings shop) {
-    return Behaviors.<Object>setup(
-        context -> {
-          var told = context.getSelf();
-          context.watch(context.spawn(create(self, shop, () -> told.tell(new Fits())), "homes"));
-          return Behaviors.receive(Object.class)
-              .onMessage(
-                  Fits.class,
-                  fits -> {
-                    context.watch(context.spawn(orders, "orders"));
-                    return Behaviors.same();
-                  })
-              .onSignal(
-                  ChildFailed.class,
-                  child -> {
-                    throw new IllegalStateException(child.getRef() + " failed", child.cause());
-                  })
-              .build();
-        });
+    return StartupCheck.before(
+        context -> context.watch(context.spawn(orders, "orders")),
+        fits -> create(self, shop, fits));
   }
 
   private static Behavior<Check> create(NodeId self, ShopSettings shop, Runnable fits) {

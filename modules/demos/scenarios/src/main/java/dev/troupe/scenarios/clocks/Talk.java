@@ -72,13 +72,13 @@ final class Talk {
                   var peers = node.discovery().peers(KEY);
                   others.forEach(peers::find); // starts the discovery of these peers
                   timers.startTimerWithFixedDelay(new Next(), PACE);
-                  long life = node.wall().now().toEpochMilli();
+                  long incarnation = node.wall().now().toEpochMilli();
                   var asked = new int[1];
                   return Behaviors.receiveMessage(
                       message -> {
                         switch (message) {
                           case Next next -> {
-                            String about = "%s/%d/%d".formatted(node.id(), life, ++asked[0]);
+                            String about = "%s/%d/%d".formatted(node.id(), incarnation, ++asked[0]);
                             say(node, about, "question", now);
                             peers.tell(others.get(asked[0] % others.size()), new Question(about));
                           }

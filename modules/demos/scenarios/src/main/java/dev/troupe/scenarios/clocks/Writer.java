@@ -45,16 +45,17 @@ final class Writer {
   }
 
   private static Starter starter(Config config, Answering answering) {
-    Duration error = ClockSettings.from(config).maxError();
-    return (node, spawner) -> spawner.spawn(writing(node, error, answering), "writer");
+    Duration maxError = ClockSettings.from(config).maxError();
+    return (node, spawner) -> spawner.spawn(writing(node, maxError, answering), "writer");
   }
 
-  private static Behavior<Message> writing(NodeContext node, Duration error, Answering answering) {
+  private static Behavior<Message> writing(
+      NodeContext node, Duration maxError, Answering answering) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers -> {
-                  var clock = new BoundedClock(context.getSystem(), node, () -> error);
+                  var clock = new BoundedClock(context.getSystem(), node, () -> maxError);
                   var random = node.random("writer");
                   timers.startSingleTimer(new Next(), Duration.ofMillis(LONGEST_REST));
                   return Behaviors.receiveMessage(

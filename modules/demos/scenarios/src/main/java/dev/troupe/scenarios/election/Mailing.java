@@ -52,8 +52,7 @@ public final class Mailing {
       NodeContext node, ReplicatedLogSettings settings) {
     return Behaviors.setup(
         context ->
-            MailerRole.STANDARD.create(
-                node, settings.withQuorum(ReachableMajority.of(node, context))));
+            MailerRole.raftMember(node, settings.withQuorum(ReachableMajority.of(node, context))));
   }
 
   private static Map<String, Number> figures(Recording run) {

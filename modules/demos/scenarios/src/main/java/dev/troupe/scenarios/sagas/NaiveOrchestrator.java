@@ -55,7 +55,7 @@ final class NaiveOrchestrator extends AbstractBehavior<Object> {
 
   private final NodeContext node;
   private final Services services;
-  private final String life;
+  private final String incarnation;
   private final SortedMap<RequestKey, Order> orders = new TreeMap<>(BY_ID);
 
   /** Replaces the role {@code orders}. */
@@ -75,7 +75,7 @@ final class NaiveOrchestrator extends AbstractBehavior<Object> {
     this.node = services.node();
     this.services = services;
     node.discovery().announce(Saga.KEY, context.getSelf().narrow());
-    this.life = "naive-%s-%d".formatted(node.id(), node.wall().now().toEpochMilli());
+    this.incarnation = "naive-%s-%d".formatted(node.id(), node.wall().now().toEpochMilli());
   }
 
   @Override
@@ -107,7 +107,7 @@ final class NaiveOrchestrator extends AbstractBehavior<Object> {
     Instant now = node.wall().now();
     orders.put(id, new Order(id, SagaStatus.RUNNING, now, now));
     node.trace().emit("saga-started", "saga", id.toString(), "definition", "order");
-    var calls = new SequentialCalls.Work(id, command.facts(), life, orders.size());
+    var calls = new SequentialCalls.Work(id, command.facts(), incarnation, orders.size());
     Children.forOneRequest(
         getContext(), SequentialCalls.create(services, calls, getContext().getSelf().narrow()));
     command.replyTo().tell(new Started(id, 1));

@@ -27,7 +27,7 @@ import org.apache.pekko.persistence.query.PersistenceQuery;
  * A naive twin that writes each event's rows at once, but its offset only once per second. A
  * rebuild reads all events again without deleting the existing rows.
  */
-final class NonAtomicOffset implements PaymentsReport.View {
+final class NonAtomicOffset {
 
   private static final Duration EVERY = Duration.ofSeconds(1);
 
@@ -58,7 +58,8 @@ final class NonAtomicOffset implements PaymentsReport.View {
               .getSystem()
               .scheduler()
               .scheduleWithFixedDelay(EVERY, EVERY, view::save, context.getExecutionContext());
-          return PaymentsReport.answering(node, Optional.of(view));
+          return PaymentsReport.answering(
+              node, Optional.of(new PaymentsReport.View(view::read, view::rebuild)));
         });
   }
 
@@ -99,8 +100,7 @@ final class NonAtomicOffset implements PaymentsReport.View {
     }
   }
 
-  @Override
-  public CompletionStage<Page> read(Read wanted) {
+  private CompletionStage<Page> read(Read wanted) {
     var now =
         new Generation(projection.name(), 1, 1, State.SERVING, "", seenTo, Offset.sequence(seenTo));
     try (var connection = database.getConnection()) {
@@ -110,8 +110,7 @@ final class NonAtomicOffset implements PaymentsReport.View {
     }
   }
 
-  @Override
-  public CompletionStage<?> rebuild() {
+  private CompletionStage<?> rebuild() {
     projection
         .events()
         .current(journal, Offset.noOffset())

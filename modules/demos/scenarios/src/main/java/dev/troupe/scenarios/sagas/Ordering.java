@@ -115,7 +115,8 @@ public final class Ordering {
         .twin(
             "cqrs",
             "the view's offset is saved once per second, separately from its rows",
-            Roles.standard().with("payments", new PaymentsRole(NonAtomicOffset::create)))
+            Roles.standard()
+                .with("payments", new PaymentsRole(ShopRoles.STANDARD, NonAtomicOffset::create)))
         .checkedBy(
             new ViewEqualsEvents(),
             new ViewNeverGoesBack(),

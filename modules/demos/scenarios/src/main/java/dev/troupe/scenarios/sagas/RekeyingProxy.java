@@ -34,7 +34,7 @@ final class RekeyingProxy {
   private RekeyingProxy() {}
 
   /** The real payment service. */
-  private record Behind(ActorRef<Perform> payments) {}
+  private record Target(ActorRef<Perform> payments) {}
 
   /** Replaces the role {@code payments}. */
   static Roles.Starter role(NodeId id, Config config) {
@@ -52,7 +52,7 @@ final class RekeyingProxy {
         @Override
         public <M> void announce(ProtocolKey<M> protocol, ActorRef<M> actor) {
           if (protocol.equals(PAYMENTS)) {
-            front.tell(new Behind(actor.unsafeUpcast()));
+            front.tell(new Target(actor.unsafeUpcast()));
           } else {
             node.discovery().announce(protocol, actor);
           }
@@ -68,20 +68,20 @@ final class RekeyingProxy {
 
   private static Behavior<Object> create(NodeContext node) {
     return Behaviors.receive(
-        (context, behind) -> {
+        (context, target) -> {
           node.discovery().announce(PAYMENTS, context.getSelf().narrow());
-          return before(node, ((Behind) behind).payments());
+          return before(node, ((Target) target).payments());
         });
   }
 
   private static Behavior<Object> before(NodeContext node, ActorRef<Perform> payments) {
-    String life = "payments-" + node.wall().now().toEpochMilli();
+    String incarnation = "payments-" + node.wall().now().toEpochMilli();
     Map<String, String> last = new TreeMap<>();
     var count = new long[1];
     return Behaviors.receive(
         (context, message) -> {
           var ask = (Perform) message;
-          var key = new RequestKey(life, ++count[0]);
+          var key = new RequestKey(incarnation, ++count[0]);
           if (ask.what().equals("charge")) {
             last.put(ask.saga(), "charge " + key);
           }

@@ -32,11 +32,11 @@ public final class MembershipTrace {
     return Behaviors.setup(
         context -> {
           var trace = new MembershipTrace(node);
-          return Behaviors.receiveMessage(trace::hear);
+          return Behaviors.receiveMessage(trace::receive);
         });
   }
 
-  private Behavior<Gossip.Event> hear(Gossip.Event event) {
+  private Behavior<Gossip.Event> receive(Gossip.Event event) {
     switch (event) {
       case Membership membership -> membership.members().entries().forEach(this::see);
       case Changed(var entry) -> see(entry);

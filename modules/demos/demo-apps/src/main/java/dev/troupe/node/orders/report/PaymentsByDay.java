@@ -23,9 +23,15 @@ import org.apache.pekko.persistence.typed.PersistenceId;
  * The charges and refunds of each customer per day (UTC). A refund counts for the day on which it
  * was made.
  *
- * @param home the node of the payments service
+ * @param owner the node of the payments service
  */
-public record PaymentsByDay(NodeId home) implements Projection {
+public record PaymentsByDay(NodeId owner) implements Projection {
+  private static final String UPDATE =
+      "UPDATE days SET payments = payments + ?, charged = charged + ?, refunds = refunds + ?,"
+          + " refunded = refunded + ? WHERE made_on = ? AND customer = ?";
+  private static final String INSERT =
+      "INSERT INTO days (payments, charged, refunds, refunded, made_on, customer)"
+          + " VALUES (?, ?, ?, ?, ?, ?)";
 
   @Override
   public String name() {
@@ -39,7 +45,7 @@ public record PaymentsByDay(NodeId home) implements Projection {
 
   @Override
   public Events events() {
-    return Events.of(PersistenceId.of("payments", home.name()));
+    return Events.of(PersistenceId.of("payments", owner.name()));
   }
 
   @Override
@@ -67,26 +73,11 @@ public record PaymentsByDay(NodeId home) implements Projection {
     long cents = entry.facts().number("cents");
     int undone = entry.undoes() ? 1 : 0;
     Object[] more = {1 - undone, (1 - undone) * cents, undone, undone * cents, day, customer};
-    int known =
-        run(
-            connection,
-            """
-            UPDATE days SET payments = payments + ?, charged = charged + ?, refunds = refunds + ?, \
-            refunded = refunded + ? WHERE made_on = ? AND customer = ?""",
-            more);
-    if (known == 0) {
-      run(
-          connection,
-          """
-          INSERT INTO days (payments, charged, refunds, refunded, made_on, customer) \
-          VALUES (?, ?, ?, ?, ?, ?)""",
-          more);
-    }
-  }
-
-  private static int run(Connection connection, String sql, Object... values) throws SQLException {
-    try (var statement = prepare(connection, sql, values)) {
-      return statement.executeUpdate();
+    try (var update = prepare(connection, UPDATE, more);
+        var insert = prepare(connection, INSERT, more)) {
+      if (update.executeUpdate() == 0) {
+        insert.executeUpdate();
+      }
     }
   }
 

@@ -11,9 +11,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.h2.jdbcx.JdbcDataSource;
 
@@ -68,11 +71,8 @@ public final class PaymentsReport {
   public record Unavailable(String why) implements Reply {}
 
   /** The operations on the view. */
-  public interface View {
-    CompletionStage<Page> read(Read wanted);
-
-    CompletionStage<?> rebuild();
-  }
+  public record View(
+      Function<Read, CompletionStage<Page>> read, Supplier<CompletionStage<?>> rebuild) {}
 
   /**
    * Returns the database of the view; empty if the view is turned off.
@@ -102,27 +102,14 @@ public final class PaymentsReport {
 
   /** Creates the actor that maintains the view in this database, and serves it. */
   public static Behavior<Command> create(NodeContext node, Optional<DataSource> database) {
-    return Behaviors.setup(
-        context ->
-            answering(
-                node,
-                database.map(
-                    it -> {
-                      var model = ReadModel.start(context, node, it, new PaymentsByDay(node.id()));
-                      return new View() {
-                        @Override
-                        public CompletionStage<Page> read(Read wanted) {
-                          return model.query(
-                              (connection, generation) ->
-                                  PaymentsByDay.read(connection, generation, wanted));
-                        }
+    return Behaviors.setup(context -> answering(node, database.map(it -> view(context, node, it))));
+  }
 
-                        @Override
-                        public CompletionStage<?> rebuild() {
-                          return model.rebuild();
-                        }
-                      };
-                    })));
+  private static View view(ActorContext<?> context, NodeContext node, DataSource database) {
+    var model = ReadModel.start(context, node, database, new PaymentsByDay(node.id()));
+    return new View(
+        page -> model.query((connection, it) -> PaymentsByDay.read(connection, it, page)),
+        model::rebuild);
   }
 
   /** Creates an actor that serves a view, or replies that there is none. */
@@ -133,11 +120,11 @@ public final class PaymentsReport {
           return Behaviors.receiveMessage(
               command -> {
                 switch (command) {
-                  case Read read -> answer(read.replyTo(), view.map(it -> it.read(read)));
+                  case Read read -> answer(read.replyTo(), view.map(it -> it.read().apply(read)));
                   case Rebuild rebuild ->
                       answer(
                           rebuild.replyTo(),
-                          view.map(it -> it.rebuild().thenApply(begun -> new Rebuilding())));
+                          view.map(it -> it.rebuild().get().thenApply(begun -> new Rebuilding())));
                 }
                 return Behaviors.same();
               });

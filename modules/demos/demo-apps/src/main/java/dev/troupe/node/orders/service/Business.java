@@ -57,8 +57,5 @@ public interface Business {
 
     /** Start it now, and finish it after this time. */
     record Later(Duration takes) implements Verdict {}
-
-    /** Do nothing now; the request can be retried. */
-    record Busy() implements Verdict {}
   }
 }

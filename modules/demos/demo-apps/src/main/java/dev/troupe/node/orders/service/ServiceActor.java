@@ -157,22 +157,14 @@ public final class ServiceActor extends PersistentActor<Command, Event, ServiceS
   }
 
   private Effect<Event, ServiceState> due(ServiceState state, Step step) {
-    return state
-        .due(step, node.wall().now())
-        .map(
-            performed ->
-                (Effect<Event, ServiceState>)
-                    Effect()
-                        .persist(performed)
-                        .thenRun(
-                            after -> {
-                              report(performed);
-                              answerAll(performed);
-                            }))
-        .orElseGet(() -> Effect().none());
+    var performed = state.due(step, node.wall().now());
+    return performed.isEmpty()
+        ? Effect().none()
+        : Effect().persist(performed.get()).thenRun(after -> finish(performed.get()));
   }
 
-  private void answerAll(Performed performed) {
+  private void finish(Performed performed) {
+    report(performed);
     var results = ServiceState.results(performed.entry());
     var waiters = waiting.remove(performed.entry().step());
     if (waiters != null) {

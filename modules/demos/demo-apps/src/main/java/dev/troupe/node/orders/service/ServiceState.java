@@ -98,7 +98,7 @@ final class ServiceState {
     return switch (judge(ask, deed, now, draw)) {
       case Verdict.Yes() -> performed(ask.key(), entry(deed, step, ask.facts(), now));
       case Verdict.No(var reason) -> decline(ask, now, reason);
-      case Verdict.Busy() -> Decision.nothingBut(new Overloaded(ask.key()));
+
       case Verdict.Later(var takes) ->
           new Decision(
               Optional.of(
