@@ -313,8 +313,9 @@ class ArchitectureTest {
             "dev.troupe.mutants..",
             "dev.troupe.cli..")
         .and()
-        .haveNameNotMatching(
-            ".*\\.(Tooling|ValueConverter|LogDump)") // the last two parse other syntaxes
+        // The production archive has NodeClient, but not Tooling.
+.haveNameNotMatching(
+            ".*\\.(Tooling|NodeClient|ValueConverter|LogDump)") // the last two parse other syntaxes
         .should()
         .accessTargetWhere(
             calls(ObjectMapper.class.getName(), "<init>")

@@ -149,7 +149,7 @@ class NodeMainTest {
 
       node.terminate();
       assertThat(node.exitCode()).isZero();
-      assertThat(node.output()).contains("Exiting completed").doesNotContain("ERROR", "WARN");
+      assertThat(node.output()).contains("Exiting completed").doesNotContain("ERROR"); assertThat(node.output().lines().filter(line -> line.contains("WARN"))).singleElement().asString().contains("runs as the single node");
       assertThat(node.errors()).isEmpty();
     }
     try (var again = start("n.conf", "")) {

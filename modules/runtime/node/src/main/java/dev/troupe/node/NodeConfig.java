@@ -49,7 +49,8 @@ public final class NodeConfig {
       Config read = ConfigFactory.parseFile(file.toFile());
       read.entrySet().stream()
           .map(entry -> entry.getValue().origin().filename())
-          .filter(Objects::nonNull)
+          // The origin of a value that several files contribute to is not a file name.
+.filter(name -> name != null && !name.startsWith("merge of "))
           .distinct()
           .forEach(included -> checkText(Path.of(included)));
       return over(read.withFallback(ALIASES).resolve());
