@@ -314,7 +314,7 @@ class ArchitectureTest {
             "dev.troupe.cli..")
         .and()
         // The production archive has NodeClient, but not Tooling.
-.haveNameNotMatching(
+        .haveNameNotMatching(
             ".*\\.(Tooling|NodeClient|ValueConverter|LogDump)") // the last two parse other syntaxes
         .should()
         .accessTargetWhere(

@@ -78,7 +78,7 @@ class NodeMainTest {
     assertRefused(
         start("bad.conf", "troupe.node.colour = red"),
         "troupe.node.colour",
-        "bad.conf: 6",
+        "bad.conf: 7",
         "the keys under troupe.node are");
   }
 
@@ -149,7 +149,11 @@ class NodeMainTest {
 
       node.terminate();
       assertThat(node.exitCode()).isZero();
-      assertThat(node.output()).contains("Exiting completed").doesNotContain("ERROR"); assertThat(node.output().lines().filter(line -> line.contains("WARN"))).singleElement().asString().contains("runs as the single node");
+      assertThat(node.output()).contains("Exiting completed").doesNotContain("ERROR");
+      assertThat(node.output().lines().filter(line -> line.contains("WARN")))
+          .singleElement()
+          .asString()
+          .contains("runs as the single node");
       assertThat(node.errors()).isEmpty();
     }
     try (var again = start("n.conf", "")) {

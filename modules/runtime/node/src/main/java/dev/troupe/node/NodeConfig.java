@@ -12,7 +12,6 @@ import dev.troupe.text.Utf8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 
 /**
  * Loads a node's configuration: the file, then Troupe's defaults for Pekko, then all other
@@ -50,7 +49,7 @@ public final class NodeConfig {
       read.entrySet().stream()
           .map(entry -> entry.getValue().origin().filename())
           // The origin of a value that several files contribute to is not a file name.
-.filter(name -> name != null && !name.startsWith("merge of "))
+          .filter(name -> name != null && !name.startsWith("merge of "))
           .distinct()
           .forEach(included -> checkText(Path.of(included)));
       return over(read.withFallback(ALIASES).resolve());

@@ -7,6 +7,7 @@ import dev.troupe.management.api.RequestParams;
 import dev.troupe.management.api.Response;
 import dev.troupe.management.endpoints.ActorClient;
 import dev.troupe.node.accounts.Accounts;
+import dev.troupe.node.endpoints.EndpointSettings;
 import dev.troupe.node.endpoints.StateMachineClient;
 import dev.troupe.transactions.twophase.Decision;
 import dev.troupe.transactions.twophase.TwoPhase;
@@ -14,7 +15,7 @@ import dev.troupe.transactions.twophase.TwoPhase.Aborted;
 import dev.troupe.transactions.twophase.TwoPhase.Committed;
 import dev.troupe.transactions.twophase.TwoPhase.End;
 import dev.troupe.transactions.twophase.TwoPhase.Unknown;
-import java.time.Duration;
+import dev.troupe.transactions.twophase.TwoPhaseSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,13 +66,10 @@ public final class AccountEndpoints {
   private final Accounts accounts;
   private final StateMachineClient decisions;
 
-  /**
-   * @param timeout the timeout for a request to the group that records decisions
-   */
-  public AccountEndpoints(
-      ActorSystem<?> system, NodeContext node, Accounts accounts, Duration timeout) {
+  AccountEndpoints(ActorSystem<?> system, NodeContext node, EndpointSettings settings) {
+    var timeout = TwoPhaseSettings.from(settings.config()).patience();
     this.system = system;
-    this.accounts = accounts;
+    this.accounts = Accounts.from(settings.config());
     this.decisions =
         new StateMachineClient(
             system, node, TwoPhase.GROUP, "this node's client of the group transactions", timeout);
@@ -114,10 +112,10 @@ public final class AccountEndpoints {
   }
 
   private String known(String field, String account) {
-    if (account == null || !accounts.homes().containsKey(account)) {
+    if (account == null || !accounts.owners().containsKey(account)) {
       throw new BadRequest(
           "%s: one of %s (troupe.accounts.owners), not %s"
-              .formatted(field, accounts.homes().keySet(), account));
+              .formatted(field, accounts.owners().keySet(), account));
     }
     return account;
   }
@@ -126,7 +124,9 @@ public final class AccountEndpoints {
     var transactions = TwoPhase.of(system).toCompletableFuture();
     if (!transactions.isDone()) {
       return CompletableFuture.completedFuture(
-          Response.error(503, "this node has no role accounts: nothing was done, ask another"));
+          Response.error(
+              503,
+              "this node does not have the role accounts, so nothing was done: send the request to one that has"));
     }
     try {
       return then.apply(transactions.join());
@@ -173,11 +173,11 @@ public final class AccountEndpoints {
   }
 
   private CompletionStage<Response> read() {
-    if (accounts.homes().isEmpty()) {
+    if (accounts.owners().isEmpty()) {
       throw new BadRequest("there are no accounts: troupe.accounts.owners names none");
     }
     var nothing = new TreeMap<String, Long>();
-    accounts.homes().keySet().forEach(account -> nothing.put(account, 0L));
+    accounts.owners().keySet().forEach(account -> nothing.put(account, 0L));
     return started(
         transactions ->
             transactions

@@ -27,15 +27,7 @@ public final class AccountsApplication implements Application {
 
   @Override
   public List<EndpointGroup<?>> endpoints() {
-    return List.of(
-        EndpointGroup.small(
-            AccountEndpoints.ENDPOINTS,
-            (system, node, it) ->
-                new AccountEndpoints(
-                    system,
-                    node,
-                    Accounts.from(it.config()),
-                    TwoPhaseSettings.from(it.config()).patience())));
+    return List.of(EndpointGroup.small(AccountEndpoints.ENDPOINTS, AccountEndpoints::new));
   }
 
   @Override

@@ -58,7 +58,7 @@ public record FailoverShopRole(SortedMap<String, Roles.Role> parts) implements R
           "the role shop supports only orchestrated orders: set it to false, or give the nodes the roles orders, stock, payments and shipping");
     }
     var owners = new TreeMap<NodeId, List<Starter>>();
-    orders.homes().forEach(owner -> add("orders", owner, config, owners));
+    orders.owners().forEach(owner -> add("orders", owner, config, owners));
     ShopSettings.from(config).services().forEach((name, owner) -> add(name, owner, config, owners));
     return owners;
   }

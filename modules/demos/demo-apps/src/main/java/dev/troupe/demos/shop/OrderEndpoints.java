@@ -6,6 +6,7 @@ import dev.troupe.management.api.Endpoint;
 import dev.troupe.management.api.Response;
 import dev.troupe.management.application.SagaEndpoints;
 import dev.troupe.management.endpoints.ActorClient;
+import dev.troupe.node.endpoints.EndpointSettings;
 import dev.troupe.node.orders.Catalog;
 import dev.troupe.node.orders.OrderSaga;
 import dev.troupe.node.orders.OrdersSettings;
@@ -47,15 +48,11 @@ public final class OrderEndpoints {
   private final OrdersSettings settings;
   private final Catalog catalog;
 
-  /**
-   * @param system of this node
-   */
-  public OrderEndpoints(
-      ActorSystem<?> system, NodeContext node, OrdersSettings settings, Catalog catalog) {
+  OrderEndpoints(ActorSystem<?> system, NodeContext node, EndpointSettings settings) {
     this.actors = new ActorClient(system, node, TIMEOUT);
-    this.settings = settings;
-    this.catalog = catalog;
-    settings.homes().forEach(home -> actors.discover(Saga.KEY, home));
+    this.settings = OrdersSettings.from(settings.config());
+    this.catalog = Catalog.from(settings.config());
+    this.settings.owners().forEach(owner -> actors.discover(Saga.KEY, owner));
   }
 
   /**
@@ -65,7 +62,7 @@ public final class OrderEndpoints {
    * @throws BadRequest if a field is invalid
    */
   public CompletionStage<Response> place(OrderRequest form) {
-    if (settings.homes().isEmpty()) {
+    if (settings.owners().isEmpty()) {
       throw new BadRequest("this cluster takes no orders: troupe.orders.owners names no node");
     }
     var id = form.id();
@@ -73,7 +70,7 @@ public final class OrderEndpoints {
     CompletionStage<StartReply> reply =
         actors.ask(
             Saga.KEY,
-            settings.home(id),
+            settings.owner(id),
             "the orchestrator",
             (ActorRef<StartReply> replyTo) -> new Saga.Start(id, OrderSaga.NAME, facts, replyTo));
     return ActorClient.respond(reply, OrderEndpoints::answer);

@@ -58,9 +58,9 @@ public record OrderRequest(
         item, count, text("card", card, 64), sold.cents() * count, text("address", address, 256));
   }
 
-  private static String text(String name, String value, int most) {
-    if (value == null || value.isBlank() || value.length() > most) {
-      throw new BadRequest("%s: use 1 to %d characters".formatted(name, most));
+  private static String text(String name, String value, int max) {
+    if (value == null || value.isBlank() || value.length() > max) {
+      throw new BadRequest("%s: use 1 to %d characters".formatted(name, max));
     }
     return value;
   }

@@ -5,6 +5,7 @@ import dev.troupe.core.node.NodeId;
 import dev.troupe.management.api.Endpoint;
 import dev.troupe.management.api.Response;
 import dev.troupe.management.endpoints.ActorClient;
+import dev.troupe.node.endpoints.EndpointSettings;
 import dev.troupe.node.orders.report.PaymentsReport;
 import dev.troupe.node.orders.report.PaymentsReport.Line;
 import dev.troupe.node.orders.report.PaymentsReport.Page;
@@ -13,6 +14,7 @@ import dev.troupe.node.orders.report.PaymentsReport.Rebuild;
 import dev.troupe.node.orders.report.PaymentsReport.Rebuilding;
 import dev.troupe.node.orders.report.PaymentsReport.Reply;
 import dev.troupe.node.orders.report.PaymentsReport.Unavailable;
+import dev.troupe.transactions.saga.SagaSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -40,10 +42,10 @@ public final class PaymentsEndpoints {
                 long from = params.number("from", 1, Long.MAX_VALUE, 1);
                 int limit = (int) params.number("limit", 1, PaymentsReport.MOST_PER_ANSWER, 100);
                 return endpoints.at(
-                    home ->
+                    owner ->
                         endpoints.actors.query(
                             PaymentsReport.KEY,
-                            home,
+                            owner,
                             WHAT,
                             to -> new Read(customer, from, limit, to)));
               }),
@@ -54,31 +56,28 @@ public final class PaymentsEndpoints {
                       "/payments/by-day/rebuild",
                       (endpoints, params) ->
                           endpoints.at(
-                              home ->
+                              owner ->
                                   endpoints.actors.ask(
-                                      PaymentsReport.KEY, home, WHAT, Rebuild::new))))));
+                                      PaymentsReport.KEY, owner, WHAT, Rebuild::new))))));
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final ActorClient actors;
-  private final Optional<NodeId> home;
+  private final Optional<NodeId> owner;
 
-  /**
-   * @param home the node of the payments service, if there is one
-   */
-  public PaymentsEndpoints(ActorSystem<?> system, NodeContext node, Optional<NodeId> home) {
+  PaymentsEndpoints(ActorSystem<?> system, NodeContext node, EndpointSettings settings) {
     this.actors = new ActorClient(system, node, TIMEOUT);
-    this.home = home;
-    home.ifPresent(it -> actors.discover(PaymentsReport.KEY, it));
+    this.owner = Optional.ofNullable(SagaSettings.from(settings.config()).homes().get("payments"));
+    owner.ifPresent(it -> actors.discover(PaymentsReport.KEY, it));
   }
 
-  private CompletionStage<Response> at(Function<NodeId, CompletionStage<Reply>> question) {
-    if (home.isEmpty()) {
+  private CompletionStage<Response> at(Function<NodeId, CompletionStage<Reply>> request) {
+    if (owner.isEmpty()) {
       return CompletableFuture.completedFuture(
           Response.error(404, "there are no payments: troupe.saga.owners does not name them"));
     }
     return ActorClient.respond(
-        question.apply(home.get()),
+        request.apply(owner.get()),
         reply ->
             switch (reply) {
               case Page page ->

@@ -5,10 +5,12 @@ import dev.troupe.core.node.NodeId;
 import dev.troupe.management.api.Endpoint;
 import dev.troupe.management.api.Response;
 import dev.troupe.management.endpoints.ActorClient;
+import dev.troupe.node.endpoints.EndpointSettings;
 import dev.troupe.node.orders.service.Service;
 import dev.troupe.node.orders.service.Service.Entry;
 import dev.troupe.node.orders.service.Service.Level;
 import dev.troupe.node.orders.service.Service.Page;
+import dev.troupe.transactions.saga.SagaSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -47,14 +49,10 @@ public final class ServiceEndpoints {
   private final ActorClient actors;
   private final SortedMap<String, NodeId> owners;
 
-  /**
-   * @param owners the owner node of each service
-   */
-  public ServiceEndpoints(
-      ActorSystem<?> system, NodeContext node, SortedMap<String, NodeId> owners) {
+  ServiceEndpoints(ActorSystem<?> system, NodeContext node, EndpointSettings settings) {
     this.actors = new ActorClient(system, node, TIMEOUT);
-    this.owners = owners;
-    owners.forEach((service, home) -> actors.discover(Service.key(service), home));
+    this.owners = SagaSettings.from(settings.config()).homes();
+    owners.forEach((service, owner) -> actors.discover(Service.key(service), owner));
   }
 
   /**
@@ -64,8 +62,8 @@ public final class ServiceEndpoints {
    * @param limit the page size, from 1 to {@link Service#MOST_PER_ANSWER}
    */
   public CompletionStage<Response> read(String service, long from, int limit) {
-    NodeId home = owners.get(service);
-    if (home == null) {
+    NodeId owner = owners.get(service);
+    if (owner == null) {
       return CompletableFuture.completedFuture(
           Response.error(
               404, "there is no %s: troupe.saga.owners does not name it".formatted(service)));
@@ -73,7 +71,7 @@ public final class ServiceEndpoints {
     return ActorClient.respond(
         actors.ask(
             Service.key(service),
-            home,
+            owner,
             "the " + service,
             (ActorRef<Page> to) -> new Service.Read(from, limit, to)),
         page ->

@@ -10,12 +10,10 @@ import dev.troupe.node.Roles;
 import dev.troupe.node.Roles.Starter;
 import dev.troupe.node.endpoints.EndpointGroup;
 import dev.troupe.node.endpoints.EndpointSettings;
-import dev.troupe.node.orders.Catalog;
 import dev.troupe.node.orders.OrdersSettings;
 import dev.troupe.node.orders.ShopSettings;
 import dev.troupe.node.orders.service.Service;
 import dev.troupe.transactions.saga.Saga;
-import dev.troupe.transactions.saga.SagaSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,30 +30,17 @@ public final class ShopApplication implements Application {
   @Override
   public List<EndpointGroup<?>> endpoints() {
     return List.of(
-        EndpointGroup.small(
-            OrderEndpoints.ENDPOINTS,
-            (system, node, it) ->
-                new OrderEndpoints(
-                    system, node, OrdersSettings.from(it.config()), Catalog.from(it.config()))),
+        EndpointGroup.small(OrderEndpoints.ENDPOINTS, OrderEndpoints::new),
         EndpointGroup.small(
             SagaEndpoints.queries("/orders"),
             (system, node, it) -> new SagaEndpoints(system, node, sagaOwners(it.config()))),
-        EndpointGroup.small(
-            ServiceEndpoints.ENDPOINTS,
-            (system, node, it) ->
-                new ServiceEndpoints(system, node, SagaSettings.from(it.config()).homes())),
-        EndpointGroup.small(
-            PaymentsEndpoints.ENDPOINTS,
-            (system, node, it) ->
-                new PaymentsEndpoints(
-                    system,
-                    node,
-                    Optional.ofNullable(SagaSettings.from(it.config()).homes().get("payments")))));
+        EndpointGroup.small(ServiceEndpoints.ENDPOINTS, ServiceEndpoints::new),
+        EndpointGroup.small(PaymentsEndpoints.ENDPOINTS, PaymentsEndpoints::new));
   }
 
   @Override
   public List<Starter> prepare(NodeId id, List<String> roles, Config config) {
-    boolean hasShop = !ShopSettings.from(config).orders().homes().isEmpty();
+    boolean hasShop = !ShopSettings.from(config).orders().owners().isEmpty();
     return hasShop && !roles.contains("orders") && !roles.contains(FailoverShopRole.NAME)
         ? List.of(ShopRoles.noOrders(id, config))
         : List.of();
@@ -65,7 +50,7 @@ public final class ShopApplication implements Application {
   public List<String> waitingFor(NodeContext node, EndpointSettings settings) {
     var shop = ShopSettings.from(settings.config());
     var missing = new ArrayList<String>();
-    shop.orders().homes().stream()
+    shop.orders().owners().stream()
         .filter(owner -> node.discovery().peers(Saga.KEY).find(owner).isEmpty())
         .forEach(owner -> missing.add("the orders on " + owner));
     if (settings.roles().contains(FailoverShopRole.NAME)) { // its services start one by one
@@ -80,7 +65,7 @@ public final class ShopApplication implements Application {
   @Override
   public Optional<Orchestrators.Owners> sagaOwners(Config config) {
     return Optional.of(OrdersSettings.from(config))
-        .filter(it -> !it.homes().isEmpty())
-        .map(it -> new Orchestrators.Owners(it.homes(), it::home));
+        .filter(it -> !it.owners().isEmpty())
+        .map(it -> new Orchestrators.Owners(it.owners(), it::owner));
   }
 }

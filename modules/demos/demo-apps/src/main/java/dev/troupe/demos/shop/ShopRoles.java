@@ -53,7 +53,7 @@ public record ShopRoles(UnaryOperator<Sink> sinks) {
 
   public Starter orders(NodeId id, Config config) {
     var orders = OrdersSettings.from(config);
-    if (!orders.homes().contains(id)) {
+    if (!orders.owners().contains(id)) {
       throw SettingsException.of(
           RenamedSettings.apply(config),
           "troupe.orders.owners",
@@ -66,7 +66,7 @@ public record ShopRoles(UnaryOperator<Sink> sinks) {
         spawner.spawn(
             HomesKeeper.before(
                 orders.choreographed()
-                    ? ensemble(orders, sagas).home(node)
+                    ? ensemble(orders, sagas).owner(node)
                     : SagaOrchestrator.create(
                         node, sagas, definitions, new SagaHomes(orders.lists())),
                 id,
@@ -75,7 +75,7 @@ public record ShopRoles(UnaryOperator<Sink> sinks) {
   }
 
   private Ensemble ensemble(OrdersSettings orders, SagaSettings sagas) {
-    return new Ensemble(OrderSaga.CHOREOGRAPHY, sagas, orders::home, orders.timeout(), sinks);
+    return new Ensemble(OrderSaga.CHOREOGRAPHY, sagas, orders::owner, orders.timeout(), sinks);
   }
 
   /** Prepares the check of the recorded owners, for a node that takes no orders itself. */

@@ -49,7 +49,7 @@ public final class AccountPlacement
   private AccountPlacement(NodeId self, Accounts accounts, Runnable onVerified) {
     super(PersistenceId.of("account-placement", self.name()));
     this.configured =
-        accounts.homes().entrySet().stream()
+        accounts.owners().entrySet().stream()
             .map(it -> new Opened(it.getKey(), it.getValue(), accounts.opening()))
             .toList();
     this.onVerified = onVerified;

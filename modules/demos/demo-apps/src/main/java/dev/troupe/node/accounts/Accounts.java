@@ -16,15 +16,15 @@ import java.util.TreeMap;
 /**
  * The settings of {@code troupe.accounts}.
  *
- * @param homes the owner node of each account
+ * @param owners the owner node of each account
  * @param opening the balance of each account before its first transfer, in cents
  */
-public record Accounts(SortedMap<String, NodeId> homes, int opening) {
+public record Accounts(SortedMap<String, NodeId> owners, int opening) {
 
   private static final String PATH = "troupe.accounts.";
 
   public Accounts {
-    homes = Collections.unmodifiableSortedMap(new TreeMap<>(homes));
+    owners = Collections.unmodifiableSortedMap(new TreeMap<>(owners));
   }
 
   /**
@@ -32,23 +32,23 @@ public record Accounts(SortedMap<String, NodeId> homes, int opening) {
    */
   public static Accounts from(Config config) {
     var keys = new Keys(config);
-    var homes = new TreeMap<String, NodeId>();
+    var owners = new TreeMap<String, NodeId>();
     for (String account : keys.config().getObject(PATH + "owners").keySet()) {
       String key = PATH + "owners." + ConfigUtil.joinPath(account);
       try {
-        homes.put(account, new NodeId(keys.text(key)));
+        owners.put(account, new NodeId(keys.text(key)));
       } catch (IllegalArgumentException e) {
         throw keys.refuse(key, e.getMessage());
       }
     }
-    return new Accounts(homes, keys.integer(PATH + "opening-balance", 0, 1_000_000_000));
+    return new Accounts(owners, keys.integer(PATH + "opening-balance", 0, 1_000_000_000));
   }
 
   /** Returns the orders that add these amounts, in cents, to these accounts. */
   public List<Order> orders(SortedMap<String, Long> changes) {
     var byOwner = new TreeMap<NodeId, List<String>>();
     for (String account : changes.keySet()) {
-      byOwner.computeIfAbsent(homes.get(account), owner -> new ArrayList<>()).add(account);
+      byOwner.computeIfAbsent(owners.get(account), owner -> new ArrayList<>()).add(account);
     }
     var orders = new ArrayList<Order>();
     for (var owned : byOwner.entrySet()) {

@@ -33,7 +33,7 @@ public record OrdersSettings(
   }
 
   /** Returns all nodes that may own orders. */
-  public List<NodeId> homes() {
+  public List<NodeId> owners() {
     return lists.stream().flatMap(List::stream).distinct().toList();
   }
 
@@ -59,7 +59,7 @@ public record OrdersSettings(
 
   private static List<List<NodeId>> lists(Keys keys) {
     String key = PATH + "former-owners";
-    var now = homes(keys, PATH + "owners", keys.texts(PATH + "owners"));
+    var now = owners(keys, PATH + "owners", keys.texts(PATH + "owners"));
     if (!(keys.config().getAnyRef(key) instanceof List<?> former)
         || !former.stream().allMatch(it -> it instanceof List<?> list && !list.isEmpty())) {
       throw keys.refuse(key, "give a list of lists of nodes, as [[node-1], [node-1, node-2]]");
@@ -67,15 +67,15 @@ public record OrdersSettings(
     if (!former.isEmpty() && (now.isEmpty() || keys.flag(PATH + "choreographed"))) {
       throw keys.refuse(key, "only an orchestrated shop can have former owners: use []");
     }
-    var before = former.stream().map(list -> homes(keys, key, (List<?>) list));
+    var before = former.stream().map(list -> owners(keys, key, (List<?>) list));
     return Stream.concat(before, Stream.of(now)).toList();
   }
 
-  private static List<NodeId> homes(Keys keys, String key, List<?> names) {
+  private static List<NodeId> owners(Keys keys, String key, List<?> names) {
     try {
-      var homes = names.stream().map(String::valueOf).map(NodeId::new).toList();
-      if (homes.stream().distinct().count() == homes.size()) {
-        return homes;
+      var owners = names.stream().map(String::valueOf).map(NodeId::new).toList();
+      if (owners.stream().distinct().count() == owners.size()) {
+        return owners;
       }
     } catch (IllegalArgumentException e) {
       throw keys.refuse(key, e.getMessage());
@@ -89,7 +89,7 @@ public record OrdersSettings(
    *
    * @throws IllegalStateException if no owner node is configured
    */
-  public NodeId home(RequestKey order) {
+  public NodeId owner(RequestKey order) {
     if (lists.getLast().isEmpty()) {
       throw new IllegalStateException(PATH + "owners names no node: this cluster takes no orders");
     }

@@ -35,7 +35,7 @@
  * the services.
  *
  * <p><b>Scenarios.</b> {@code order-saga}, whose naive twin makes the same calls in sequence and
- * persists nothing; {@code lost-home}, in which owners fail over.
+ * persists nothing; {@code lost-owner}, in which owners fail over.
  *
  * <p><b>Sources.</b> Garcia-Molina, Salem, "Sagas" (SIGMOD 1987); Richardson, "Microservices
  * Patterns" (2018), ch. 4, on the pivot and compensatable steps.

@@ -85,7 +85,7 @@ class HomesKeeperTest {
               refused ->
                   assertThat(refused)
                       .hasMessageContainingAll(
-                          "troupe.orders.owners = " + moved.orders().homes(),
+                          "troupe.orders.owners = " + moved.orders().owners(),
                           "troupe.saga.owners = " + moved.services(),
                           "stored with troupe.orders.owners = [n1, n2]",
                           "{stock=n1}",

@@ -95,7 +95,7 @@ public record EndpointSettings(
   }
 
   /** Returns the store's nodes; empty if there is no store. */
-  List<NodeId> homes() {
+  List<NodeId> storeNodes() {
     return store.map(it -> it.ring().nodes()).orElse(List.of());
   }
 }

@@ -1,13 +1,12 @@
 package dev.troupe.node.endpoints;
 
-import dev.troupe.core.ask.Asks;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.core.node.Peers;
 import dev.troupe.core.node.ProtocolKey;
 import dev.troupe.management.api.BadRequest;
 import dev.troupe.management.api.Endpoint;
 import dev.troupe.management.api.Response;
+import dev.troupe.management.endpoints.ActorClient;
 import dev.troupe.membership.emergent.Emergent;
 import dev.troupe.membership.gossip.Entry;
 import dev.troupe.membership.gossip.Gossip;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -63,39 +61,29 @@ public final class GossipEndpoints {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-  private final ActorSystem<?> system;
+  private final ActorClient actors;
   private final NodeId self;
-  private final Peers<Gossip.Command> members;
-  private final Peers<Emergent.Command> leaders;
+
   private final boolean gossips;
 
-  /**
-   * @param system this node's actor system
-   * @param gossips whether gossip is enabled ({@code troupe.gossip.contacts} is not empty)
-   */
-  public GossipEndpoints(ActorSystem<?> system, NodeContext node, boolean gossips) {
-    this.system = system;
+  GossipEndpoints(ActorSystem<?> system, NodeContext node, EndpointSettings settings) {
+    this.actors = new ActorClient(system, node, TIMEOUT);
     this.self = node.id();
-    this.members = node.discovery().peers(Gossip.KEY);
-    this.leaders = node.discovery().peers(EMERGENT);
-    this.gossips = gossips;
+    this.gossips = settings.gossips();
     if (gossips) { // start discovery now, so that it is ready for the first request
-      members.find(self);
-      leaders.find(self);
+      actors.discover(Gossip.KEY, self).discover(EMERGENT, self);
     }
   }
 
   /** Returns 200 with the view, 404 if gossip is disabled, or 503 if the member is not ready. */
   public CompletionStage<Response> answer() {
-    return with(
-        member ->
-            ask(member, Gossip.GetMembership::new)
-                .thenCombine(
-                    ask(member, Gossip.GetTraffic::new),
-                    (membership, traffic) ->
-                        (Function<Emergent.Leader, Response>)
-                            leader -> view(membership, traffic, leader))
-                .thenCombine(leader(), Function::apply));
+    requireGossip();
+    var members = ask(Gossip.GetMembership::new);
+    var traffic = ask(Gossip.GetTraffic::new);
+    var leader = actors.query(EMERGENT, self, "the emergent leader", Emergent.GetLeader::new);
+    var view =
+        leader.thenCompose(it -> members.thenCombine(traffic, (all, sent) -> view(all, sent, it)));
+    return ActorClient.respond(view, Function.identity());
   }
 
   /**
@@ -106,55 +94,26 @@ public final class GossipEndpoints {
    */
   public CompletionStage<Response> describe(ProfileBody description) {
     List<Property> properties = description.asProperties();
-    return with(
-        member ->
-            ask(member, Gossip.GetMembership::new)
-                .thenCompose(
-                    before -> {
-                      Profile said = me(before).profile();
-                      member.tell(
-                          new Gossip.Describe(
-                              new Profile(said.roles(), said.release(), said.load(), properties)));
-                      return ask(member, Gossip.GetMembership::new);
-                    })
-                .thenApply(after -> Response.ok(member(me(after), after))));
+    requireGossip();
+    var changed = ask(Gossip.GetMembership::new).thenCompose(it -> set(me(it), properties));
+    return ActorClient.respond(changed, after -> Response.ok(member(me(after), after)));
   }
 
-  private CompletionStage<Response> with(
-      Function<ActorRef<Gossip.Command>, CompletionStage<Response>> question) {
+  private CompletionStage<Membership> set(Entry own, List<Property> properties) {
+    Profile before = own.profile();
+    var after = new Profile(before.roles(), before.release(), before.load(), properties);
+    actors.node().discovery().peers(Gossip.KEY).tell(self, new Gossip.Describe(after));
+    return actors.ask(Gossip.KEY, self, "the gossip member", Gossip.GetMembership::new);
+  }
+
+  private void requireGossip() {
     if (!gossips) {
-      return CompletableFuture.completedFuture(
-          Response.error(404, self + " does not gossip: troupe.gossip.contacts names no nodes"));
+      throw new BadRequest(404, self + " does not gossip: troupe.gossip.contacts names no nodes");
     }
-    return members
-        .find(self)
-        .map(question)
-        .orElseGet(() -> CompletableFuture.completedFuture(busy()))
-        .exceptionally(none -> busy());
   }
 
-  private <R> CompletionStage<R> ask(
-      ActorRef<Gossip.Command> member, Function<ActorRef<R>, Gossip.Command> question) {
-    return Asks.get(system).ask(member, question, TIMEOUT);
-  }
-
-  private CompletionStage<Emergent.Leader> leader() {
-    return leaders
-        .find(self)
-        .map(
-            found ->
-                Asks.get(system)
-                    .<Emergent.Command, Emergent.Leader>ask(
-                        found, Emergent.GetLeader::new, TIMEOUT))
-        .orElseGet(
-            () ->
-                CompletableFuture.failedFuture(
-                    new IllegalStateException(
-                        "the emergent leader actor has not been discovered yet")));
-  }
-
-  private static Response busy() {
-    return Response.error(503, "the member did not answer in time; ask again");
+  private <R> CompletionStage<R> ask(Function<ActorRef<R>, Gossip.Command> query) {
+    return actors.query(Gossip.KEY, self, "the gossip member", query);
   }
 
   private Entry me(Membership membership) {

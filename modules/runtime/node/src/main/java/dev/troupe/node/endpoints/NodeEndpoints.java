@@ -24,12 +24,8 @@ public final class NodeEndpoints {
 
   private static final List<EndpointGroup<?>> OWN =
       List.of(
-          small(
-              PeerEndpoints.ENDPOINTS,
-              (system, node, it) -> new PeerEndpoints(system, node, it.beats())),
-          small(
-              GossipEndpoints.ENDPOINTS,
-              (system, node, it) -> new GossipEndpoints(system, node, it.gossips())),
+          small(PeerEndpoints.ENDPOINTS, PeerEndpoints::new),
+          small(GossipEndpoints.ENDPOINTS, GossipEndpoints::new),
           new EndpointGroup<>(
               StoreEndpoints.ENDPOINTS,
               it -> it.store().map(NodeEndpoints::limit).orElse(BodyLimit.SMALL),
@@ -37,14 +33,12 @@ public final class NodeEndpoints {
                   new StoreEndpoints(system, node, it.store().map(StoreSettings::patience))),
           small(
               HintEndpoints.ENDPOINTS,
-              (system, node, it) -> new HintEndpoints(system, node, it.homes())),
+              (system, node, it) -> new HintEndpoints(system, node, it.storeNodes())),
           small(
               RepairEndpoints.ENDPOINTS,
               (system, node, it) ->
-                  new RepairEndpoints(system, node, it.homes().contains(node.id()))),
-          small(
-              RingEndpoints.ENDPOINTS,
-              (system, node, it) -> new RingEndpoints(system, node, it.sharesRing())),
+                  new RepairEndpoints(system, node, it.storeNodes().contains(node.id()))),
+          small(RingEndpoints.ENDPOINTS, RingEndpoints::new),
           new EndpointGroup<>(
               RegisterEndpoints.ENDPOINTS,
               it -> limit(it.registers()),

@@ -1,11 +1,10 @@
 package dev.troupe.node.endpoints;
 
-import dev.troupe.core.ask.Asks;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.core.node.Peers;
 import dev.troupe.management.api.Endpoint;
 import dev.troupe.management.api.Response;
+import dev.troupe.management.endpoints.ActorClient;
 import dev.troupe.membership.heartbeat.Heartbeat;
 import dev.troupe.membership.heartbeat.Heartbeat.PeerView;
 import dev.troupe.membership.heartbeat.Heartbeat.View;
@@ -45,22 +44,18 @@ public final class PeerEndpoints {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-  private final ActorSystem<?> system;
+  private final ActorClient actors;
   private final NodeId self;
-  private final Peers<Heartbeat.Command> peers;
+
   private final boolean beats;
 
-  /**
-   * @param system this node's actor system
-   * @param beats whether heartbeats are enabled ({@code troupe.heartbeat.nodes} is not empty)
-   */
-  public PeerEndpoints(ActorSystem<?> system, NodeContext node, boolean beats) {
-    this.system = system;
+  PeerEndpoints(ActorSystem<?> system, NodeContext node, EndpointSettings settings) {
+    this.actors = new ActorClient(system, node, TIMEOUT);
     this.self = node.id();
-    this.peers = node.discovery().peers(Heartbeat.KEY);
-    this.beats = beats;
+
+    this.beats = settings.beats();
     if (beats) {
-      peers.find(self); // start discovery now, for the first request
+      actors.discover(Heartbeat.KEY, self);
     }
   }
 
@@ -72,18 +67,8 @@ public final class PeerEndpoints {
       return CompletableFuture.completedFuture(
           Response.error(404, self + " monitors no peers: troupe.heartbeat.nodes names no nodes"));
     }
-    return peers
-        .find(self)
-        .<CompletionStage<Response>>map(
-            keeper ->
-                Asks.get(system)
-                    .ask(keeper, Heartbeat.GetView::new, TIMEOUT)
-                    .handle((view, none) -> view == null ? busy() : answer(view)))
-        .orElseGet(() -> CompletableFuture.completedFuture(busy()));
-  }
-
-  private static Response busy() {
-    return Response.error(503, "the heartbeat did not answer in time; ask again");
+    var view = actors.query(Heartbeat.KEY, self, "the heartbeat", Heartbeat.GetView::new);
+    return ActorClient.respond(view, it -> answer(it));
   }
 
   private static Response answer(View view) {

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 public record ProfileBody(Map<String, String> properties) {
 
   /** The limit is small because every update of the member's entry carries the properties. */
-  static final int MOST_CHARACTERS = 500;
+  static final int MAX_CHARACTERS = 500;
 
   /**
    * @throws BadRequest if a value is null, or the properties are too large
@@ -27,10 +27,10 @@ public record ProfileBody(Map<String, String> properties) {
         properties.entrySet().stream()
             .mapToInt(property -> property.getKey().length() + property.getValue().length())
             .sum();
-    if (characters > MOST_CHARACTERS) {
+    if (characters > MAX_CHARACTERS) {
       throw new BadRequest(
           "properties: %d characters, but at most %d can be gossiped; store the rest elsewhere and gossip a reference"
-              .formatted(characters, MOST_CHARACTERS));
+              .formatted(characters, MAX_CHARACTERS));
     }
     return new TreeMap<>(properties)
         .entrySet().stream()

@@ -59,14 +59,11 @@ public final class RingEndpoints {
   private final ActorClient statusClient;
   private final boolean isAgreed;
 
-  /**
-   * @param isAgreed whether this node is part of an agreed ring
-   */
-  public RingEndpoints(ActorSystem<?> system, NodeContext node, boolean isAgreed) {
+  RingEndpoints(ActorSystem<?> system, NodeContext node, EndpointSettings settings) {
     this.self = node.id();
     this.actors = new ActorClient(system, node, TIMEOUT);
     this.statusClient = new ActorClient(system, node, Duration.ofSeconds(1));
-    this.isAgreed = isAgreed;
+    this.isAgreed = settings.sharesRing();
     if (isAgreed) {
       actors.discover(Partitioning.KEY, self);
       statusClient.discover(Forwarder.key(Coordination.GROUP), self);
