@@ -76,6 +76,7 @@
     <asm.version>9.10.1</asm.version>
     <byte-buddy.version>1.18.14</byte-buddy.version>
     <jackson.version>2.21.6</jackson.version>
+    <cron-utils.version>9.2.1</cron-utils.version>
     <pcollections.version>4.0.2</pcollections.version>
     <pekko.projection.version>1.0.0</pekko.projection.version>
     <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
@@ -193,6 +194,11 @@
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
         <version>${postgresql.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.cronutils</groupId>
+        <artifactId>cron-utils</artifactId>
+        <version>${cron-utils.version}</version>
       </dependency>
       <dependency>
         <groupId>org.pcollections</groupId>

@@ -100,6 +100,7 @@ public final class Postgres implements BeforeEachCallback, AfterAllCallback {
         "--listen_addresses=127.0.0.1",
         "--unix_socket_directories=",
         "--shared_buffers=16MB",
+        "--max_prepared_transactions=10",
         "--fsync=off");
   }
 

@@ -157,6 +157,9 @@ public record CoordinationState(
     if (change instanceof Requests.Once once) {
       return applyOnce(once, moment);
     }
+    if (change instanceof Requests.WriteAndEnqueue both) {
+      return both.applyTo(this, moment);
+    }
     boolean unattached = change instanceof Key.Write write && write.lease() == 0;
     if (change instanceof Lease.Bound bound && !unattached && !leases.has(bound.lease())) {
       return Step.refused(

@@ -4,14 +4,18 @@ import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import dev.troupe.consensus.state.Ask;
 import dev.troupe.consensus.state.Ask.Change;
 import dev.troupe.consensus.state.QueueClass;
+import dev.troupe.consensus.state.Step;
+import dev.troupe.coordination.config.Key;
+import dev.troupe.coordination.jobs.Job;
 import dev.troupe.coordination.lease.Lease;
 import dev.troupe.coordination.lock.Lock;
 import dev.troupe.core.Bytes;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
-/** Requests that the HTTP API needs, because its clients retry without a log session. */
+/** Requests that schedules and the HTTP API need, because they retry without a log session. */
 @API(status = API.Status.INTERNAL)
 public final class Requests {
 
@@ -71,6 +75,27 @@ public final class Requests {
     @Override
     public QueueClass queueClass() {
       return QueueClass.DRAINING;
+    }
+  }
+
+  /** Writes keys and adds a job atomically, if the write's conditions hold. */
+  public record WriteAndEnqueue(Key.Write write, Job.Enqueue job)
+      implements Change<Key.WriteReply> {
+    @Override
+    public int requiredFeatureLevel() {
+      return FeatureLevel.LEVEL_3;
+    }
+
+    Step<CoordinationState> applyTo(CoordinationState state, long time) {
+      var written = state.apply(write, time);
+      if (!(written.reply() instanceof Key.Written)) {
+        return written;
+      }
+      var enqueued = written.state().apply(job, time);
+      var touched = Stream.concat(written.touched().stream(), enqueued.touched().stream()).toList();
+      return enqueued.reply() instanceof Job.Enqueued
+          ? new Step<>(enqueued.state(), written.reply(), touched, enqueued.events())
+          : Step.of(state, enqueued.reply());
     }
   }
 

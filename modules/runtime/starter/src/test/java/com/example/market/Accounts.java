@@ -48,6 +48,7 @@ final class Accounts extends Part<ActorSystem<?>> {
         node,
         id,
         post(system, Kind.DEPOSIT, id)
+            .thenRun(() -> run.reports.readBack(node, new Entry(customer(id), Kind.DEPOSIT, id)))
             .exceptionallyCompose(it -> failedStage(new OutcomeUnknownException(it.toString()))));
   }
 

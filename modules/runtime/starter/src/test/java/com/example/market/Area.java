@@ -7,7 +7,7 @@ enum Area {
   ONLY_CONSENSUS(Credits.class, Leaders.class),
   ONLY_SAGAS(Orders.class, Approvals.class),
   ONLY_OUTBOX_AND_VIEW(Receipts.class, Reports.class),
-  ONLY_COORDINATION(Jobs.class, Prices.class, Locks.class);
+  ONLY_COORDINATION(Jobs.class, Statements.class, Prices.class, Locks.class);
 
   private final List<Class<?>> parts;
 

@@ -39,6 +39,8 @@ enum Feature {
   ACTORS_AT_STARTUP(0.15),
   /** The state machine has a set whose order matters. */
   ORDERED_SET(0.5),
+  /** The outbox and the view have several workers, whose number each release changes. */
+  WORKERS(0.5),
 
   // The changes in releases 2 and 3.
   FIXED_BUG(0.5),

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.simulation.SimulatedNode;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
@@ -29,7 +30,15 @@ record Instance(Run run, SimulatedNode node, ActorSystem<?> system, Code<?, ?, ?
 
   /** Returns whether its release has a change that came with release 2. */
   boolean has(Feature change) {
-    return run.has(change) && system.settings().config().getInt("market.release") >= 2;
+    return run.has(change) && release() >= 2;
+  }
+
+  int release() {
+    return system.settings().config().getInt("market.release");
+  }
+
+  int workers() {
+    return run.has(Feature.WORKERS) ? List.of(4, 1, 7).get(release() - 1) : 1;
   }
 
   boolean usesTransactions() {

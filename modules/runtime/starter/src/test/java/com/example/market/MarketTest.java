@@ -101,6 +101,7 @@ class MarketTest {
         Feature.DEPLOYS,
         Feature.ADDED_AND_REMOVED_DATA_FIELD,
         Feature.NEW_JOB_QUEUE,
+        Feature.WORKERS,
         Feature.NEW_LEADER_JOB,
         Feature.NEW_VIEW_VERSION);
   }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -48,6 +49,10 @@ abstract class Part<H> {
     if (runsOn(node)) {
       request(node, handles.get(node.name()), id);
     }
+  }
+
+  final Optional<H> handle(Instance node) {
+    return Optional.ofNullable(handles.get(node.name()));
   }
 
   final List<String> nodes() {

@@ -9,8 +9,11 @@ import com.example.market.Downstream.Site;
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.transactions.Transactions;
+import dev.troupe.transactions.jdbc.SqlInbox;
+import dev.troupe.transactions.outbox.Message;
 import dev.troupe.transactions.outbox.Outbox;
 import dev.troupe.transactions.outbox.Receipt;
+import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,6 +32,7 @@ final class Receipts extends Part<Outbox> {
 
   private final boolean usesSink = run.swarm.enabled("outbox-sink");
   private final Set<Mail> delivered = new LinkedHashSet<>();
+  private final Set<Mail> received = new LinkedHashSet<>();
   private final Set<Long> dropped = new TreeSet<>();
 
   Receipts(Run run) {
@@ -46,6 +50,7 @@ final class Receipts extends Part<Outbox> {
         Transactions.get(node.system())
             .outbox("receipts", Entry.class)
             .tag(Account.TAG)
+            .workers(node.workers())
             .deadLetterRetention(ofDays(30))
             .map(
                 Mail.class,
@@ -59,13 +64,35 @@ final class Receipts extends Part<Outbox> {
     return usesSink
         ? outbox.to(
             (message, deadline) ->
-                send(node, json.read(message.payload())).thenApply(sent -> new Receipt.Taken()))
-        : outbox.forEach((message, mail) -> send(node, mail));
+                send(node, message, json.read(message.payload()))
+                    .thenApply(sent -> new Receipt.Taken()))
+        : outbox.forEach((message, mail) -> send(node, message, mail));
   }
 
-  private CompletionStage<Done> send(Instance node, Mail mail) {
+  private CompletionStage<Done> send(Instance node, Message message, Mail mail) {
     return run.downstream.call(
-        node, Site.OUTBOX_HANDLER, mail.id, ofMillis(5), () -> delivered.add(mail));
+        node, Site.OUTBOX_HANDLER, mail.id, ofMillis(5), () -> receive(message, mail));
+  }
+
+  /** The receiver's inbox lets each mail through once, however often it arrives. */
+  private void receive(Message message, Mail mail) {
+    delivered.add(mail);
+    try (var connection = run.reports.database("receiver").getConnection();
+        var statement = connection.createStatement()) {
+      statement.execute(SqlInbox.CREATE_TABLE);
+      connection.setAutoCommit(false);
+      boolean isNew = new SqlInbox("mail").add(connection, message.uniqueId());
+      connection.commit();
+      // After a loss of data, a repeated step stores its entry as a new event.
+      boolean mayRepeat = run.isIn(Feature.RESTORE, Feature.LOST_QUORUM);
+      require(
+          Promise.APPLIED_ONCE,
+          received.add(mail) ? isNew : !isNew || mayRepeat,
+          "the inbox misjudged %s",
+          message);
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   private List<Mail> expected() {

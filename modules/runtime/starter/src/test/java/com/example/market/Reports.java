@@ -23,6 +23,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.apache.pekko.persistence.query.EventEnvelope;
+import org.apache.pekko.persistence.typed.PersistenceId;
 import org.h2.jdbcx.JdbcDataSource;
 
 /** An SQL view with one row for each entry of the accounts. */
@@ -38,6 +39,7 @@ final class Reports extends Part<ReadModel> {
 
   private final Style style = run.swarm.pick("view", Style.values());
   private final Calls queries = new Calls(run, "view query");
+  private final Calls readsBack = new Calls(run, "query after a write");
   private final UUID unique = UUID.randomUUID();
   private final Map<String, JdbcDataSource> databases = new TreeMap<>();
 
@@ -65,6 +67,7 @@ final class Reports extends Part<ReadModel> {
                 .retryPolicy(RetryPolicy.DEFAULT)
                 .deadLetterRetention(ofDays(30))
                 .totalOrder(style == Style.PER_NODE)
+                .workers(style == Style.PER_NODE ? 1 : node.workers())
                 .create(CREATE)
                 .on(Entry.class, INSERT, row);
     var view = version == 1 ? first.get() : first.get().version(version).older(first.get());
@@ -72,11 +75,15 @@ final class Reports extends Part<ReadModel> {
       case SHARED -> view.start(database("shared"));
       case PER_NODE -> view.startOnThisNode(database(node.name()));
       case PROJECTION ->
-          transactions.view(database("shared"), new Rows(version, row), new Rows(1, row));
+          transactions.view(
+              database("shared"),
+              new Rows(version, node.workers(), row),
+              new Rows(1, node.workers(), row));
     };
   }
 
-  private record Rows(int version, Function<Entry, List<?>> row) implements Projection {
+  private record Rows(int version, int workers, Function<Entry, List<?>> row)
+      implements Projection {
     @Override
     public String name() {
       return "report";
@@ -103,7 +110,7 @@ final class Reports extends Part<ReadModel> {
     }
   }
 
-  private DataSource database(String owner) {
+  DataSource database(String owner) {
     var database = databases.computeIfAbsent(owner, any -> new JdbcDataSource());
     database.setURL("jdbc:h2:mem:%s-%s;DB_CLOSE_DELAY=-1".formatted(owner, unique));
     return database;
@@ -112,6 +119,25 @@ final class Reports extends Part<ReadModel> {
   @Override
   void request(Instance node, ReadModel view, long id) {
     queries.track(node, id, view.query((connection, generation) -> generation));
+  }
+
+  /** Queries for some entries as soon as they are acknowledged. */
+  void readBack(Instance node, Entry entry) {
+    var account = PersistenceId.of(Account.KEY.name(), entry.account());
+    handle(node)
+        .filter(any -> entry.id() % 3 == 0)
+        .ifPresent(
+            view ->
+                readsBack
+                    .track(
+                        node, entry.id(), view.queryAfter(account, Long.MAX_VALUE, Reports::rows))
+                    .thenAccept(
+                        rows ->
+                            require(
+                                Promise.READS_ARE_CURRENT,
+                                rows.contains(entry.toString()),
+                                "a query after %s lacks it",
+                                entry)));
   }
 
   private static List<String> rows(Connection connection, Generation generation)

@@ -84,6 +84,7 @@ public final class Run implements AutoCloseable {
                 receipts,
                 reports,
                 jobs,
+                new Statements(this),
                 new Credits(this),
                 new Prices(this),
                 new Locks(this),

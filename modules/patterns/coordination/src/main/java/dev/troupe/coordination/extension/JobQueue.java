@@ -11,6 +11,9 @@ import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.text.Texts;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -115,6 +118,34 @@ public final class JobQueue<T> {
                           "A different job was already enqueued with the idempotency key '%s': use one key per job"
                               .formatted(Texts.cut(key, 100)));
                     }));
+  }
+
+  /**
+   * Enqueues one job per tick of a schedule in the whole cluster, while any node that has called
+   * this runs. Of the ticks that were missed, only the latest is enqueued. A new or changed
+   * schedule begins with its next tick.
+   *
+   * <p>A time that daylight saving skips ticks when the clocks change, and one that it repeats
+   * ticks the first time. If the hour is {@code *}, the ticks keep their interval instead.
+   *
+   * @param id a stable name within the queue, of letters, digits, '-' and '_'
+   * @param cron five fields as in crontab, or six that begin with the second
+   * @param payload gets the time of the tick; several nodes may call it, and it is retried if it
+   *     throws
+   * @return stops the schedule on this node
+   * @throws IllegalArgumentException if the id or the expression is invalid
+   */
+  public Cancellable schedule(String id, String cron, ZoneId zone, Function<Instant, T> payload) {
+    if (!id.matches("[\\w-]{1,64}")) {
+      throw new IllegalArgumentException(
+          "'%s' is not a valid schedule id: use up to 64 letters, digits, '-' and '_'"
+              .formatted(id));
+    }
+    var schedule =
+        CronSchedule.parse(
+            cron, Objects.requireNonNull(zone), service.protocol().node().wall().now());
+    return service.workers.start(
+        new Ticker(service, name, id, schedule, payload.andThen(this::request)).behavior());
   }
 
   private Requests.Once once(String key, T payload) {

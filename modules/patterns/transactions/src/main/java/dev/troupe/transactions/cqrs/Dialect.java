@@ -1,5 +1,6 @@
 package dev.troupe.transactions.cqrs;
 
+import dev.troupe.transactions.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
@@ -27,7 +28,7 @@ sealed interface Dialect permits StandardDialect, PostgresDialect {
             connection, connection.getSchema(), connection.getTransactionIsolation());
   }
 
-  /** Begins a transaction that is either serializable or read committed. */
+  /** Begins a transaction at one of the isolation levels of {@link Connection}. */
   void begin(int isolation) throws SQLException;
 
   /** Makes a schema the default for the rest of the transaction. Fails if it does not exist. */

@@ -6,6 +6,7 @@ import dev.troupe.core.extension.JsonValues;
 import dev.troupe.journal.EventCodec;
 import dev.troupe.transactions.cqrs.FailedEvents.Head;
 import dev.troupe.transactions.cqrs.FailedEvents.Stored;
+import dev.troupe.transactions.jdbc.Sql;
 import dev.troupe.transactions.offsets.Cursor;
 import dev.troupe.transactions.offsets.UnreadableEvents;
 import java.sql.Connection;
@@ -24,7 +25,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.persistence.query.EventEnvelope;
 
@@ -87,6 +87,10 @@ final class EventWriter {
     hasWaiting =
         database.transact((connection, views) -> FailedEvents.exist(connection, views, generation));
     return database.resume(generation);
+  }
+
+  boolean hasWaiting() {
+    return hasWaiting;
   }
 
   /** Applies or stores each event, and advances the cursor. */
@@ -155,10 +159,10 @@ final class EventWriter {
       database.transact((connection, views) -> failed(connection).create());
       hasWaiting = true;
     }
-    var ordinal = new AtomicLong(before.events());
+
     Generations.Handler handler =
-        (connection, event) -> {
-          var it = new Stored(ordinal.incrementAndGet(), event);
+        (connection, event, ordinal) -> {
+          var it = new Stored(ordinal, event);
           if (failure != null && failure.ordinal == it.ordinal()) {
             failed(connection).begin(it);
             record(connection, failure, 0);
@@ -299,6 +303,7 @@ final class EventWriter {
     try {
       return database.write(
           generation,
+          Connection.TRANSACTION_READ_COMMITTED,
           (connection, views) -> {
             if (failed(connection).lock(head)) {
               // A head that has failed before probably fails again, so the others are not loaded.

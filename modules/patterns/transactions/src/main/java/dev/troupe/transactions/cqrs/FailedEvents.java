@@ -3,6 +3,7 @@ package dev.troupe.transactions.cqrs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.journal.EventCodec;
+import dev.troupe.transactions.jdbc.Sql;
 import dev.troupe.transactions.offsets.Offsets;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.query.EventEnvelope;
+import org.apache.pekko.persistence.query.Offset;
 
 /**
  * The events that a generation has read but not applied, in two tables of its schema that are
@@ -64,11 +66,6 @@ record FailedEvents(Connection connection, Generation generation) {
       return false;
     }
     EventEnvelope event = it.event();
-    var plain = PersistentRepr.apply(event.event(), 0, "", "", false, null, "");
-    byte[] bytes =
-        event.event() instanceof EventCodec.Unreadable unreadable
-            ? unreadable.encoded()
-            : codec.encode(event.getEventMetaData().map(plain::withMetadata).orElse(plain));
     run(
         "INSERT INTO $.troupe_waiting VALUES (?, ?, ?, ?, ?, ?)",
         entity(it),
@@ -76,8 +73,30 @@ record FailedEvents(Connection connection, Generation generation) {
         event.sequenceNr(),
         Offsets.text(event.offset()),
         event.timestamp(),
-        bytes);
+        encode(event, codec));
     return true;
+  }
+
+  static byte[] encode(EventEnvelope event, EventCodec codec) {
+    var plain = PersistentRepr.apply(event.event(), 0, "", "", false, null, "");
+    return event.event() instanceof EventCodec.Unreadable unreadable
+        ? unreadable.encoded()
+        : codec.encode(event.getEventMetaData().map(plain::withMetadata).orElse(plain));
+  }
+
+  static EventEnvelope envelope(PersistentRepr it, Offset offset, long timestamp) {
+    return new EventEnvelope(
+        offset, it.persistenceId(), it.sequenceNr(), it.payload(), timestamp, it.metadata());
+  }
+
+  List<String> persistenceIds() throws SQLException {
+    return select(
+        row -> URLDecoder.decode(row.getString(1), UTF_8), "SELECT entity FROM $.troupe_failed");
+  }
+
+  boolean hasAnyUpTo(String persistenceId, long sequenceNr) throws SQLException {
+    String sql = "SELECT 1 FROM $.troupe_waiting WHERE entity = ? AND sequence_nr <= ? LIMIT 1";
+    return !select(row -> true, sql, URLEncoder.encode(persistenceId, UTF_8), sequenceNr).isEmpty();
   }
 
   private static String entity(Stored it) {
@@ -125,10 +144,7 @@ record FailedEvents(Connection connection, Generation generation) {
         row -> {
           var it = codec.decodeOfAnyBuild(id, row.getLong(2), row.getBytes(5));
           var offset = Offsets.parse(row.getString(3));
-          return new Stored(
-              row.getLong(1),
-              new EventEnvelope(
-                  offset, id, it.sequenceNr(), it.payload(), row.getLong(4), it.metadata()));
+          return new Stored(row.getLong(1), envelope(it, offset, row.getLong(4)));
         },
         "SELECT ordinal, sequence_nr, seen_at, written, event FROM $.troupe_waiting WHERE entity = ? ORDER BY entity, ordinal LIMIT "
             + max,

@@ -1,14 +1,14 @@
 package dev.troupe.transactions.cqrs;
 
-import static dev.troupe.transactions.cqrs.Sql.run;
+import static dev.troupe.transactions.cqrs.Progress.WAITING;
+import static dev.troupe.transactions.jdbc.Sql.run;
 
 import dev.troupe.transactions.cqrs.Generation.State;
+import dev.troupe.transactions.jdbc.Sql;
 import dev.troupe.transactions.offsets.Cursor;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -33,7 +33,7 @@ final class Generations {
 
   /** Writes the rows of one event. */
   interface Handler {
-    void apply(Connection connection, EventEnvelope event) throws SQLException;
+    void apply(Connection connection, EventEnvelope event, long ordinal) throws SQLException;
   }
 
   private static final String COLUMNS = "number, version, state, source, events, seen_to";
@@ -43,12 +43,6 @@ final class Generations {
       CREATE TABLE IF NOT EXISTS %s (name VARCHAR(40) NOT NULL, number INTEGER NOT NULL, \
       version INTEGER NOT NULL, state VARCHAR(20) NOT NULL, source VARCHAR(1000) NOT NULL, \
       events BIGINT NOT NULL, seen_to VARCHAR(100), PRIMARY KEY (name, number))""";
-
-  /**
-   * Ends {@code seen_to} while events wait, and {@code version} is then stored inverted. A release
-   * that would lose those events finds another version, so it rebuilds the view instead.
-   */
-  private static final String WAITING = "|waiting";
 
   private final DataSource database;
   private final Projection projection;
@@ -179,24 +173,19 @@ final class Generations {
         (connection, views) -> {
           var pinned =
               Dialect.of(connection).pinned(before.schema(), Connection.TRANSACTION_READ_COMMITTED);
+          var progress = Progress.read(connection, views, before);
+          var shares = progress.closeShares();
+          Cursor cursor = progress.cursor();
+          long ordinal = before.events();
           for (EventEnvelope event : events) {
-            handler.apply(pinned, event);
+            Cursor position = cursor.after(List.of(event));
+            ordinal++;
+            if (shares.stream().noneMatch(it -> it.covers(event, position))) {
+              handler.apply(pinned, event, ordinal);
+            }
+            cursor = position;
           }
-          int changed =
-              run(
-                  connection,
-                  """
-                  UPDATE %s SET version = ?, events = ?, seen_to = ? WHERE name = ? AND number = ? AND events = ? \
-                  AND state <> 'REPLACED'"""
-                      .formatted(views),
-                  hasWaiting ? ~before.version() : before.version(),
-                  after.events(),
-                  cursor(connection, views, before).after(events).text()
-                      + (hasWaiting ? WAITING : ""),
-                  before.view(),
-                  before.number(),
-                  before.events());
-          if (changed == 1) {
+          if (progress.advance(after.events(), cursor, shares, hasWaiting)) {
             return after;
           }
           connection.rollback();
@@ -231,22 +220,27 @@ final class Generations {
     return transact(
         (connection, views) -> {
           var current = all(connection, views).stream().filter(Generations::serves).findFirst();
+          var next = Progress.read(connection, views, built);
+          var served = Progress.read(connection, views, current.orElse(built));
           if (current.isPresent() && current.get().source().equals(built.source())) {
             boolean isBehind = built.isBehind(current.get());
             if (built.isBehind(target.orElse(built))
                 || !isBehind && built.events() < current.get().events()) {
-              change(connection, views, built, State.INCOMPLETE);
+              next.become(State.INCOMPLETE);
               return built.in(State.INCOMPLETE);
             }
             if (isBehind) {
               return built;
             }
+            if (served.closeShares().stream()
+                .anyMatch(it -> Cursor.compare(next.cursor(), it.upTo()) < 0)) {
+              return built; // queries have seen later events
+            }
           }
-          if (current.isPresent()
-              && change(connection, views, current.get(), State.REPLACED) == 0) {
+          if (current.isPresent() && !served.become(State.REPLACED)) {
             return built; // the serving generation has just advanced
           }
-          if (change(connection, views, built, State.SERVING) == 0) {
+          if (!next.become(State.SERVING)) {
             connection.rollback(); // the generation was discarded while it was being built
             return built;
           }
@@ -254,46 +248,18 @@ final class Generations {
         });
   }
 
-  /**
-   * @return 0 if the generation has advanced or was replaced meanwhile, so that nothing was changed
-   */
-  private static int change(Connection connection, String views, Generation it, State state)
-      throws SQLException {
-    return run(
-        connection,
-        "UPDATE %s SET state = ? WHERE name = ? AND number = ? AND events = ? AND state <> 'REPLACED'"
-            .formatted(views),
-        state.name(),
-        it.view(),
-        it.number(),
-        it.events());
-  }
-
   /** Returns where to resume a generation. Fails if its schema is another application's. */
   Cursor resume(Generation it) throws SQLException {
     return transact(
         (connection, views) -> {
           new Schemas(connection, views).requireOwned(it);
-          return cursor(connection, views, it);
+          return Progress.read(connection, views, it).cursor();
         });
   }
 
   /** Returns how far a generation has read. */
   Cursor cursor(Generation it) throws SQLException {
-    return transact((connection, views) -> cursor(connection, views, it));
-  }
-
-  private static Cursor cursor(Connection connection, String views, Generation it)
-      throws SQLException {
-    try (PreparedStatement select =
-        connection.prepareStatement(
-            "SELECT seen_to FROM %s WHERE name = ? AND number = ?".formatted(views))) {
-      select.setString(1, it.view());
-      select.setInt(2, it.number());
-      try (ResultSet rows = select.executeQuery()) {
-        return Cursor.parse(rows.next() ? rows.getString(1) : "");
-      }
-    }
+    return transact((connection, views) -> Progress.read(connection, views, it).cursor());
   }
 
   /** Deletes a replaced generation. */
@@ -364,33 +330,23 @@ final class Generations {
   }
 
   List<Generation> all(Connection connection, String views) throws SQLException {
-    var found = new ArrayList<Generation>();
-    try (PreparedStatement select =
-        connection.prepareStatement(
-            "SELECT %s FROM %s WHERE name = ? ORDER BY number".formatted(COLUMNS, views))) {
-      select.setString(1, projection.name());
-      try (ResultSet rows = select.executeQuery()) {
-        while (rows.next()) {
-          found.add(
-              new Generation(
-                  projection.name(),
-                  rows.getInt(1),
-                  String.valueOf(rows.getString(6)).endsWith(WAITING)
-                      ? ~rows.getInt(2)
-                      : rows.getInt(2),
-                  State.valueOf(rows.getString(3)),
-                  rows.getString(4),
-                  rows.getLong(5),
-                  Cursor.parse(rows.getString(6)).last()));
-        }
-      }
-    }
-    return found;
+    String sql = "SELECT %s FROM %s WHERE name = ? ORDER BY number".formatted(COLUMNS, views);
+    return Sql.select(connection, this::generation, sql, projection.name());
+  }
+
+  private Generation generation(ResultSet row) throws SQLException {
+    return new Generation(
+        projection.name(),
+        row.getInt(1),
+        String.valueOf(row.getString(6)).endsWith(WAITING) ? ~row.getInt(2) : row.getInt(2),
+        State.valueOf(row.getString(3)),
+        row.getString(4),
+        Math.max(row.getLong(5), ~row.getLong(5)), // inverted while there are shares
+        Cursor.parse(row.getString(6)).last());
   }
 
   /** Runs a transaction in the schema of a generation. */
-  <T> T write(Generation it, Work<T> work) throws SQLException {
-    int isolation = Connection.TRANSACTION_READ_COMMITTED;
+  <T> T write(Generation it, int isolation, Work<T> work) throws SQLException {
     return transact(
         Optional.of(it),
         isolation,

@@ -1,5 +1,6 @@
 package dev.troupe.transactions.cqrs;
 
+import dev.troupe.transactions.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -24,9 +25,11 @@ record PostgresDialect(Connection connection) implements Dialect {
     Sql.run(
         connection,
         "SET TRANSACTION ISOLATION LEVEL "
-            + (isolation == Connection.TRANSACTION_SERIALIZABLE
-                ? "SERIALIZABLE"
-                : "READ COMMITTED"));
+            + switch (isolation) {
+              case Connection.TRANSACTION_SERIALIZABLE -> "SERIALIZABLE";
+              case Connection.TRANSACTION_REPEATABLE_READ -> "REPEATABLE READ";
+              default -> "READ COMMITTED";
+            });
   }
 
   /** The search path ends with the transaction, so it is set again for the next one. */

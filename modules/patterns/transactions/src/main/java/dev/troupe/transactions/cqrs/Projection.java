@@ -65,4 +65,15 @@ public interface Projection {
   default boolean needsTotalOrder() {
     return false;
   }
+
+  /**
+   * Returns how many workers apply the events, from 1 to 64, in a view of the {@code Transactions}
+   * extension that needs no total order. Each has its own persistence ids, and they are spread over
+   * the nodes that start the view with more than one. Any deploy can change the number, without a
+   * rebuild.
+   */
+  @API(status = API.Status.EXPERIMENTAL)
+  default int workers() {
+    return 1;
+  }
 }

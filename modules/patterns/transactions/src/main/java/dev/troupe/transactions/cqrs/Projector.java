@@ -75,6 +75,7 @@ final class Projector extends AbstractBehavior<Projector.Message> {
   private final View view;
   private final NodeContext node;
   private final String copy;
+  private final Optional<ViewWorkers> workers;
   private final CqrsSettings settings;
   private final Generations database;
   private final SortedMap<Integer, Projection> versions;
@@ -100,18 +101,24 @@ final class Projector extends AbstractBehavior<Projector.Message> {
   /**
    * @param copy distinguishes several copies of a view as consumers of one journal; else empty
    */
-  static Behavior<Message> create(View view, String copy) {
+  static Behavior<Message> create(View view, String copy, Optional<ViewWorkers> workers) {
     return Behaviors.setup(
         context ->
-            Behaviors.withTimers(timers -> new Projector(context, timers, view, copy).refresh()));
+            Behaviors.withTimers(
+                timers -> new Projector(context, timers, view, copy, workers).refresh()));
   }
 
   private Projector(
-      ActorContext<Message> context, TimerScheduler<Message> timers, View view, String copy) {
+      ActorContext<Message> context,
+      TimerScheduler<Message> timers,
+      View view,
+      String copy,
+      Optional<ViewWorkers> workers) {
     super(context);
     this.view = view;
     this.node = view.node();
     this.copy = copy;
+    this.workers = workers;
     this.settings = view.settings();
     this.database = view.database();
     this.versions = view.versions();
@@ -343,7 +350,11 @@ final class Projector extends AbstractBehavior<Projector.Message> {
     return (isComplete
             ? release(before, before.seenTo())
             : CompletableFuture.completedStage(before))
-        .thenCompose(released -> writer.write(before, batch))
+        .thenCompose(
+            released ->
+                workers
+                    .map(it -> it.write(before, batch, writer))
+                    .orElseGet(() -> writer.write(before, batch)))
         .thenApply(
             now ->
                 switch (now.state()) {

@@ -11,6 +11,7 @@ import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.transactions.cqrs.Projector.Rebuild;
 import dev.troupe.transactions.cqrs.Projector.RequestRebuild;
+import dev.troupe.transactions.jdbc.Sql;
 import dev.troupe.transactions.placement.Placement;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -24,6 +25,7 @@ import java.util.function.Function;
 import javax.sql.DataSource;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.stream.SystemMaterializer;
 import org.apiguardian.api.API;
 
@@ -88,7 +90,8 @@ public final class ReadModel {
     var system = context.getSystem();
     var view =
         View.of(system, node, system.settings().config(), false, database, projection, older);
-    var projector = context.spawn(Projector.create(view, ""), "view-" + projection.name());
+    var projector =
+        context.spawn(Projector.create(view, "", Optional.empty()), "view-" + projection.name());
     context.watch(projector);
     return new ReadModel(
         view,
@@ -120,7 +123,11 @@ public final class ReadModel {
     var config = placement.configWithReadJournal("troupe.cqrs.read-journal");
     var view = View.of(system, node, config, true, database, projection, older);
     String copy = isPerNode ? "@" + node.id() : "";
-    var behavior = Projector.create(view, copy);
+    Optional<ViewWorkers> workers =
+        projection.workers() == 1
+            ? Optional.empty()
+            : Optional.of(new ViewWorkers(placement, view, placement.isShared() && !isPerNode));
+    var behavior = Projector.create(view, copy, workers);
     String name = "view-" + projection.name();
     var projector =
         isPerNode ? placement.onThisNode(name, behavior) : placement.oncePerJournal(name, behavior);
@@ -150,6 +157,26 @@ public final class ReadModel {
             view.isOfExtension()
                 ? view.database().read(guarded(query), view::requireNotRolledBack)
                 : view.database().read(query));
+  }
+
+  /**
+   * Runs a query once the view has applied a write, and all earlier ones of that entity:
+   * read-your-writes. Call it on any node, after the write was acknowledged. It does not wait for
+   * events that are not stored yet, do not belong to the view, or were dropped as dead letters.
+   *
+   * @param sequenceNr of the write's last event, or {@code Long.MAX_VALUE} for all writes so far
+   * @return fails like {@link #query}; the wait counts towards {@code troupe.cqrs.query-timeout}
+   */
+  @API(status = API.Status.EXPERIMENTAL)
+  public <T> CompletionStage<T> queryAfter(PersistenceId entity, long sequenceNr, Query<T> query) {
+    var applied = new CompletableFuture<Done>();
+    var result =
+        view.blocking()
+            .request(
+                view.name(), applied.thenCompose(done -> query(query)), UnavailableException::new);
+    result.whenComplete((value, failure) -> applied.cancel(false));
+    new AwaitedWrite(view, entity.id(), sequenceNr, applied).start();
+    return result;
   }
 
   private <T> Query<T> guarded(Query<T> query) {

@@ -1,5 +1,6 @@
 package dev.troupe.transactions.cqrs;
 
+import dev.troupe.transactions.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

@@ -144,14 +144,18 @@ record View(
   }
 
   private Source<EventEnvelope, NotUsed> unread() throws SQLException {
+    var current = current();
+    return events(current, database.cursor(current), false);
+  }
+
+  /** Returns the serving generation, or else the one that is being built. */
+  Generation current() throws SQLException {
     var all = database.all();
-    var serving =
-        all.stream()
-            .filter(Generations::serves)
-            .findFirst()
-            .or(() -> all.reversed().stream().findFirst())
-            .orElseThrow(() -> new NotBuiltException(name(), all));
-    return events(serving, database.cursor(serving), false);
+    return all.stream()
+        .filter(Generations::serves)
+        .findFirst()
+        .or(() -> all.reversed().stream().findFirst())
+        .orElseThrow(() -> new NotBuiltException(name(), all));
   }
 
   private ReadModel.Status status(List<FailedEvents> failed, List<Long> unread)

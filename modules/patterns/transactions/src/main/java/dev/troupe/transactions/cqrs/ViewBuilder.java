@@ -28,7 +28,8 @@ public final class ViewBuilder {
       List<Rule> rules,
       RetryPolicy retryPolicy,
       Optional<Duration> deadLetterRetention,
-      boolean needsTotalOrder)
+      boolean needsTotalOrder,
+      int workers)
       implements Projection {
 
     @Override
@@ -68,6 +69,7 @@ public final class ViewBuilder {
   private boolean needsTotalOrder;
   private String tag;
   private int version = 1;
+  private int workers = 1;
 
   @API(status = API.Status.INTERNAL)
   public ViewBuilder(Placement placement, String name) {
@@ -132,6 +134,12 @@ public final class ViewBuilder {
     return this;
   }
 
+  /** See {@link Projection#workers}. */
+  public ViewBuilder workers(int count) {
+    workers = count;
+    return this;
+  }
+
   /** Adds a statement that creates a table or an index. */
   public ViewBuilder create(String sql) {
     schema.add(sql);
@@ -168,6 +176,7 @@ public final class ViewBuilder {
         List.copyOf(rules),
         retryPolicy,
         retention,
-        needsTotalOrder);
+        needsTotalOrder,
+        workers);
   }
 }

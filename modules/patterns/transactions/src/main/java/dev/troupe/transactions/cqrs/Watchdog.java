@@ -1,6 +1,7 @@
 package dev.troupe.transactions.cqrs;
 
 import dev.troupe.core.extension.Callbacks;
+import dev.troupe.transactions.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;

@@ -22,10 +22,14 @@
  * waits in the generation's schema, with the later events of its persistence id, and other events
  * continue. {@code EventWriter} retries it until it becomes a dead letter.
  *
- * <p><b>Not guaranteed.</b> Read-your-writes: a view is eventually consistent. Rebuilding from
- * deleted events: Troupe's journals retain them until a view by tag has read them, but no longer. A
- * rebuilt generation with fewer events than the old one is {@code INCOMPLETE} and does not take
- * over, unless the view is {@linkplain dev.troupe.transactions.cqrs.ReadModel#reset reset}.
+ * <p><b>Workers.</b> {@code ViewWorkers} apply a batch in parallel, and {@code Shares} keeps that
+ * exactly once. A query may then see some entities' events beyond the generation's offset.
+ *
+ * <p><b>Not guaranteed.</b> Read-your-writes, except with {@code ReadModel.queryAfter}. Rebuilding
+ * from deleted events: Troupe's journals retain them until a view by tag has read them, but no
+ * longer. A rebuilt generation with fewer events than the old one is {@code INCOMPLETE} and does
+ * not take over, unless the view is {@linkplain dev.troupe.transactions.cqrs.ReadModel#reset
+ * reset}.
  *
  * <p><b>API.</b> The application implements {@link dev.troupe.transactions.cqrs.Projection}. {@link
  * dev.troupe.transactions.cqrs.ReadModel} starts, queries and rebuilds a view.

@@ -2,6 +2,7 @@ package dev.troupe.transactions.outbox;
 
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.resilience.deadline.Deadline;
+import dev.troupe.transactions.placement.Workers;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -10,6 +11,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -32,7 +34,13 @@ final class GuardedSink implements Sink {
   private final AtomicReference<CompletionStage<Done>> lastTurn =
       new AtomicReference<>(CompletableFuture.completedStage(Done.done()));
 
-  GuardedSink(ActorSystem<?> system, Sink sink) {
+  static Sink perWorker(ActorSystem<?> system, Sink sink, int workers) {
+    var all = Stream.generate(() -> new GuardedSink(system, sink)).limit(workers).toList();
+    return (message, deadline) ->
+        all.get(Workers.of(message.key(), workers)).send(message, deadline);
+  }
+
+  private GuardedSink(ActorSystem<?> system, Sink sink) {
     this.system = system;
     this.sink = sink;
     this.threads =

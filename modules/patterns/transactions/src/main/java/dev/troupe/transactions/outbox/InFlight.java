@@ -27,7 +27,7 @@ final class InFlight {
 
   /** Takes the next item to send from the backlog, if there is a permit for it. */
   Optional<Item> next(Backlog backlog) {
-    int max = settings.maxInFlight();
+    int max = settings.maxInFlight() * settings.workers();
     if (permits.size() >= max) {
       return Optional.empty();
     }
@@ -58,7 +58,7 @@ final class InFlight {
     permits.remove(item);
     stragglers.remove(item);
     while (!permits.isEmpty()
-        && permits.getFirst().overtaken >= 2 * settings.maxInFlight()
+        && permits.getFirst().overtaken >= 2 * settings.maxInFlight() * settings.workers()
         && stragglers.size() < settings.maxStragglers()) {
       stragglers.add(permits.removeFirst());
     }

@@ -17,6 +17,7 @@ import dev.troupe.transactions.outbox.OutboxProtocol.Redrive;
 import dev.troupe.transactions.outbox.OutboxProtocol.RedriveAll;
 import dev.troupe.transactions.outbox.OutboxProtocol.ResetOffset;
 import dev.troupe.transactions.placement.Placement;
+import dev.troupe.transactions.placement.Workers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -176,9 +178,11 @@ public final class Outbox {
     var events =
         new TaggedEvents(system, node.trace(), name, tag, settings.readJournal(), lane != NO_LANES);
     var mapper = new MessageMapper(lane, payload, SerializationExtension.get(system));
+    Supplier<Sender> sender =
+        () -> new Sender(system, node, settings, name, mapper, sink, Optional.empty());
     var actor =
         context.spawn(
-            OutboxActor.create(node, settings, name, events, mapper, sink), "outbox-" + name);
+            OutboxActor.create(node, settings, name, events, mapper, sender), "outbox-" + name);
     context.watch(actor);
     return new Outbox(system, name, actor, false, settings.retention()).register();
   }
@@ -196,8 +200,20 @@ public final class Outbox {
 
     var events = new TaggedEvents(system, node.trace(), name, tag, settings.readJournal(), false);
     var mapper = new MessageMapper(NO_LANES, payload, SerializationExtension.get(system));
-    Sink guarded = sink instanceof UpgradeAwareSink ? sink : new GuardedSink(system, sink);
-    var behavior = OutboxActor.create(node, settings, name, events, mapper, guarded);
+    Sink guarded =
+        sink instanceof UpgradeAwareSink
+            ? sink
+            : GuardedSink.perWorker(system, sink, settings.workers());
+    Function<Optional<Workers>, Sender> sender =
+        it -> new Sender(system, node, settings, name, mapper, guarded, it);
+    Optional<Workers> workers =
+        settings.workers() == 1 || !placement.isShared()
+            ? Optional.empty()
+            : Optional.of(
+                new Workers(
+                    placement, "sends-" + name, true, sender.apply(Optional.empty())::serve));
+    var behavior =
+        OutboxActor.create(node, settings, name, events, mapper, () -> sender.apply(workers));
     return new Outbox(
             system,
             name,

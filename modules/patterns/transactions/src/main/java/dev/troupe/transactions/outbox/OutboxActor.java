@@ -103,14 +103,14 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
       String name,
       TaggedEvents events,
       MessageMapper mapper,
-      Sink sink) {
+      Supplier<Sender> sender) {
     return Behaviors.supervise(
             Behaviors.<Command>setup(
                 context ->
                     Behaviors.withTimers(
                         timers ->
                             new OutboxActor(
-                                context, timers, node, settings, name, events, mapper, sink))))
+                                context, timers, node, settings, name, events, mapper, sender))))
         .onFailure(
             EventRejectedException.class,
             SupervisorStrategy.restartWithBackoff(RESTART_DELAY, MAX_RESTART_DELAY, 0)
@@ -125,7 +125,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
       String name,
       TaggedEvents events,
       MessageMapper mapper,
-      Sink sink) {
+      Supplier<Sender> sender) {
     super(PersistenceId.of("outbox", name), context, settings.snapshotEvery());
     this.context = context;
     this.timers = timers;
@@ -134,7 +134,7 @@ final class OutboxActor extends PersistentActor<Command, Event, OutboxState> {
     this.name = name;
     this.mapper = mapper;
     this.failures = FailureReporter.of(context.getSystem(), FailureReporter.Kind.OUTBOX, name);
-    this.sender = new Sender(context.getSystem(), node, settings, failures, mapper, sink);
+    this.sender = sender.get();
     this.inFlight = new InFlight(settings);
     var self = context.getSelf();
     var streams = Materializer.createMaterializer(context);

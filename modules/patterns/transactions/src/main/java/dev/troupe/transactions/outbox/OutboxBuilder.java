@@ -4,6 +4,7 @@ import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RejectedException;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.transactions.placement.Placement;
+import dev.troupe.transactions.placement.Workers;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -56,7 +57,8 @@ public final class OutboxBuilder<P> {
 
   /** Replaces the retry policy of {@code troupe.outbox}. */
   public OutboxBuilder<P> retryPolicy(RetryPolicy policy) {
-    return with(settings.with(Objects.requireNonNull(policy), settings.retention()));
+    return with(
+        settings.with(Objects.requireNonNull(policy), settings.retention(), settings.workers()));
   }
 
   /**
@@ -68,7 +70,18 @@ public final class OutboxBuilder<P> {
     if (!retention.isPositive()) {
       throw new IllegalArgumentException("Use a positive retention, not " + retention);
     }
-    return with(settings.with(settings.retries(), Optional.of(retention)));
+    return with(settings.with(settings.retries(), Optional.of(retention), settings.workers()));
+  }
+
+  /**
+   * Calls the handler or sink in this many workers, 1 by default, spread over the nodes that start
+   * the outbox with more than one. Each has its own persistence ids. Any deploy can change the
+   * number.
+   *
+   * @throws IllegalArgumentException unless it is from 1 to 64
+   */
+  public OutboxBuilder<P> workers(int count) {
+    return with(settings.with(settings.retries(), settings.retention(), Workers.checked(count)));
   }
 
   private OutboxBuilder<P> with(OutboxSettings other) {

@@ -20,12 +20,14 @@ record OutboxSettings(
     RetryPolicy retries,
     Optional<Duration> retention,
     Duration progressInterval,
-    int snapshotEvery) {
+    int snapshotEvery,
+    int workers) {
 
   private static final String PATH = "troupe.outbox.";
   private static final int DEFAULT_IN_FLIGHT = 16;
 
-  OutboxSettings with(RetryPolicy otherRetries, Optional<Duration> otherRetention) {
+  OutboxSettings with(
+      RetryPolicy otherRetries, Optional<Duration> otherRetention, int otherWorkers) {
     return new OutboxSettings(
         readJournal,
         maxInFlight,
@@ -35,11 +37,12 @@ record OutboxSettings(
         otherRetries,
         otherRetention,
         progressInterval,
-        snapshotEvery);
+        snapshotEvery,
+        otherWorkers);
   }
 
   OutboxSettings withUnlimitedAttempts() {
-    return with(retries.withMaxAttempts(Integer.MAX_VALUE), retention);
+    return with(retries.withMaxAttempts(Integer.MAX_VALUE), retention, workers);
   }
 
   /**
@@ -65,6 +68,7 @@ record OutboxSettings(
         RetryPolicy.from(config, "troupe.outbox"),
         Optional.empty(),
         keys.duration(PATH + "progress-interval", least),
-        keys.integer(PATH + "snapshot-every", 10, 1_000_000));
+        keys.integer(PATH + "snapshot-every", 10, 1_000_000),
+        1);
   }
 }

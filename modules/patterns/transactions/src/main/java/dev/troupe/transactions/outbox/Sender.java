@@ -1,5 +1,6 @@
 package dev.troupe.transactions.outbox;
 
+import dev.troupe.core.Wire;
 import dev.troupe.core.extension.Callbacks;
 import dev.troupe.core.extension.FailureReporter;
 import dev.troupe.core.extension.JsonValues;
@@ -10,17 +11,20 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.resilience.deadline.Deadline;
 import dev.troupe.resilience.deadline.TimeLimiter;
 import dev.troupe.resilience.retry.RetryAfter;
+import dev.troupe.text.Texts;
 import dev.troupe.transactions.outbox.Backlog.Item;
 import dev.troupe.transactions.outbox.MessageMapper.Mapped;
 import dev.troupe.transactions.outbox.MessageMapper.Skipped;
 import dev.troupe.transactions.outbox.Receipt.Refused;
 import dev.troupe.transactions.outbox.Receipt.Taken;
+import dev.troupe.transactions.placement.Workers;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Makes single delivery attempts, and decides whether and when to retry. Used by one actor. */
@@ -33,7 +37,7 @@ final class Sender {
   private static final int MAX_MAPPING_ATTEMPTS = 10;
 
   /** The outcome of one attempt. */
-  sealed interface Outcome {}
+  sealed interface Outcome extends Wire {}
 
   record Acknowledged() implements Outcome {}
 
@@ -43,14 +47,20 @@ final class Sender {
   /**
    * The message is to be sent again after the delay.
    *
-   * @param isCounted false if this build cannot read the message, which costs no attempt
+   * @param isCounted false if this build cannot read the message or its worker is lost, which costs
+   *     no attempt
    */
   record Failed(String reason, Duration delay, boolean isCounted) implements Outcome {}
+
+  /** An attempt for a worker to make; the reply is its {@link Outcome}. */
+  record Send(Message message, boolean isLast, Duration backoff, ActorRef<Object> replyTo)
+      implements Workers.Task {}
 
   private final NodeContext node;
   private final OutboxSettings settings;
   private final MessageMapper mapper;
   private final Sink sink;
+  private final Optional<Workers> workers;
   private final TimeLimiter limiter;
   private final RandomGenerator jitter;
   private final FailureReporter failures;
@@ -59,12 +69,14 @@ final class Sender {
       ActorSystem<?> system,
       NodeContext node,
       OutboxSettings settings,
-      FailureReporter failures,
+      String name,
       MessageMapper mapper,
-      Sink sink) {
+      Sink sink,
+      Optional<Workers> workers) {
     this.node = node;
     this.settings = settings;
-    this.failures = failures;
+    this.failures = FailureReporter.of(system, FailureReporter.Kind.OUTBOX, name);
+    this.workers = workers;
     this.mapper = mapper;
     this.sink = sink;
     this.limiter = new TimeLimiter(system, settings.timeout(), /* reserve= */ 0);
@@ -93,11 +105,9 @@ final class Sender {
         item.message = item.message.withPayload(message.payload());
         item.unmapped = Optional.empty();
         item.problem = Optional.empty();
-        Sink target =
-            sink instanceof UpgradeAwareSink aware && state.predatesUpgrade(item.message)
-                ? aware.former()
-                : sink;
-        yield send(target, item.message.published(), isLast, backoff);
+        yield sink instanceof UpgradeAwareSink aware && state.predatesUpgrade(item.message)
+            ? send(aware.former(), item.message.published(), isLast, backoff)
+            : delegate(item.message.published(), isLast, backoff);
       }
       // The payload function failed earlier and now skips the event, which counts as sent.
       case Skipped() -> CompletableFuture.completedStage(new Acknowledged());
@@ -111,6 +121,30 @@ final class Sender {
             failed(message.id(), cause, reason, isExhausted, backoff));
       }
     };
+  }
+
+  /** Sends through the message's worker, or from this node if there is none that can take it. */
+  private CompletionStage<Outcome> delegate(Message message, boolean isLast, Duration backoff) {
+    long maxUtf8Bytes = 3L * (message.key().length() + message.payload().length());
+    if (workers.isEmpty() || maxUtf8Bytes > workers.get().maxBytes()) {
+      return send(sink, message, isLast, backoff);
+    }
+    int worker = Workers.of(message.key(), settings.workers());
+    return workers
+        .get()
+        .ask(
+            worker, it -> new Send(message, isLast, backoff, it), settings.timeout().plusSeconds(1))
+        .thenCompose(
+            reply ->
+                reply.isPresent()
+                    ? CompletableFuture.completedStage((Outcome) reply.get())
+                    : send(sink, message, isLast, backoff))
+        .exceptionally(timeout -> new Failed("its worker's node did not reply", backoff, false));
+  }
+
+  CompletionStage<Outcome> serve(Workers.Task task) {
+    var it = (Send) task;
+    return send(sink, it.message(), it.isLast(), it.backoff());
   }
 
   private CompletionStage<Outcome> send(
@@ -142,7 +176,7 @@ final class Sender {
       return new Failed(reason, settings.retries().maxDelay(), false);
     }
     if (RetryPolicy.isFinal(cause)) {
-      return new Undeliverable(String.valueOf(cause.getMessage()));
+      return new Undeliverable(Texts.cut(String.valueOf(cause.getMessage()), 1_000));
     }
     return isLast
         ? new Undeliverable(reason)

@@ -14,7 +14,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
  * The destination of an outbox. After a crash it can receive messages again; those of one key are
- * then in order from the first duplicate on.
+ * then in order from the first duplicate on. An attempt that has timed out may still arrive later.
  */
 @FunctionalInterface
 public interface Sink {

@@ -182,6 +182,11 @@ public final class Placement {
     }
   }
 
+  /** Returns whether the nodes share a journal. */
+  public boolean isShared() {
+    return isShared;
+  }
+
   public boolean isDraining() {
     return isDraining;
   }

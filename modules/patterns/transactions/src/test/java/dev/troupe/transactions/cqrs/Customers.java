@@ -1,5 +1,6 @@
 package dev.troupe.transactions.cqrs;
 
+import dev.troupe.transactions.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -75,7 +76,7 @@ record Customers(DataSource database, List<String> statements) implements Projec
     long next = 100 + to.events();
     return generations()
         .apply(
-            this::apply,
+            (connection, event, ordinal) -> apply(connection, event),
             to,
             List.of(new EventEnvelope(Offset.sequence(next), "till", next, customer, 0L)),
             false);

@@ -36,7 +36,8 @@ class GenerationsTest {
       events.add(
           new EventEnvelope(Offset.sequence(offset), "till", offset, new Sold("ada", 1), 0L));
     }
-    return generations.apply(sales::apply, before, events, false);
+    return generations.apply(
+        (connection, event, ordinal) -> sales.apply(connection, event), before, events, false);
   }
 
   private Generation serving(int... offsets) throws SQLException {

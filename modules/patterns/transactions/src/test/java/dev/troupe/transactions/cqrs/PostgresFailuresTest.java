@@ -10,6 +10,7 @@ import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.core.extension.Troupe;
 import dev.troupe.core.extension.UnavailableException;
+import dev.troupe.transactions.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -3,11 +3,16 @@ package dev.troupe.transactions.cqrs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.transactions.jdbc.Sql;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import javax.sql.DataSource;
+import org.apache.pekko.persistence.query.EventEnvelope;
+import org.apache.pekko.persistence.query.Offset;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +61,83 @@ abstract class SharedDatabaseContract {
       execute("north", new String(script.readAllBytes(), StandardCharsets.UTF_8));
     }
     return north.generations().prepare(false).getFirst();
+  }
+
+  /** Opens a share that has all slices. */
+  private void openShare(Generation it) throws SQLException {
+    north
+        .generations()
+        .transact(
+            (connection, views) -> {
+              new Shares(connection, it).create();
+              new Shares(connection, it).open(0, 1);
+              return assertThat(Progress.read(connection, views, it).beginShares()).isTrue();
+            });
+  }
+
+  private void completeShare(Generation it) throws SQLException {
+    north
+        .generations()
+        .write(
+            it,
+            Connection.TRANSACTION_REPEATABLE_READ,
+            (connection, views) -> {
+              Sql.run(connection, "INSERT INTO sales VALUES ('bob'), ('cy')");
+              new Shares(connection, it).complete(0, "102|101|1");
+              return true;
+            });
+  }
+
+  @Test
+  void writerWithSmallerBatchesSkipsWhatAWorkerApplied() throws SQLException {
+    var serving = north.build("ada");
+    openShare(serving);
+    completeShare(serving);
+
+    north.add(north.add(north.add(serving, "bob"), "cy"), "di");
+
+    assertThat(north.rows()).containsExactly("ada", "bob", "cy", "di");
+    assertThat(select("SELECT version || '/' || events FROM north.troupe_views"))
+        .as("the row for an earlier release")
+        .containsExactly("1/4");
+  }
+
+  @Test
+  void lateWorkerRollsBack() throws SQLException {
+    var serving = north.build("ada");
+    openShare(serving);
+    north.add(serving, "BOB");
+
+    assertThatThrownBy(() -> completeShare(serving)).hasMessageContaining("without worker 0");
+    assertThat(north.rows()).containsExactlyInAnyOrder("ada", "BOB");
+  }
+
+  @Test
+  void writerThatHasNotSeenTheSharesRollsBack() throws SQLException {
+    var serving = north.build("ada");
+    var batch = List.of(new EventEnvelope(Offset.sequence(101), "till", 101, "bob", 0L));
+
+    assertThatThrownBy(
+            () ->
+                north
+                    .generations()
+                    .apply(
+                        (connection, event, ordinal) -> openShare(serving), serving, batch, false))
+        .hasMessageContaining("another process");
+  }
+
+  @Test
+  void rebuildTakesOverOnlyWithWhatTheWorkersApplied() throws SQLException {
+    var serving = north.build("ada");
+    openShare(serving);
+    completeShare(serving);
+    var built = north.add(north.generations().prepare(true).getLast(), "ada");
+
+    assertThat(north.generations().takeOver(built, Optional.empty()).state())
+        .isEqualTo(Generation.State.BUILDING);
+    built = north.add(north.add(built, "bob"), "cy");
+    assertThat(north.generations().takeOver(built, Optional.empty()).state())
+        .isEqualTo(Generation.State.SERVING);
   }
 
   @Test

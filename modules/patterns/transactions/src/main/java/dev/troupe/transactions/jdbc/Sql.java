@@ -1,4 +1,4 @@
-package dev.troupe.transactions.cqrs;
+package dev.troupe.transactions.jdbc;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -11,28 +11,31 @@ import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /** Runs single statements. */
-final class Sql {
+@API(status = API.Status.INTERNAL)
+public final class Sql {
 
   /** Statements without a result. */
-  interface Action {
+  public interface Action {
     void run() throws SQLException;
   }
 
   /** Unlike a {@code finally} block, it does not hide an earlier failure if it fails. */
-  interface Cleanup extends AutoCloseable {
+  public interface Cleanup extends AutoCloseable {
     @Override
     void close() throws SQLException;
   }
 
   /** Reads the current row. */
-  interface Row<T> {
+  public interface Row<T> {
     T read(ResultSet row) throws SQLException;
   }
 
@@ -45,9 +48,23 @@ final class Sql {
   private Sql() {}
 
   /**
+   * Makes PostgreSQL end the current transaction and free its locks if this node is silent for so
+   * long.
+   */
+  public static void limitIdleTime(Connection connection, Duration time) throws SQLException {
+    if (isPostgres(connection)) {
+      run(connection, "SET LOCAL idle_in_transaction_session_timeout = " + time.toMillis());
+    }
+  }
+
+  static boolean isPostgres(Connection connection) throws SQLException {
+    return connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
+  }
+
+  /**
    * Returns whether a failure is the database's, rather than that of the statement or its values.
    */
-  static boolean isOutage(Throwable failure) {
+  public static boolean isOutage(Throwable failure) {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
         .limit(10)
         .anyMatch(
@@ -60,7 +77,7 @@ final class Sql {
   }
 
   /** Returns an intercepted connection that can be cast to the driver's interfaces. */
-  static Connection proxy(Connection connection, InvocationHandler handler) {
+  public static Connection proxy(Connection connection, InvocationHandler handler) {
     var type = connection.getClass();
     return (Connection)
         Proxy.newProxyInstance(
@@ -81,19 +98,19 @@ final class Sql {
   }
 
   /** Returns the number of changed rows. */
-  static int run(Connection connection, String sql, Object... values) throws SQLException {
+  public static int run(Connection connection, String sql, Object... values) throws SQLException {
     try (var statement = connection.prepareStatement(sql)) {
       return bound(statement, values).executeUpdate();
     }
   }
 
   /** Returns the first column. */
-  static List<String> select(Connection connection, String sql, Object... values)
+  public static List<String> select(Connection connection, String sql, Object... values)
       throws SQLException {
     return select(connection, row -> row.getString(1), sql, values);
   }
 
-  static <T> List<T> select(Connection connection, Row<T> row, String sql, Object... values)
+  public static <T> List<T> select(Connection connection, Row<T> row, String sql, Object... values)
       throws SQLException {
     try (var statement = connection.prepareStatement(sql);
         var rows = bound(statement, values).executeQuery()) {
@@ -113,7 +130,7 @@ final class Sql {
     return statement;
   }
 
-  static String quoted(Connection connection, String name) throws SQLException {
+  public static String quoted(Connection connection, String name) throws SQLException {
     String quote = connection.getMetaData().getIdentifierQuoteString();
     return quote + name.replace(quote, quote + quote) + quote;
   }

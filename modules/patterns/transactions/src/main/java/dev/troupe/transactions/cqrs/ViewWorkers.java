@@ -1,0 +1,216 @@
+package dev.troupe.transactions.cqrs;
+
+import dev.troupe.core.Bytes;
+import dev.troupe.core.extension.Callbacks;
+import dev.troupe.resilience.deadline.Deadline;
+import dev.troupe.transactions.jdbc.Sql;
+import dev.troupe.transactions.offsets.Cursor;
+import dev.troupe.transactions.placement.Placement;
+import dev.troupe.transactions.placement.Workers;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListSet;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.persistence.query.EventEnvelope;
+import org.apache.pekko.persistence.query.Offset;
+
+/**
+ * Applies the {@link Shares} of a batch in parallel, before the {@link EventWriter} gets it. A
+ * worker that fails leaves its share to that writer, which isolates and retries the event.
+ */
+final class ViewWorkers {
+  /** An event, with the cursor after it. */
+  record Encoded(
+      String persistenceId, long sequenceNr, long timestamp, String cursor, Bytes event) {}
+
+  /**
+   * @param after the number of events before the batch
+   */
+  record Share(
+      int generation,
+      int version,
+      long after,
+      int worker,
+      List<Encoded> events,
+      ActorRef<Object> replyTo)
+      implements Workers.Task {}
+
+  private static final int ENVELOPE_BYTES = 160;
+
+  private final View view;
+  private final int count;
+  private final Workers workers;
+
+  /** The numbers of the generations whose table of shares is known to exist. */
+  private final Set<Integer> prepared = new ConcurrentSkipListSet<>();
+
+  ViewWorkers(Placement placement, View view, boolean isSpread) {
+    if (view.projection().needsTotalOrder()) {
+      throw new IllegalArgumentException(
+          "The view '%s' needs a total order: use one worker".formatted(view.name()));
+    }
+    this.view = view;
+    this.count = Workers.checked(view.projection().workers());
+    var threads = view.blocking().withSpareThreads();
+    this.workers =
+        new Workers(
+            placement,
+            "rows-" + view.name(),
+            isSpread,
+            task -> threads.call(() -> apply((Share) task)).exceptionally(this::failed));
+  }
+
+  private boolean failed(Throwable failure) {
+    view.failures().attemptFailed("a worker's events, which are now applied without it", failure);
+    return false;
+  }
+
+  /** Passes the batch to the writer when each worker has replied or timed out. */
+  CompletionStage<Generation> write(
+      Generation before, List<EventEnvelope> batch, EventWriter writer) {
+    if (view.versions().get(before.version()).workers() == 1
+        || batch.stream().map(this::worker).distinct().count() == 1) {
+      return writer.write(before, batch);
+    }
+    return view.blocking()
+        .call(() -> open(before, batch, writer.hasWaiting()))
+        .thenCompose(
+            shares ->
+                CompletableFuture.allOf(
+                    shares.keySet().stream()
+                        .map(it -> send(before, it, shares.get(it)))
+                        .toArray(CompletableFuture[]::new)))
+        .thenCompose(replied -> writer.write(before, batch));
+  }
+
+  private CompletableFuture<?> send(Generation it, int worker, List<Encoded> events) {
+    return workers
+        .ask(
+            worker,
+            replyTo -> new Share(it.number(), it.version(), it.events(), worker, events, replyTo),
+            view.blocking().applyTimeout())
+        .exceptionally(timeout -> Optional.empty())
+        .toCompletableFuture();
+  }
+
+  private int worker(EventEnvelope event) {
+    return Workers.of(event.persistenceId(), count);
+  }
+
+  private Map<Integer, List<Encoded>> open(
+      Generation before, List<EventEnvelope> batch, boolean hasWaiting) throws SQLException {
+    if (!prepared.contains(before.number())) {
+      view.database().transact((connection, views) -> new Shares(connection, before).create());
+      prepared.add(before.number());
+    }
+    return view.database()
+        .transact(
+            (connection, views) -> {
+              var progress = Progress.read(connection, views, before);
+              if (isAboutToBeReplaced(before, view.database().all(connection, views))
+                  || !progress.beginShares()) {
+                return Collections.emptyMap();
+              }
+              var waiting =
+                  hasWaiting
+                      ? new FailedEvents(connection, before).persistenceIds()
+                      : List.<String>of();
+              var shares = split(batch, progress.cursor(), new TreeSet<>(waiting));
+              for (int worker : shares.keySet()) {
+                new Shares(connection, before).open(worker, count);
+              }
+              return shares;
+            });
+  }
+
+  /** Under load, a rebuild would never catch up with workers that are always a batch ahead. */
+  private boolean isAboutToBeReplaced(Generation it, List<Generation> all) {
+    var last = all.getLast();
+    return last.number() > it.number()
+        && last.state() == Generation.State.BUILDING
+        && last.events() + view.settings().batch() >= it.events();
+  }
+
+  /** A share ends before an event that must wait, cannot be serialized or does not fit. */
+  private Map<Integer, List<Encoded>> split(
+      List<EventEnvelope> batch, Cursor cursor, Set<String> waiting) {
+    var shares = new TreeMap<Integer, List<Encoded>>();
+    var codec = view.codec();
+    long[] space = new long[count];
+    Arrays.fill(space, workers.maxBytes());
+    for (EventEnvelope it : batch) {
+      cursor = cursor.after(List.of(it));
+      int worker = worker(it);
+      String id = it.persistenceId();
+      byte[] bytes =
+          waiting.contains(id)
+              ? null
+              : Callbacks.call(() -> FailedEvents.encode(it, codec), e -> null);
+      space[worker] =
+          bytes == null ? -1 : space[worker] - bytes.length - id.length() - ENVELOPE_BYTES;
+      if (space[worker] >= 0) {
+        var encoded =
+            new Encoded(id, it.sequenceNr(), it.timestamp(), cursor.text(), new Bytes(bytes));
+        shares.computeIfAbsent(worker, any -> new ArrayList<>()).add(encoded);
+      }
+    }
+    return shares;
+  }
+
+  /**
+   * The isolation level makes one of two workers fail, rather than overwrite the other's update.
+   */
+  private boolean apply(Share share) throws SQLException {
+    var generation =
+        new Generation(
+            view.name(),
+            share.generation(),
+            share.version(),
+            Generation.State.SERVING,
+            "",
+            share.after(),
+            Offset.noOffset());
+    return view.versions().containsKey(share.version())
+        && view.database()
+            .write(
+                generation,
+                Connection.TRANSACTION_REPEATABLE_READ,
+                (connection, views) -> {
+                  new Shares(connection, generation)
+                      .complete(share.worker(), applyInTime(connection, share));
+                  return true;
+                });
+  }
+
+  /** Returns the cursor reached. It stops early, so as to commit before the writer times out. */
+  private String applyInTime(Connection connection, Share share) throws SQLException {
+    Duration timeout = view.blocking().applyTimeout();
+    var deadline = Deadline.in(view.node().monotonic(), timeout.dividedBy(2));
+    var codec = view.codec();
+    Sql.limitIdleTime(connection, timeout);
+    try (var watchdog = new Watchdog(view.system(), connection, timeout, () -> {})) {
+      for (Encoded it : share.events()) {
+        var event = codec.decode(it.persistenceId(), it.sequenceNr(), it.event().array());
+        var envelope =
+            FailedEvents.envelope(event, Cursor.parse(it.cursor()).last(), it.timestamp());
+        view.versions().get(share.version()).apply(watchdog.connection(), envelope);
+        if (deadline.hasPassed()) {
+          return it.cursor();
+        }
+      }
+      return share.events().getLast().cursor();
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package dev.troupe.transactions.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import org.apiguardian.api.API;
+
+/**
+ * Deduplicates messages inside the consumer's own transaction, on PostgreSQL or H2. The id commits
+ * together with the message's effects, so those are applied exactly once. All methods block.
+ *
+ * @param consumer a stable name; each consumer has its own ids
+ */
+@API(status = API.Status.EXPERIMENTAL)
+public record SqlInbox(String consumer) {
+  /** Creates the table that all consumers share. Add it to your migrations. */
+  public static final String CREATE_TABLE =
+      """
+      CREATE TABLE IF NOT EXISTS troupe_inbox (consumer VARCHAR NOT NULL, id VARCHAR NOT NULL, \
+      received TIMESTAMP WITH TIME ZONE DEFAULT CURRENT_TIMESTAMP, PRIMARY KEY (consumer, id))""";
+
+  private static final String UNIQUE_VIOLATION = "23505";
+
+  /**
+   * Records a message in the current transaction. It waits for another transaction that has
+   * recorded the same id.
+   *
+   * @param id such as {@code Message.uniqueId()} or an {@code Idempotency-Key} header
+   * @return false for a duplicate: skip its effects, and acknowledge it
+   * @throws IllegalStateException if the connection auto-commits
+   */
+  public boolean add(Connection connection, String id) throws SQLException {
+    if (connection.getAutoCommit()) {
+      throw new IllegalStateException(
+          "The connection auto-commits, so a crash would lose the message. Call setAutoCommit(false) first");
+    }
+    String insert = "INSERT INTO troupe_inbox (consumer, id) VALUES (?, ?)";
+    // On PostgreSQL, a failed statement would abort the caller's transaction.
+    String onConflict = Sql.isPostgres(connection) ? " ON CONFLICT DO NOTHING" : "";
+    try {
+      return Sql.run(connection, insert + onConflict, consumer, id) == 1;
+    } catch (SQLException e) {
+      if (UNIQUE_VIOLATION.equals(e.getSQLState())) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * Deletes the ids that were received before this time, and returns their number. Their duplicates
+   * then count as new.
+   */
+  public int evictBefore(Connection connection, Instant time) throws SQLException {
+    String delete = "DELETE FROM troupe_inbox WHERE consumer = ? AND received < ?";
+    return Sql.run(connection, delete, consumer, time.atOffset(ZoneOffset.UTC));
+  }
+}
