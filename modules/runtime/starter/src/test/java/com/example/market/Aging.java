@@ -4,6 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
 import java.util.Map;
+import java.util.stream.LongStream;
 
 /** Compares heap and disk after a period of traffic that fills all caches, and after two more. */
 record Aging(Run run) {
@@ -11,6 +12,13 @@ record Aging(Run run) {
   private static final int ROUNDS = 200;
 
   void compare() {
+    if (run.parts.contains(run.orders)) {
+      // A participant's partitions start on first use, and one period has too few restocks for all.
+      LongStream.generate(run.traffic::nextId)
+          .filter(Orders::isRestock)
+          .limit(80)
+          .forEach(id -> run.traffic.send(run.orders, id));
+    }
     age();
     var objects = objects();
     long bytes = bytes();

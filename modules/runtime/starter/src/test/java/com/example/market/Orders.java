@@ -93,7 +93,7 @@ final class Orders extends Part<Orders.Handle<?, ?>> {
     return new Handle<>(node.system(), code, sagas, stock);
   }
 
-  private static boolean isRestock(long id) {
+  static boolean isRestock(long id) {
     return id % 11 == 0;
   }
 
