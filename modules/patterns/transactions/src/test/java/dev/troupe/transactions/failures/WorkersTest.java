@@ -74,10 +74,11 @@ class WorkersTest {
             .outbox("sales", Sale.class)
             .workers(workers)
             .forEach(
-                (message, sale) -> {
-                  var result = CompletableFuture.completedStage(handle(system, sale));
-                  return Patterns.after(ofSeconds(1), system, () -> result);
-                });
+                (message, sale) ->
+                    Patterns.after(
+                        ofSeconds(1),
+                        system,
+                        () -> CompletableFuture.completedStage(handle(system, sale))));
   }
 
   /** An item begins with a letter for its customer. */
