@@ -27,8 +27,7 @@ public final class HintedStore {
   private HintedStore() {}
 
   /**
-   * Passes the store's hints on. Its {@code home} is the target, its {@code keeper} the
-   * stand-in.
+   * Passes the store's hints on. Its {@code home} is the target, its {@code keeper} the stand-in.
    */
   private record HintsOf(ActorRef<Hints.Command> handoff) implements Hinting {
 
