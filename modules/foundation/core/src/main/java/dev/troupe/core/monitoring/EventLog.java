@@ -2,6 +2,7 @@ package dev.troupe.core.monitoring;
 
 import dev.troupe.core.node.MonotonicClock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +70,10 @@ final class EventLog {
     if (rule == null) {
       return;
     }
-    List<String> subject = rule.subject().stream().map(details::text).toList();
+    var subject = new ArrayList<>(rule.subject().stream().map(details::text).toList());
+    if (failure != null) {
+      subject.add(failure.getClass().getName()); // An outage must not hide another kind of failure.
+    }
     long suppressed;
     synchronized (limits) {
       Limit limit = limits.computeIfAbsent(event, first -> new Limit());
