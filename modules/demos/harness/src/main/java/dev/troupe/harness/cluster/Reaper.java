@@ -71,6 +71,16 @@ final class Reaper implements AutoCloseable {
     } catch (IOException e) {
       // As in tell.
     }
-    shell.onExit().join(); // not interruptible
+    boolean interrupted = false;
+    while (shell.isAlive()) {
+      try {
+        shell.waitFor(); // onExit needs the common pool, whose threads may wait for this lock
+      } catch (InterruptedException e) {
+        interrupted = true;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
   }
 }
