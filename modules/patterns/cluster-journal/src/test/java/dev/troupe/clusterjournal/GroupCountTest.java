@@ -10,6 +10,7 @@ import dev.troupe.clusterjournal.client.Routes;
 import dev.troupe.clusterjournal.protocol.Journal;
 import dev.troupe.clusterjournal.protocol.Journal.ReadGroups;
 import dev.troupe.clusterjournal.protocol.Journal.ReadHighest;
+import dev.troupe.clusterjournal.protocol.RefusedException;
 import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.runtime.JournalRuntime;
 import dev.troupe.consensus.state.CborRecords;
@@ -94,7 +95,8 @@ class GroupCountTest {
           public CompletionStage<Integer> initialGroups(int group) {
             return group == 0
                 ? CompletableFuture.completedStage(0)
-                : CompletableFuture.failedStage(new IllegalArgumentException(refusal));
+                : CompletableFuture.failedStage(
+                    new RefusedException(RefusedException.Code.of(refusal), refusal));
           }
 
           @Override
