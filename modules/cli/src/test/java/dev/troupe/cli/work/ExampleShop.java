@@ -53,8 +53,8 @@ final class ExampleShop implements AutoCloseable {
           var shop = new Shop(system, database, (id, text) -> mail.get());
           var returns = new Returns(system, (id, text) -> mail.get());
           var wholesale = new Wholesale(system, new LoggedCards(system.log()), (id, text) -> mail.get());
-          return id -> id.startsWith("large-")
-              ? wholesale.place(new Order(id, "ada", "rope", 30))
+          return id -> id.matches("(large|small)-.*")
+              ? wholesale.place(new Order(id, "ada", "rope", id.startsWith("large") ? 30 : 1))
               : shop.place(new Order(id, "ada", "anvil", 1)).thenCompose(it -> returns.request(id));
         }
       }
@@ -152,6 +152,11 @@ final class ExampleShop implements AutoCloseable {
   /** Places the order {@code large-NUMBER}, which waits for an approval. */
   void orderLarge(int number) throws Exception {
     client.apply("large-" + number).toCompletableFuture().get();
+  }
+
+  /** Places the order {@code small-NUMBER}, which needs no approval. */
+  void orderSmall(int number) throws Exception {
+    client.apply("small-" + number).toCompletableFuture().get();
   }
 
   /** Places an order and returns it. The result is the status of the return. */

@@ -177,6 +177,7 @@ class OperatingTheShopTest {
 
       shop.orderLarge(1);
       sees(browser, "sagas", "waiting");
+      sees(browser, "sagas", "condition for approval signal");
       sees(browser, "sagas", "earlier, confirm was refused");
       look(browser, "waiting", 1200, false);
       act(browser, "Cancel wholesale:large-1/1");
@@ -271,10 +272,23 @@ class OperatingTheShopTest {
   }
 
   @Test
+  void skippedStepIsNotShownAsDone() throws Exception {
+    shop.orderSmall(1);
+    String steps =
+        "(?s)condition for approval signal +not-met.*approval signal +skipped.*result +done";
+    await(steps, "saga show wholesale:small-1");
+    await(steps, "saga history wholesale:small-1");
+  }
+
+  @Test
   void waitingSagaIsShownAndCancelled() throws Exception {
     shop.orderLarge(2);
-    await("approval +waiting", "saga show wholesale:large-2");
+    await(
+        "(?s)waits for approval signal.*condition for approval signal +done.*approval signal +waiting.*result +pending",
+        "saga show wholesale:large-2");
     assertThat(troupe("saga cancel wholesale:large-2 --by ada --reason fraud")).startsWith("0");
-    await("(?s)ada: fraud.*reserve +compensated", "saga history wholesale:large-2");
+    await(
+        "(?s)approval signal +waiting.*ada: fraud.*reserve +compensated",
+        "saga history wholesale:large-2");
   }
 }

@@ -5,6 +5,7 @@ import { part } from './parts.js';
 const STATES = {
   'pending': ['○', ''], 'doing': ['…', 'open'], 'done': ['✓', 'good'], 'refused': ['✕', 'bad'], 'unknown': ['?', 'bad'],
   'waiting': ['…', 'open'], 'compensating': ['…', 'open'], 'compensation-failed': ['✕', 'bad'], 'compensated': ['↶', 'back'],
+  'not-met': ['–', ''], 'skipped': ['–', ''],
 };
 const TONES = { running: 'open', compensating: 'open', parked: 'bad', completed: 'good', compensated: 'back', abandoned: 'back' };
 const ENDED = ['completed', 'compensated', 'abandoned'];

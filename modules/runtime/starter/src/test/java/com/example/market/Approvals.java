@@ -148,7 +148,7 @@ final class Approvals extends Part<Approvals.Handle> {
     open.removeIf(id -> find(id).isEmpty());
     started.addAll(open);
     starts.compareWith(started);
-    await(open, it -> it.status().ended() || it.note().startsWith("waits in"));
+    await(open, it -> it.status().ended() || it.note().startsWith("waits for"));
     return List.copyOf(open);
   }
 

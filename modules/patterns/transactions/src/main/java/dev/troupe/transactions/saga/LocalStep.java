@@ -25,6 +25,9 @@ public sealed interface LocalStep extends Function<Known, Facts> {
   /** The prefix of the name of a step that waits for a signal. */
   String SIGNAL = "signal:";
 
+  /** The prefix of the name of a condition, before that of the step that it guards. */
+  String CONDITION = "if:";
+
   /** The name of the step whose result is that of the saga. */
   String RESULT = "result:";
 
@@ -50,6 +53,16 @@ public sealed interface LocalStep extends Function<Known, Facts> {
 
   /** The request for a {@link Call}. It never leaves the node. */
   record Invoke(Participant.Perform request, Code code, Known input) {}
+
+  /** Returns the name of a step as an operator sees it. */
+  static String label(String step) {
+    if (step.startsWith(CONDITION)) {
+      return "condition for " + label(step.substring(CONDITION.length()));
+    } else if (step.startsWith(SIGNAL)) {
+      return step.substring(SIGNAL.length()) + " signal";
+    }
+    return step.equals(RESULT) ? "result" : step;
+  }
 
   static boolean isLocal(String participant) {
     return participant.equals(CALLS) || participant.equals(WAITS);

@@ -204,7 +204,7 @@ final class Planner {
   private static String reason(List<StepProgress> failed) {
     return Saga.cut(
         failed.stream()
-            .map(step -> "%s %s: %s".formatted(step.name(), word(step.status()), step.note()))
+            .map(it -> LocalStep.label(it.name()) + " " + word(it.status()) + ": " + it.note())
             .collect(Collectors.joining("; ")));
   }
 

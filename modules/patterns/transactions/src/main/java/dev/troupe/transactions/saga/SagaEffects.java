@@ -278,7 +278,9 @@ final class SagaEffects {
       return new Setback(Setback.Kind.NOT_DEPLOYED, reason);
     }
     String reason =
-        "'%s' did not reply to '%s' in time".formatted(participant, asked.request().what());
+        LocalStep.isLocal(participant)
+            ? "'%s' did not complete in time".formatted(LocalStep.label(asked.request().what()))
+            : "'%s' did not reply to '%s' in time".formatted(participant, asked.request().what());
     node.failures().attemptFailed(asked.id(), new TimeoutException(reason));
     // The failure of a call that outlasted its attempt says more than this timeout.
     return state

@@ -92,8 +92,9 @@ final class Setbacks {
                 saga.waiting()
                     .map(
                         it ->
-                            "waits in %s until %s"
-                                .formatted(it.name(), it.waitsUntil().orElseThrow())))
+                            "waits for %s until %s"
+                                .formatted(
+                                    LocalStep.label(it.name()), it.waitsUntil().orElseThrow())))
         .map(it -> saga.to(saga.status(), saga.turned(), it, saga.since()))
         .orElse(saga);
   }

@@ -1,5 +1,7 @@
 package dev.troupe.transactions.typedsaga;
 
+import static dev.troupe.transactions.saga.LocalStep.CONDITION;
+
 import dev.troupe.core.extension.JsonValues;
 import dev.troupe.core.extension.RetryPolicy;
 import dev.troupe.transactions.saga.Facts;
@@ -25,8 +27,6 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.EXPERIMENTAL)
 public final class FlowStep<T, R> {
-
-  private static final String CONDITION = "if:";
 
   private final SagaFlow<T> flow;
   private final Class<R> type;

@@ -112,7 +112,7 @@ class SagaFlowTest {
     try (var sim = start()) {
       call(sim, it -> sagas.start("k", 5));
       restartAfter(sim.runFor(ofSeconds(5)), ofDays(30).minusMinutes(1));
-      assertThat(find(sim).note()).startsWith("waits in signal:approval until");
+      assertThat(find(sim).note()).startsWith("waits for approval signal until");
       assertThat(find(sim.runFor(ofMinutes(1))).status()).isEqualTo(SagaStatus.COMPENSATED);
       assertThat(signal(sim, "late")).isEqualTo(Delivery.IGNORED);
       assertThat(calls).containsExactly("payment of 5", "refund payment of 5");

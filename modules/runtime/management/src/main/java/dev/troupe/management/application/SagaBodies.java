@@ -1,13 +1,13 @@
 package dev.troupe.management.application;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.LocalStep;
 import dev.troupe.transactions.saga.Saga.Page;
 import dev.troupe.transactions.saga.Saga.Standing;
 import dev.troupe.transactions.saga.Saga.StepStanding;
 import dev.troupe.transactions.saga.Saga.Summary;
 import dev.troupe.transactions.saga.SagaStatus;
-import dev.troupe.transactions.saga.StepStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -73,11 +73,19 @@ final class SagaBodies {
   record StepBody(String step, String at, String state, int attempts, Instant since, String note) {
 
     static StepBody of(StepStanding it) {
-      boolean isWaiting =
-          it.status() == StepStatus.DOING && it.participant().equals(LocalStep.WAITS);
-      String state = isWaiting ? "waiting" : name(it.status());
+      String state =
+          switch (it.status()) {
+            case DOING -> it.participant().equals(LocalStep.WAITS) ? "waiting" : "doing";
+            case DONE -> outcome(it.name(), it.results());
+            default -> name(it.status());
+          };
       return new StepBody(
-          it.name(), participant(it.participant()), state, it.attempts(), it.since(), it.note());
+          LocalStep.label(it.name()),
+          participant(it.participant()),
+          state,
+          it.attempts(),
+          it.since(),
+          it.note());
     }
   }
 
@@ -96,6 +104,12 @@ final class SagaBodies {
   record ByOperator(String by) {}
 
   record WithReason(String by, String reason) {}
+
+  /** A condition that does not hold, and the step that it guards, are both stored as done. */
+  static String outcome(String step, Facts results) {
+    String skipped = step.startsWith(LocalStep.CONDITION) ? "not-met" : "skipped";
+    return results.equals(LocalStep.SKIPPED) ? skipped : "done";
+  }
 
   static String name(Enum<?> status) {
     return status.name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -26,7 +26,8 @@ record SagaHistory(boolean complete, List<Line> events) {
     lines.add(new Line(saga.started(), "", "started", "version " + saga.version()));
     for (var step : saga.steps()) {
       if (step.status() != StepStatus.PENDING) {
-        lines.add(new Line(step.since(), step.name(), SagaBodies.name(step.status()), step.note()));
+        var shown = SagaBodies.StepBody.of(step);
+        lines.add(new Line(shown.since(), shown.step(), shown.state(), shown.note()));
       }
     }
     lines.add(new Line(saga.since(), "", SagaBodies.name(saga.status()), saga.note()));
@@ -42,7 +43,7 @@ record SagaHistory(boolean complete, List<Line> events) {
       case Saga.StepDecided it ->
           line(it, "requested", SagaBodies.participant(it.request().participant()));
       case Saga.StepRetried it -> line(it, "retried", "attempt " + it.attempt());
-      case Saga.StepDone it -> line(it, "done", "");
+      case Saga.StepDone it -> line(it, SagaBodies.outcome(it.step(), it.results()), "");
       case Saga.StepRefused it -> line(it, "refused", it.reason());
       case Saga.StepUnknown it -> line(it, "unknown", it.reason());
       case Saga.SagaTurned it -> line(it, "compensating", it.reason());
@@ -59,6 +60,7 @@ record SagaHistory(boolean complete, List<Line> events) {
   }
 
   private static Line line(Saga.Event event, String name, String detail) {
-    return new Line(event.at(), event instanceof Saga.StepEvent it ? it.step() : "", name, detail);
+    String step = event instanceof Saga.StepEvent it ? LocalStep.label(it.step()) : "";
+    return new Line(event.at(), step, name, detail);
   }
 }
