@@ -149,6 +149,7 @@ class NodeConfigTest {
       strings = {
         "troupe { node-name = b, data-directory = /data/${troupe.node-name}, voters = [a, b] }",
         "troupe { node { id = b, data = /data/${troupe.node.id} }, replicated-log.voters = [a, b] }",
+        "troupe { node { id = b, data = /data/b }, voters = [a], replicated-log.voters += b }",
         "troupe { node-name = b, node.data = /data/${troupe.node.id}, voters = [a, b] }"
       })
   void currentAndFormerIdentityOverrideAProfile(String identity) throws IOException {
@@ -161,6 +162,22 @@ class NodeConfigTest {
     assertThat(config.getString("troupe.cluster-journal.node")).isEqualTo("b");
     assertThat(config.getString("troupe.data-directory")).isEqualTo("/data/b");
     assertThat(config.getStringList("troupe.replicated-log.voters")).containsExactly("a", "b");
+    assertThat(config.getStringList("troupe.voters")).containsExactly("a", "b");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "troupe.node.id, troupe.node-name",
+    "troupe.node.data, troupe.data-directory",
+    "troupe.data-directory, troupe.data-directory"
+  })
+  void propertySuppliesTheIdentityThatTheFileOmits(String property, String key) {
+    var properties = ConfigFactory.parseString(property + " = given");
+    var file = ConfigFactory.parseString(property + " = own");
+
+    assertThat(NodeConfig.over(ConfigFactory.empty(), properties).getString(key))
+        .isEqualTo("given");
+    assertThat(NodeConfig.over(file, properties).getString(key)).isEqualTo("own");
   }
 
   @Test

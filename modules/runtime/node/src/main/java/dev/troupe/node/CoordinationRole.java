@@ -35,8 +35,7 @@ public record CoordinationRole(BiFunction<NodeContext, CoordinationSettings, Sta
             ? new Keys(config).texts("troupe.store.nodes").stream().map(NodeId::new).toList()
             : List.of();
     // The extension runs a member only on an initial voter, and only on the embedded journal. A
-    // node
-    // can also be added to the group later, and keeps its log in its default journal.
+    // node can also be added to the group later, and keeps its log in its default journal.
     boolean isPlainVoter =
         equals(STANDARD)
             && ring.isEmpty()

@@ -135,8 +135,7 @@ public final class Node {
                 Map.of(
                     "pekko.cluster.roles",
                     roles,
-                    // Formation joins instead: each of Pekko's attempts is expensive for the
-                    // members.
+                    // Formation joins instead: Pekko's attempts are expensive for the members.
                     NodeConfig.SEEDS,
                     List.of(),
                     "troupe.cluster.formation", // the node always starts these two itself

@@ -71,13 +71,21 @@ public final class NodeConfig {
 
   /** Adds the defaults to already parsed settings, and rejects unknown keys. */
   public static Config over(Config settings) {
+    return over(settings, ConfigFactory.systemProperties());
+  }
+
+  static Config over(Config settings, Config properties) {
     Config defaults =
         ConfigFactory.parseResources("troupe-node.conf")
             .withFallback(ConfigFactory.defaultReference());
     refuseUnknown(settings, defaults);
-    Config own = settings.withFallback(ALIASES);
+    // The defaults have the system properties too, but the aliases would hide them there.
+    Config own = settings.withFallback(properties.withOnlyPath("troupe")).withFallback(ALIASES);
     Config resolved = own.withFallback(defaults).resolve();
     own = alias(alias(own, resolved, "troupe.node.id", NAME), resolved, "troupe.node.data", DATA);
+    if (!new Keys(resolved).texts(VOTERS).isEmpty()) {
+      own = alias(own, resolved, "troupe.replicated-log.voters", VOTERS);
+    }
     if (isAddressedByName(resolved)) {
       own =
           own.withFallback(
