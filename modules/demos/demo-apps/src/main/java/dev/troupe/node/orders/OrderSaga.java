@@ -24,7 +24,7 @@ public final class OrderSaga {
    * The charge and the booking run in parallel, because most addresses are valid and the customer
    * should not wait for both in sequence. If one is refused, the other is compensated.
    */
-  private static SagaDefinition version1(OrdersSettings settings) {
+  public static SagaDefinition version1(OrdersSettings settings) {
     var retry = settings.retry();
     var timeout = settings.timeout();
     return SagaDefinition.named(NAME, 1)
@@ -65,17 +65,17 @@ public final class OrderSaga {
           .undo(Shipping.BOOK, Shipping.CANCEL, "cancelled");
 
   /** Builds the request to the stock service. */
-  public static Facts pieces(Known known) {
+  private static Facts pieces(Known known) {
     return some(known, OrderFacts.ITEM, OrderFacts.COUNT);
   }
 
   /** Builds the request to the payments service. */
-  public static Facts money(Known known) {
+  private static Facts money(Known known) {
     return some(known, OrderFacts.CARD, OrderFacts.CENTS);
   }
 
   /** Builds the request to the shipping service. */
-  public static Facts parcel(Known known) {
+  private static Facts parcel(Known known) {
     return some(known, OrderFacts.ITEM, OrderFacts.COUNT, OrderFacts.ADDRESS);
   }
 

@@ -5,6 +5,7 @@ import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.node.Roles;
+import dev.troupe.node.orders.OrderSaga;
 import dev.troupe.node.orders.OrdersSettings;
 import dev.troupe.scenarios.sagas.SequentialCalls.Ended;
 import dev.troupe.scenarios.sagas.SequentialCalls.Services;
@@ -46,23 +47,17 @@ final class NaiveOrchestrator extends AbstractBehavior<Object> {
   private static final Comparator<RequestKey> BY_ID =
       Comparator.comparing(RequestKey::client).thenComparingLong(RequestKey::sequence);
 
-  private record Order(RequestKey id, SagaStatus status, Instant started, Instant since) {
-
-    Summary summary() {
-      return new Summary(id, "order", 1, status, "", started, since, false);
-    }
-  }
-
   private final NodeContext node;
   private final Services services;
   private final String incarnation;
-  private final SortedMap<RequestKey, Order> orders = new TreeMap<>(BY_ID);
+  private final SortedMap<RequestKey, Summary> orders = new TreeMap<>(BY_ID);
 
   /** Replaces the role {@code orders}. */
   static Roles.Starter role(NodeId id, Config config) {
-    var timeout = OrdersSettings.from(config).timeout();
+    var saga = OrderSaga.version1(OrdersSettings.from(config));
+    var steps = saga.stages().stream().flatMap(stage -> stage.steps().stream()).toList();
     var owners = SagaSettings.from(config).homes();
-    return (node, spawner) -> spawner.spawn(create(new Services(node, owners, timeout)), "sagas");
+    return (node, spawner) -> spawner.spawn(create(new Services(node, owners, steps)), "sagas");
   }
 
   /** Returns an orchestrator that calls these services. */
@@ -104,9 +99,8 @@ final class NaiveOrchestrator extends AbstractBehavior<Object> {
       command.replyTo().tell(new AlreadyStarted(id, 1));
       return;
     }
-    Instant now = node.wall().now();
-    orders.put(id, new Order(id, SagaStatus.RUNNING, now, now));
-    node.trace().emit("saga-started", "saga", id.toString(), "definition", "order");
+    put(id, SagaStatus.RUNNING, node.wall().now());
+    node.trace().emit("saga-started", "saga", id.toString(), "definition", OrderSaga.NAME);
     var calls = new SequentialCalls.Work(id, command.facts(), incarnation, orders.size());
     Children.forOneRequest(
         getContext(), SequentialCalls.create(services, calls, getContext().getSelf().narrow()));
@@ -114,14 +108,19 @@ final class NaiveOrchestrator extends AbstractBehavior<Object> {
   }
 
   private Behavior<Object> ended(Ended end) {
-    Order order = orders.get(end.order());
-    orders.put(order.id(), new Order(order.id(), end.status(), order.started(), node.wall().now()));
+    Summary order = orders.get(end.order());
+    put(order.id(), end.status(), order.started());
     node.trace().emit("saga-ended", "saga", order.id().toString(), "outcome", end.status().name());
     return this;
   }
 
+  private void put(RequestKey id, SagaStatus status, Instant started) {
+    Instant now = node.wall().now();
+    orders.put(id, new Summary(id, OrderSaga.NAME, 1, status, "", started, now, false));
+  }
+
   private void refuse(RequestKey id, ActorRef<OperatorReply> replyTo) {
-    Order order = orders.get(id);
+    Summary order = orders.get(id);
     replyTo.tell(order == null ? new NoSuchSaga(id) : new NotParked(id, order.status()));
   }
 
@@ -134,7 +133,6 @@ final class NaiveOrchestrator extends AbstractBehavior<Object> {
             .filter(
                 order ->
                     query.after().map(after -> BY_ID.compare(order.id(), after) > 0).orElse(true))
-            .map(Order::summary)
             .toList();
     List<Summary> page = wanted.stream().limit(query.limit()).toList();
     return new Page(page, page.size() < wanted.size(), counts);

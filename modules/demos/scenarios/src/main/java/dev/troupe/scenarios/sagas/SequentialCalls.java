@@ -3,7 +3,6 @@ package dev.troupe.scenarios.sagas;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.node.orders.OrderSaga;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.Known;
 import dev.troupe.transactions.saga.Participant;
@@ -11,7 +10,7 @@ import dev.troupe.transactions.saga.Participant.Done;
 import dev.troupe.transactions.saga.Participant.Perform;
 import dev.troupe.transactions.saga.Participant.Reply;
 import dev.troupe.transactions.saga.SagaStatus;
-import java.time.Duration;
+import dev.troupe.transactions.saga.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -43,22 +42,19 @@ final class SequentialCalls extends AbstractBehavior<Object> {
    * How a node reaches the services.
    *
    * @param owners the owner node of each service
-   * @param timeout the timeout of a call
+   * @param steps those of the shop's saga
    */
-  record Services(NodeContext node, SortedMap<String, NodeId> owners, Duration timeout) {}
+  record Services(NodeContext node, SortedMap<String, NodeId> owners, List<Step> steps) {}
 
   private enum Silence {
     TOO_LONG
   }
 
-  private record Call(String step, String service, String what, String undo, Facts facts) {}
-
   private final Services services;
   private final Work work;
   private final ActorRef<Ended> parent;
   private final TimerScheduler<Object> timers;
-  private final List<Call> calls;
-  private final List<Call> done = new ArrayList<>();
+  private final List<Step> done = new ArrayList<>();
   private RequestKey asked;
   private int requests;
 
@@ -84,13 +80,6 @@ final class SequentialCalls extends AbstractBehavior<Object> {
     this.work = work;
     this.parent = parent;
     this.timers = timers;
-    var known = new Known(work.order().toString(), work.facts(), new TreeMap<>());
-    this.calls =
-        List.of(
-            new Call("reserve", "stock", "reserve", "release", OrderSaga.pieces(known)),
-            new Call("charge", "payments", "charge", "refund", OrderSaga.money(known)),
-            new Call("book", "shipping", "book", "cancel", OrderSaga.parcel(known)),
-            new Call("ship", "shipping", "ship", "", OrderSaga.parcel(known)));
   }
 
   @Override
@@ -102,18 +91,20 @@ final class SequentialCalls extends AbstractBehavior<Object> {
   }
 
   private void next() {
-    Call call = calls.get(done.size());
-    asked = send(call, call.what());
-    timers.startSingleTimer(Silence.TOO_LONG, services.timeout());
+    Step step = services.steps().get(done.size());
+    asked = send(step, step.action());
+    timers.startSingleTimer(Silence.TOO_LONG, step.action().timeout());
   }
 
-  private RequestKey send(Call call, String what) {
+  private RequestKey send(Step step, Step.Action action) {
     requests++;
-    var key = new RequestKey(work.life(), work.number() * 2L * calls.size() + requests);
+    var key = new RequestKey(work.life(), work.number() * 2L * services.steps().size() + requests);
     ActorRef<Reply> self = getContext().getSelf().narrow();
-    var request = new Perform(key, work.order().toString(), call.step(), what, call.facts(), self);
-    var peers = services.node().discovery().peers(Participant.key(call.service()));
-    peers.tell(services.owners().get(call.service()), request);
+    String order = work.order().toString();
+    Facts facts = action.request().apply(new Known(order, work.facts(), new TreeMap<>()));
+    var request = new Perform(key, order, step.name(), action.what(), facts, self);
+    var peers = services.node().discovery().peers(Participant.key(step.participant()));
+    peers.tell(services.owners().get(step.participant()), request);
     return key;
   }
 
@@ -124,8 +115,8 @@ final class SequentialCalls extends AbstractBehavior<Object> {
     if (!(reply instanceof Done)) {
       return caught();
     }
-    done.add(calls.get(done.size()));
-    if (done.size() < calls.size()) {
+    done.add(services.steps().get(done.size()));
+    if (done.size() < services.steps().size()) {
       next();
       return this;
     }
@@ -133,11 +124,7 @@ final class SequentialCalls extends AbstractBehavior<Object> {
   }
 
   private Behavior<Object> caught() {
-    for (Call call : done.reversed()) {
-      if (!call.undo().isEmpty()) {
-        send(call, call.undo());
-      }
-    }
+    done.reversed().forEach(step -> step.undo().ifPresent(undo -> send(step, undo)));
     return end(SagaStatus.COMPENSATED);
   }
 
