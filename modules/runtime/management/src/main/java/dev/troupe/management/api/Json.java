@@ -43,9 +43,10 @@ public final class Json {
           .addModule(new Jdk8Module())
           .addModule(new SimpleModule().addSerializer(Instant.class, ToStringSerializer.instance))
           .enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE)
+          // An empty Optional is omitted, or written as null if its field has @JsonInclude.
           .defaultPropertyInclusion(
               JsonInclude.Value.construct(
-                  JsonInclude.Include.NON_ABSENT, JsonInclude.Include.NON_ABSENT))
+                  JsonInclude.Include.NON_ABSENT, JsonInclude.Include.ALWAYS))
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)

@@ -1,5 +1,6 @@
 package dev.troupe.management.application;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.troupe.transactions.saga.Facts;
 import dev.troupe.transactions.saga.LocalStep;
@@ -44,7 +45,7 @@ final class SagaBodies {
 
   record SagaBody(
       @JsonUnwrapped SummaryBody summary,
-      Optional<Instant> deadline,
+      @JsonInclude Optional<Instant> deadline,
       Map<String, String> facts,
       List<StepBody> steps) {
 

@@ -1,5 +1,6 @@
 package dev.troupe.node.endpoints;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.consensus.paxos.Paxos;
 import dev.troupe.consensus.paxos.Paxos.Chosen;
 import dev.troupe.consensus.paxos.Paxos.Overloaded;
@@ -28,9 +29,9 @@ public final class DecreeEndpoints {
       String node,
       String decree,
       String phase,
-      Optional<String> promised,
-      Optional<AcceptedBody> accepted,
-      Optional<String> chosen) {}
+      @JsonInclude Optional<String> promised,
+      @JsonInclude Optional<AcceptedBody> accepted,
+      @JsonInclude Optional<String> chosen) {}
 
   record AcceptedBody(String ballot, String value) {}
 

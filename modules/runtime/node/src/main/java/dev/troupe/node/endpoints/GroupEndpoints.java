@@ -1,5 +1,6 @@
 package dev.troupe.node.endpoints;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.consensus.replicatedlog.Members;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.ChangeMembers;
@@ -38,7 +39,7 @@ public final class GroupEndpoints {
 
   record LeaderBody(String group, String leader) {}
 
-  record NewRules(String group, Optional<RulesBody.Shown> rules) {}
+  record NewRules(String group, @JsonInclude Optional<RulesBody.Shown> rules) {}
 
   record MembersBody(String group, List<String> voters, List<String> learners) {}
 

@@ -1,5 +1,6 @@
 package dev.troupe.node.endpoints;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.consensus.quorum.QuorumHealth;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Follower;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
@@ -18,7 +19,7 @@ final class GroupView {
       String node,
       String role,
       long term,
-      Optional<String> leader,
+      @JsonInclude Optional<String> leader,
       long leaseMs,
       long commit,
       long last,
@@ -28,21 +29,22 @@ final class GroupView {
       List<String> outgoing,
       List<String> learners,
       List<FollowerBody> followers,
-      Optional<QuorumBody> quorum,
+      @JsonInclude Optional<QuorumBody> quorum,
       long lastTerm,
-      Optional<RulesBody.Shown> rules,
+      @JsonInclude Optional<RulesBody.Shown> rules,
       int featureLevel,
       List<MissingBody> missing) {}
 
   record MissingBody(String node, String why) {}
 
-  record FollowerBody(String node, long match, long lag, String by, Optional<Double> roundTripMs) {}
+  record FollowerBody(
+      String node, long match, long lag, String by, @JsonInclude Optional<Double> roundTripMs) {}
 
   record QuorumBody(
       int margin,
       List<String> silent,
-      Optional<String> slowestNeeded,
-      Optional<Double> latencyMs,
+      @JsonInclude Optional<String> slowestNeeded,
+      @JsonInclude Optional<Double> latencyMs,
       List<String> preferred) {}
 
   private GroupView() {}

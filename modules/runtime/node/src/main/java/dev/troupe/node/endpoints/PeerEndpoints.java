@@ -1,5 +1,6 @@
 package dev.troupe.node.endpoints;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.management.api.Endpoint;
@@ -34,9 +35,9 @@ public final class PeerEndpoints {
       double phi,
       int misses,
       long incarnation,
-      Optional<Double> roundTripMs,
-      Optional<String> role,
-      Optional<String> version,
+      @JsonInclude Optional<Double> roundTripMs,
+      @JsonInclude Optional<String> role,
+      @JsonInclude Optional<String> version,
       long sleptMs) {}
 
   static final List<Endpoint<PeerEndpoints>> ENDPOINTS =

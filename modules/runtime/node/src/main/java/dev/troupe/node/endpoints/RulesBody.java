@@ -1,5 +1,6 @@
 package dev.troupe.node.endpoints;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -35,7 +36,7 @@ public record RulesBody(
     SortedMap<String, Long> limits) {
 
   record Shown(
-      Optional<Map<String, Object>> quorum,
+      @JsonInclude Optional<Map<String, Object>> quorum,
       int maxSessions,
       int answersPerSession,
       Map<String, Long> limits) {}

@@ -20,6 +20,7 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.TransferLeadership;
 import dev.troupe.consensus.replicatedlog.Rules;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.TestNode;
+import dev.troupe.management.api.Json;
 import dev.troupe.management.api.Response;
 import dev.troupe.node.endpoints.GroupEndpoints.MemberRole;
 import java.time.Duration;
@@ -171,6 +172,14 @@ class GroupEndpointsTest {
   }
 
   @Test
+  void statusHasNullForWhatIsUnknown() {
+    member(N1, Optional.empty(), Members.of(List.of(N1)));
+    assertThat(Json.bytes(hear(endpoints.status("jobs"))))
+        .asString()
+        .contains("\"leader\":null", "\"quorum\":null", "\"rules\":null");
+  }
+
+  @Test
   void lastVoterCannotBeRemoved() {
     member(N1, Optional.of(N1), Members.of(List.of(N1)));
     var answer = hear(endpoints.remove("jobs", N1));
@@ -187,7 +196,7 @@ class GroupEndpointsTest {
     assertThat(hear(endpoints.status("jobs")).fields())
         .containsEntry("role", "follower")
         .containsEntry("commit", 5L)
-        .doesNotContainKey("leader");
+        .containsEntry("leader", null);
   }
 
   @Test
