@@ -107,8 +107,9 @@
     <!--
       Several test JVMs share a small machine and live for a minute or two. In that time the optimizing compiler
       costs more than it saves. The sizes of metaspace and code cache avoid full collections while classes load.
+      A full collection leaves no dead objects, which the tests that measure the heap would count.
     -->
-    <test.jvm>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -Dtroupe.simulation.checks=all -Dtroupe.simulation.reuse=true -Djava.util.concurrent.ForkJoinPool.common.parallelism=2</test.jvm>
+    <test.jvm>-Xmx512m -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -Dtroupe.simulation.checks=all -Dtroupe.simulation.reuse=true -Djava.util.concurrent.ForkJoinPool.common.parallelism=2</test.jvm>
   </properties>
 
   <dependencyManagement>
