@@ -65,6 +65,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>
+      <artifactId>troupe-starter</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
       <artifactId>troupe-benchmarks</artifactId>
       <version>${project.version}</version>
     </dependency>
