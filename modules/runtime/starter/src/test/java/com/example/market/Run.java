@@ -110,7 +110,8 @@ public final class Run implements AutoCloseable {
     try {
       check(choices, false);
     } catch (SimulationFailure failure) {
-      if (!choices.features().contains(Feature.DEPLOYS)
+      if (Collections.disjoint(
+              choices.features(), List.of(Feature.DEPLOYS, Feature.MONTH_OF_DEPLOYS))
           || !failure.getMessage().contains("'one writer per id' is broken: account/")) {
         throw failure;
       }
