@@ -50,6 +50,9 @@ public final class Texts {
    * breaks, control characters and invisible formatting characters as Unicode escapes.
    */
   public static String oneLine(String text) {
+    if (text.length() <= 300 && isPrintableAscii(text)) {
+      return text;
+    }
     var line = new StringBuilder();
     for (char c : cut(text, 300).toCharArray()) {
       switch (Character.getType(c)) {
@@ -62,6 +65,15 @@ public final class Texts {
       }
     }
     return line.toString();
+  }
+
+  private static boolean isPrintableAscii(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
+        return false;
+      }
+    }
+    return true;
   }
 
   /**

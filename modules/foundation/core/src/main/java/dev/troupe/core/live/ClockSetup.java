@@ -18,6 +18,7 @@ public final class ClockSetup extends Setup {
   /** Returns the system's monotonic clock, which by default is based on {@code System.nanoTime}. */
   public static MonotonicClock clock(ActorSystem<?> system) {
     return system
+        .classicSystem() // The typed system parses its settings at each call.
         .settings()
         .setup()
         .get(ClockSetup.class)

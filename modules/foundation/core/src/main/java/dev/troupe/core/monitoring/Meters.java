@@ -109,10 +109,11 @@ public final class Meters {
       }
       char digit = source.value().charAt(0);
       double amount = Character.isDigit(digit) ? digit - '0' : details.number(source.value());
-      List<String> tags = metric.tags().stream().map(details::text).toList();
+      var tags = new ArrayList<>(metric.tags());
+      tags.replaceAll(details::text);
       Series one = known.get(key(tags));
       if (one == null && !Double.isNaN(amount)) {
-        add(metric, tags, amount);
+        add(metric, List.copyOf(tags), amount);
       } else if (one != null && (amount >= 0 || !metric.isCounter())) {
         one.update(amount);
       }
@@ -151,6 +152,6 @@ public final class Meters {
 
   /** No tag value contains a line break. */
   private static String key(List<String> tagValues) {
-    return String.join("\n", tagValues);
+    return tagValues.size() == 1 ? tagValues.getFirst() : String.join("\n", tagValues);
   }
 }

@@ -98,7 +98,7 @@ public record ClusterJournalSettings(
 
   /** Returns the time after which a request is retried. All requests are idempotent. */
   public Duration retryInterval() {
-    return timeout.dividedBy(4);
+    return Duration.ofNanos(timeout.toNanos() / 4); // dividedBy computes with BigDecimal
   }
 
   /** Returns the limit for the changes of one batch. */

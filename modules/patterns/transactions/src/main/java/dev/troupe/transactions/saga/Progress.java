@@ -84,10 +84,16 @@ public record Progress(
               turned,
               "%s: %s (was: %s)".formatted(e.by(), e.reason(), note),
               at);
-      case SagaEnded e -> to(e.outcome(), turned, note, at);
+      case SagaEnded e ->
+          with(steps.stream().map(StepProgress::withoutData).toList())
+              .to(e.outcome(), turned, note, at);
       case SagaResumed e ->
           with(steps.stream().map(s -> e.again().contains(s.name()) ? s.again(at) : s).toList())
-              .to(turned ? SagaStatus.COMPENSATING : SagaStatus.RUNNING, turned, note, at);
+              .to(
+                  turned ? SagaStatus.COMPENSATING : SagaStatus.RUNNING,
+                  turned,
+                  turned ? note : "",
+                  at);
     };
   }
 
@@ -151,11 +157,12 @@ public record Progress(
   }
 
   StepProgress step(String name) {
-    return steps.stream()
-        .filter(step -> step.name().equals(name))
-        .findFirst()
-        .orElseThrow(
-            () -> new NoSuchElementException("saga %s has no step '%s'".formatted(id, name)));
+    for (StepProgress step : steps) {
+      if (step.name().equals(name)) {
+        return step;
+      }
+    }
+    throw new NoSuchElementException("saga %s has no step '%s'".formatted(id, name));
   }
 
   List<StepProgress> of(Stage stage) {

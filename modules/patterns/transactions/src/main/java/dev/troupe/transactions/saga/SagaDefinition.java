@@ -133,11 +133,14 @@ public record SagaDefinition(
   }
 
   Step step(String name) {
-    return stages.stream()
-        .flatMap(stage -> stage.steps().stream())
-        .filter(step -> step.name().equals(name))
-        .findFirst()
-        .orElseThrow(() -> new NoSuchElementException("no step '%s'".formatted(name)));
+    for (Stage stage : stages) {
+      for (Step step : stage.steps()) {
+        if (step.name().equals(name)) {
+          return step;
+        }
+      }
+    }
+    throw new NoSuchElementException("no step '%s'".formatted(name));
   }
 
   private static int pivot(List<Stage> stages) {

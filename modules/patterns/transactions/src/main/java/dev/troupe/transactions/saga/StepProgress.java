@@ -81,6 +81,17 @@ public record StepProgress(
     return answered(undoing ? StepStatus.UNKNOWN : StepStatus.PENDING, false, results, note, at);
   }
 
+  /** A finished saga resends nothing, so its requests need no copies of its data. */
+  StepProgress withoutData() {
+    var empty =
+        request.map(
+            it ->
+                it.waitsUntil().isPresent()
+                    ? it
+                    : new Request(it.key(), it.participant(), it.what(), Facts.NONE));
+    return new StepProgress(name, status, empty, attempts, keyLives, results, note, since);
+  }
+
   private StepProgress asked(StepStatus next, Optional<Request> what, int attempt, Instant at) {
     return new StepProgress(name, next, what, attempt, true, results, note, at);
   }

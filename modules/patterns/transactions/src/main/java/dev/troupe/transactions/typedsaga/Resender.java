@@ -99,6 +99,7 @@ record Resender(Placement placement, String target, CompletableFuture<?> call) {
           }
           return Done.done();
         };
+    call.whenComplete((reply, failure) -> resending.thenAccept(Cancellable::cancel));
     return Asks.get(system)
         .ask(system.ignoreRef(), first, bounded(timeout))
         .whenComplete((reply, failure) -> resending.thenAccept(Cancellable::cancel))
