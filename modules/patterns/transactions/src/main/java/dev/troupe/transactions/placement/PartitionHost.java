@@ -21,6 +21,7 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -230,7 +231,9 @@ final class PartitionHost {
         any -> {
           var child =
               context.spawn(
-                  Placement.stoppingSilently(work.partition(partition)), "partition-" + partition);
+                  Placement.stoppingSilently(work.partition(partition)),
+                  "partition-" + partition,
+                  DispatcherSelector.sameAsParent());
           context.watch(child);
           return child.unsafeUpcast();
         });

@@ -24,6 +24,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
@@ -77,6 +78,10 @@ public final class Placement {
         isCluster && !journal.matches("|troupe\\.journal|pekko\\.persistence\\.journal\\..*");
   }
 
+  private Props sagaDispatcher() {
+    return DispatcherSelector.fromConfig(config.getString("troupe.saga.actor-dispatcher"));
+  }
+
   public ActorSystem<?> system() {
     return system;
   }
@@ -105,7 +110,7 @@ public final class Placement {
     var coordinator = new AtomicReference<Placed>();
     var behavior = PartitionHost.create(partitions, work, it -> coordinator.get().tell(it));
     partitions.host =
-        system.systemActorOf(resuming(behavior), Partitions.PREFIX + name, Props.empty());
+        system.systemActorOf(resuming(behavior), Partitions.PREFIX + name, sagaDispatcher());
     var left = new CompletableFuture<Done>();
     onShutdown(
         CoordinatedShutdown.PhaseBeforeClusterShutdown(),
@@ -135,6 +140,14 @@ public final class Placement {
 
   public <M> ActorRef<M> onThisNode(String name, Behavior<M> behavior) {
     return start(name, behavior, false);
+  }
+
+  /** Starts an actor on this node, on the dispatcher of the partitions. */
+  public synchronized void besidePartitions(String name, Behavior<?> behavior) {
+    actors.computeIfAbsent(
+        checked(name),
+        any ->
+            Placed.at(system.systemActorOf(host(name, behavior), PREFIX + name, sagaDispatcher())));
   }
 
   /** Returns the actor or its proxy; empty if no node that shares the journal can have it. */
@@ -266,7 +279,9 @@ public final class Placement {
     Behavior<Object> parent =
         Behaviors.setup(
             context -> {
-              var child = context.spawn(stoppingSilently(behavior), "instance");
+              var child =
+                  context.spawn(
+                      stoppingSilently(behavior), "instance", DispatcherSelector.sameAsParent());
               context.watch(child);
               instances.put(name, child);
               return BehaviorBuilder.create()

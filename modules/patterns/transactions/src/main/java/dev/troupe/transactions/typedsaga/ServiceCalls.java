@@ -62,7 +62,7 @@ final class ServiceCalls {
       Placement placement, String name, Function<Object, LocalStep.Invoke> toCall) {
     var calls = new ServiceCalls(new Failures(placement.system(), name));
     String actor = Participant.key(name).name();
-    placement.onThisNode(
+    placement.besidePartitions(
         actor,
         Evaluator.stateless(
             toCall.andThen(it -> Evaluator.Task.of(it.request(), any -> calls.perform(it)))));

@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -85,7 +86,8 @@ record SpreadParticipant(
                             Placement.resuming(
                                 Evaluator.stateless(
                                     it -> Evaluator.Task.of((Perform) it, this::locate))),
-                            "keys")
+                            "keys",
+                            DispatcherSelector.sameAsParent())
                         .unsafeUpcast())
             .unsafeUpcast();
     var request = (Perform) message;
