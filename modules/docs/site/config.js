@@ -42,7 +42,7 @@ function withLinkedJavadoc(source, env, markdown) {
 
 /** Drops the filler words of a question, and endings. VitePress sends this function's source to the browser. */
 const processTerm = term =>
-  /^(a|an|are|can|do|does|how|i|is|my|of|the|to|what|when|why)$/i.test(term)
+  /^(a|an|are|can|do|does|how|i|is|my|of|should|the|to|what|when|which|why)$/i.test(term)
     ? null
     : term.toLowerCase().replace(/(.{3})(ing|ions?|e[sd]?|s)$/, '$1');
 
