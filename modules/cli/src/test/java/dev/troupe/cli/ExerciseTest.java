@@ -60,6 +60,7 @@ class ExerciseTest {
     assertThat(first.out())
         .contains("-Dtest=" + find("killer: (\\S+)", patch), "\n" + number + ". ", "Fix " + planted)
         .doesNotContain("<details>");
+    assertThat(ProjectCopy.HOME.resolve(find("The pattern: (\\S+)", first.out()))).isRegularFile();
     assertThat(checkout.resolve(file)).hasContent(original);
 
     Files.writeString(checkout.resolve(planted), original);

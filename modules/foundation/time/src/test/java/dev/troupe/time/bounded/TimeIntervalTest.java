@@ -29,7 +29,9 @@ class TimeIntervalTest {
       }
       assertThat(one.overlaps(other)).isEqualTo(!one.isBefore(other) && !other.isBefore(one));
       if (one.isAfter(other.latest())) {
-        assertThat(first).isAfter(second);
+        assertThat(first)
+            .as("true time, given %s.isAfter(%s)", one, other.latest())
+            .isAfter(second);
       }
     }
     assertThat(certain).isPositive();

@@ -111,7 +111,7 @@ class BulkheadTest {
       host.pass(Duration.ofMillis(random.nextInt(50)));
     }
     host.pass(LONG);
-    assertThat(bulkhead.availableConcurrentCalls()).isEqualTo(2);
+    assertThat(bulkhead.availableConcurrentCalls()).as("free permits after all calls").isEqualTo(2);
     assertThat(most).isEqualTo(2);
   }
 
