@@ -42,6 +42,8 @@ final class Settings {
           """
           troupe.saga { max-finished = 2, finished-ttl = 20s, sessions { window = 20s, max-retry-duration = 20s } }
           troupe.coordination.history = 10
+          # The journal has its own default of 400, which one period of a single area does not fill.
+          troupe.replicated-log.groups.cluster-journal-0.trailing-entries = 100
           troupe.replicated-log { responses-per-session = 16, idempotency-window = 20s }
           troupe.journal { segment-size = 256KiB, checkpoint-interval = 128KiB }
           """);
