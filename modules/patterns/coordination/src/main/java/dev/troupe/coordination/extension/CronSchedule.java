@@ -12,19 +12,31 @@ import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The ticks of a cron expression in a time zone. The library sees only fixed offsets, so the rules
  * for daylight saving are here.
  */
 record CronSchedule(String text, ExecutionTime times, ZoneId zone, boolean isEveryHour) {
+  private static final Pattern RANGE = Pattern.compile("(\\d+)-(\\d+)");
+
   static CronSchedule parse(String expression, ZoneId zone, Instant now) {
     var fields = List.of(expression.strip().split("\\s+"));
     var syntax =
         CronDefinitionBuilder.instanceDefinitionFor(
             fields.size() == 6 ? CronType.SPRING53 : CronType.UNIX);
     try {
-      var times = ExecutionTime.forCron(new CronParser(syntax).parse(expression));
+      // The library reads SUN as 7, also at the start of a range.
+      var cron = new CronParser(syntax).parse(expression.replaceAll("(?i)SUN-(?!SUN)", "0-"));
+      // With six fields, it would silently use only the start of such a range.
+      if (RANGE
+          .matcher(cron.asString())
+          .results()
+          .anyMatch(it -> Integer.parseInt(it.group(1)) > Integer.parseInt(it.group(2)))) {
+        throw new IllegalArgumentException("a range must ascend: write 22-2 as 22-23,0-2");
+      }
+      var times = ExecutionTime.forCron(cron);
       if (times.nextExecution(now.atZone(ZoneOffset.UTC)).isEmpty()) {
         throw new IllegalArgumentException("no date matches it");
       }

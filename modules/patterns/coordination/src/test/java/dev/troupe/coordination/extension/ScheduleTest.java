@@ -80,6 +80,20 @@ class ScheduleTest {
   }
 
   @Test
+  void scheduleWhoseKeyWasDeletedBeginsWithItsNextTick() {
+    try (var sim = cluster(1).runFor(ofSeconds(15))) {
+      String original = cron;
+      redeploy(sim, "", 1);
+      Nodes.await(
+          sim.runFor(ofSeconds(15)),
+          "n1",
+          it -> it.keys(String.class).delete("troupe/schedules/reports/sales"));
+      redeploy(sim, original, 1);
+      assertThat(enqueued(sim.runFor(ofSeconds(12)))).containsExactly(10, 40);
+    }
+  }
+
+  @Test
   void onlyTheLatestMissedTickIsEnqueued() {
     try (var sim = cluster(1).runFor(ofSeconds(15))) {
       redeploy(sim, cron, 3_597);
@@ -121,6 +135,8 @@ class ScheduleTest {
     "30 * * * *, 2026-10-25, 00:30 01:30 02:30",
     "0 3 29 2 *, 2028-02-29, 02:00",
     "0 0 3 L * *, 2026-04-30, 01:00",
+    "0 3 * * SUN-THU, 2026-05-31, 01:00",
+    "0 0 3 * * FRI-SUN, 2026-05-31, 01:00",
     "0 3 * * MON, 2026-06-01, 01:00"
   })
   void ticksInBerlinFollowTheRulesForDaylightSaving(String expression, String day, String utc) {
@@ -165,7 +181,8 @@ class ScheduleTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "daily", "60 * * * *", "0 0 30 2 *"})
+  @ValueSource(
+      strings = {"", "daily", "60 * * * *", "0 0 30 2 *", "0 0 22-2 * * *", "0 0 0 1 NOV-FEB *"})
   void invalidExpressionIsRejected(String expression) {
     assertThatThrownBy(() -> CronSchedule.parse(expression, ZoneOffset.UTC, Instant.EPOCH))
         .hasMessageStartingWith("Invalid cron expression");
