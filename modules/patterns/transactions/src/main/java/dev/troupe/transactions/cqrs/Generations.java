@@ -174,18 +174,18 @@ final class Generations {
           var pinned =
               Dialect.of(connection).pinned(before.schema(), Connection.TRANSACTION_READ_COMMITTED);
           var progress = Progress.read(connection, views, before);
-          var shares = progress.closeShares();
+          var subBatches = progress.closeSubBatches();
           Cursor cursor = progress.cursor();
           long ordinal = before.events();
           for (EventEnvelope event : events) {
             Cursor position = cursor.after(List.of(event));
             ordinal++;
-            if (shares.stream().noneMatch(it -> it.covers(event, position))) {
+            if (subBatches.stream().noneMatch(it -> it.covers(event, position))) {
               handler.apply(pinned, event, ordinal);
             }
             cursor = position;
           }
-          if (progress.advance(after.events(), cursor, shares, hasWaiting)) {
+          if (progress.advance(after.events(), cursor, subBatches, hasWaiting)) {
             return after;
           }
           connection.rollback();
@@ -232,7 +232,7 @@ final class Generations {
             if (isBehind) {
               return built;
             }
-            if (served.closeShares().stream()
+            if (served.closeSubBatches().stream()
                 .anyMatch(it -> Cursor.compare(next.cursor(), it.upTo()) < 0)) {
               return built; // queries have seen later events
             }
@@ -341,7 +341,7 @@ final class Generations {
         String.valueOf(row.getString(6)).endsWith(WAITING) ? ~row.getInt(2) : row.getInt(2),
         State.valueOf(row.getString(3)),
         row.getString(4),
-        Math.max(row.getLong(5), ~row.getLong(5)), // inverted while there are shares
+        Math.max(row.getLong(5), ~row.getLong(5)), // inverted while there are sub-batches
         Cursor.parse(row.getString(6)).last());
   }
 

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 /** Avoids session state, which a pooler in transaction mode would pass on to other clients. */
 record PostgresDialect(Connection connection) implements Dialect {
 
-  private static final String ENDS_TRANSACTION = "Projection.create must not commit or roll back";
   private static final String NOT_ALLOWED_IN_TRANSACTION = "25001";
 
   private static final String EXTENSION_SCHEMAS =
@@ -89,19 +88,12 @@ record PostgresDialect(Connection connection) implements Dialect {
     }
   }
 
-  /** A commit evaluates a held cursor, so this one makes a script's {@code COMMIT} fail. */
   private void createAtomically(Projection projection) throws SQLException {
-    Sql.run(
-        connection,
-        "DECLARE troupe_guard CURSOR WITH HOLD FOR SELECT current_setting('%s')"
-            .formatted(ENDS_TRANSACTION));
-    projection.create(
-        intercepted(
-            () -> {},
-            () -> {
-              throw new SQLException(ENDS_TRANSACTION);
-            }));
-    Sql.run(connection, "CLOSE troupe_guard");
+    Sql.Action rollback =
+        () -> {
+          throw new SQLException("Projection.create must not roll back", Sql.ENDED_TRANSACTION);
+        };
+    Sql.withoutEnding(connection, () -> projection.create(intercepted(() -> {}, rollback)));
   }
 
   private void createWithoutExtensions(String schema, Projection projection, Sql.Action restart)
@@ -123,7 +115,7 @@ record PostgresDialect(Connection connection) implements Dialect {
   private static boolean needsOwnTransactions(Throwable failure) {
     return failure instanceof SQLException e
         && (NOT_ALLOWED_IN_TRANSACTION.equals(e.getSQLState())
-            || e.toString().contains(ENDS_TRANSACTION));
+            || Sql.ENDED_TRANSACTION.equals(e.getSQLState()));
   }
 
   /** Only the session's search path lasts for several transactions. */

@@ -11,13 +11,18 @@ import java.util.stream.Stream;
  * How far a generation has read, as one transaction finds it in {@code troupe_views}. Each change
  * is a compare-and-set on the number of events.
  *
- * @param hasShares whether workers may have applied events after the cursor; see {@link Shares}
+ * @param hasSubBatches whether workers may have applied events after the cursor; see {@link
+ *     SubBatches}
  */
 record Progress(
-    Connection connection, String views, Generation generation, Cursor cursor, boolean hasShares) {
+    Connection connection,
+    String views,
+    Generation generation,
+    Cursor cursor,
+    boolean hasSubBatches) {
   /**
-   * Ends {@code seen_to} while events wait or there are shares, and {@code version} is then stored
-   * inverted. A release that would lose or repeat those events finds another version, so it
+   * Ends {@code seen_to} while events wait or there are sub-batches, and {@code version} is then
+   * stored inverted. A release that would lose or repeat those events finds another version, so it
    * rebuilds the view instead.
    */
   static final String WAITING = "|waiting";
@@ -33,23 +38,25 @@ record Progress(
         : rows.getFirst();
   }
 
-  /** Returns false if earlier shares remain, or another process has advanced the generation. */
-  boolean beginShares() throws SQLException {
-    return !hasShares && set(~generation.events(), cursor, true);
+  /**
+   * Returns false if earlier sub-batches remain, or another process has advanced the generation.
+   */
+  boolean beginSubBatches() throws SQLException {
+    return !hasSubBatches && set(~generation.events(), cursor, true);
   }
 
-  List<Shares.Applied> closeShares() throws SQLException {
-    return hasShares ? new Shares(connection, generation).close() : List.of();
+  List<SubBatches.Applied> closeSubBatches() throws SQLException {
+    return hasSubBatches ? new SubBatches(connection, generation).close() : List.of();
   }
 
   /** Returns false if the generation has advanced or was replaced meanwhile. */
-  boolean advance(long events, Cursor to, List<Shares.Applied> shares, boolean hasWaiting)
+  boolean advance(long events, Cursor to, List<SubBatches.Applied> subBatches, boolean hasWaiting)
       throws SQLException {
-    if (shares.stream().anyMatch(it -> Cursor.compare(to, it.upTo()) < 0)) {
+    if (subBatches.stream().anyMatch(it -> Cursor.compare(to, it.upTo()) < 0)) {
       return set(~events, to, true);
     }
-    if (!shares.isEmpty()) {
-      new Shares(connection, generation).clear();
+    if (!subBatches.isEmpty()) {
+      new SubBatches(connection, generation).clear();
     }
     return set(events, to, hasWaiting);
   }
@@ -71,7 +78,7 @@ record Progress(
   private boolean update(String assignments, Object... values) throws SQLException {
     String sql =
         "UPDATE %s SET %s WHERE name = ? AND number = ? AND events = ? AND state <> 'REPLACED'";
-    long expected = hasShares ? ~generation.events() : generation.events();
+    long expected = hasSubBatches ? ~generation.events() : generation.events();
     var all =
         Stream.concat(
             Stream.of(values), Stream.of(generation.view(), generation.number(), expected));

@@ -27,8 +27,8 @@ import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 
 /**
- * Applies the {@link Shares} of a batch in parallel, before the {@link EventWriter} gets it. A
- * worker that fails leaves its share to that writer, which isolates and retries the event.
+ * Applies the {@link SubBatches} of a batch in parallel, before the {@link EventWriter} gets it. A
+ * worker that fails leaves its sub-batch to that writer, which isolates and retries the event.
  */
 final class ViewWorkers {
   /** An event, with the cursor after it. */
@@ -38,7 +38,7 @@ final class ViewWorkers {
   /**
    * @param after the number of events before the batch
    */
-  record Share(
+  record SubBatch(
       int generation,
       int version,
       long after,
@@ -49,11 +49,16 @@ final class ViewWorkers {
 
   private static final int ENVELOPE_BYTES = 160;
 
+  /**
+   * Workers that write the same rows deadlock, and PostgreSQL takes a second to detect each cycle.
+   */
+  private static final Duration MAX_LOCK_WAIT = Duration.ofMillis(50);
+
   private final View view;
   private final int count;
   private final Workers workers;
 
-  /** The numbers of the generations whose table of shares is known to exist. */
+  /** The numbers of the generations whose table of sub-batches is known to exist. */
   private final Set<Integer> prepared = new ConcurrentSkipListSet<>();
 
   ViewWorkers(Placement placement, View view, boolean isSpread) {
@@ -69,7 +74,7 @@ final class ViewWorkers {
             placement,
             "rows-" + view.name(),
             isSpread,
-            task -> threads.call(() -> apply((Share) task)).exceptionally(this::failed));
+            task -> threads.call(() -> apply((SubBatch) task)).exceptionally(this::failed));
   }
 
   private boolean failed(Throwable failure) {
@@ -86,11 +91,17 @@ final class ViewWorkers {
     }
     return view.blocking()
         .call(() -> open(before, batch, writer.hasWaiting()))
+        .whenComplete(
+            (subBatches, failure) -> {
+              if (failure != null) {
+                prepared.clear(); // The database may have been restored or replaced.
+              }
+            })
         .thenCompose(
-            shares ->
+            subBatches ->
                 CompletableFuture.allOf(
-                    shares.keySet().stream()
-                        .map(it -> send(before, it, shares.get(it)))
+                    subBatches.keySet().stream()
+                        .map(it -> send(before, it, subBatches.get(it)))
                         .toArray(CompletableFuture[]::new)))
         .thenCompose(replied -> writer.write(before, batch));
   }
@@ -99,7 +110,8 @@ final class ViewWorkers {
     return workers
         .ask(
             worker,
-            replyTo -> new Share(it.number(), it.version(), it.events(), worker, events, replyTo),
+            replyTo ->
+                new SubBatch(it.number(), it.version(), it.events(), worker, events, replyTo),
             view.blocking().applyTimeout())
         .exceptionally(timeout -> Optional.empty())
         .toCompletableFuture();
@@ -112,7 +124,7 @@ final class ViewWorkers {
   private Map<Integer, List<Encoded>> open(
       Generation before, List<EventEnvelope> batch, boolean hasWaiting) throws SQLException {
     if (!prepared.contains(before.number())) {
-      view.database().transact((connection, views) -> new Shares(connection, before).create());
+      view.database().transact((connection, views) -> new SubBatches(connection, before).create());
       prepared.add(before.number());
     }
     return view.database()
@@ -120,18 +132,18 @@ final class ViewWorkers {
             (connection, views) -> {
               var progress = Progress.read(connection, views, before);
               if (isAboutToBeReplaced(before, view.database().all(connection, views))
-                  || !progress.beginShares()) {
+                  || !progress.beginSubBatches()) {
                 return Collections.emptyMap();
               }
               var waiting =
                   hasWaiting
                       ? new FailedEvents(connection, before).persistenceIds()
                       : List.<String>of();
-              var shares = split(batch, progress.cursor(), new TreeSet<>(waiting));
-              for (int worker : shares.keySet()) {
-                new Shares(connection, before).open(worker, count);
+              var subBatches = split(batch, progress.cursor(), new TreeSet<>(waiting));
+              for (int worker : subBatches.keySet()) {
+                new SubBatches(connection, before).open(worker, count);
               }
-              return shares;
+              return subBatches;
             });
   }
 
@@ -143,10 +155,10 @@ final class ViewWorkers {
         && last.events() + view.settings().batch() >= it.events();
   }
 
-  /** A share ends before an event that must wait, cannot be serialized or does not fit. */
+  /** A sub-batch ends before an event that must wait, cannot be serialized or does not fit. */
   private Map<Integer, List<Encoded>> split(
       List<EventEnvelope> batch, Cursor cursor, Set<String> waiting) {
-    var shares = new TreeMap<Integer, List<Encoded>>();
+    var subBatches = new TreeMap<Integer, List<Encoded>>();
     var codec = view.codec();
     long[] space = new long[count];
     Arrays.fill(space, workers.maxBytes());
@@ -163,54 +175,55 @@ final class ViewWorkers {
       if (space[worker] >= 0) {
         var encoded =
             new Encoded(id, it.sequenceNr(), it.timestamp(), cursor.text(), new Bytes(bytes));
-        shares.computeIfAbsent(worker, any -> new ArrayList<>()).add(encoded);
+        subBatches.computeIfAbsent(worker, any -> new ArrayList<>()).add(encoded);
       }
     }
-    return shares;
+    return subBatches;
   }
 
   /**
    * The isolation level makes one of two workers fail, rather than overwrite the other's update.
    */
-  private boolean apply(Share share) throws SQLException {
+  private boolean apply(SubBatch subBatch) throws SQLException {
     var generation =
         new Generation(
             view.name(),
-            share.generation(),
-            share.version(),
+            subBatch.generation(),
+            subBatch.version(),
             Generation.State.SERVING,
             "",
-            share.after(),
+            subBatch.after(),
             Offset.noOffset());
-    return view.versions().containsKey(share.version())
+    return view.versions().containsKey(subBatch.version())
         && view.database()
             .write(
                 generation,
                 Connection.TRANSACTION_REPEATABLE_READ,
                 (connection, views) -> {
-                  new Shares(connection, generation)
-                      .complete(share.worker(), applyInTime(connection, share));
+                  new SubBatches(connection, generation)
+                      .complete(subBatch.worker(), applyInTime(connection, subBatch));
                   return true;
                 });
   }
 
   /** Returns the cursor reached. It stops early, so as to commit before the writer times out. */
-  private String applyInTime(Connection connection, Share share) throws SQLException {
+  private String applyInTime(Connection connection, SubBatch subBatch) throws SQLException {
     Duration timeout = view.blocking().applyTimeout();
     var deadline = Deadline.in(view.node().monotonic(), timeout.dividedBy(2));
     var codec = view.codec();
     Sql.limitIdleTime(connection, timeout);
+    Sql.limitLockWait(connection, MAX_LOCK_WAIT);
     try (var watchdog = new Watchdog(view.system(), connection, timeout, () -> {})) {
-      for (Encoded it : share.events()) {
+      for (Encoded it : subBatch.events()) {
         var event = codec.decode(it.persistenceId(), it.sequenceNr(), it.event().array());
         var envelope =
             FailedEvents.envelope(event, Cursor.parse(it.cursor()).last(), it.timestamp());
-        view.versions().get(share.version()).apply(watchdog.connection(), envelope);
+        view.versions().get(subBatch.version()).apply(watchdog.connection(), envelope);
         if (deadline.hasPassed()) {
           return it.cursor();
         }
       }
-      return share.events().getLast().cursor();
+      return subBatch.events().getLast().cursor();
     }
   }
 }

@@ -80,18 +80,32 @@ public final class PostgresResource implements Resource {
       if (!Sql.isPostgres(connection)) {
         throw new SQLException("The database is not PostgreSQL: implement Resource for it");
       }
-      connection.setAutoCommit(false);
+      Sql.Cleanup restore = configure(connection, false);
       Sql.Cleanup rollback = connection::rollback;
-      try (rollback) {
+      try (restore;
+          rollback) {
         Sql.run(connection, "SET LOCAL statement_timeout = " + timeout.toMillis());
         Sql.limitIdleTime(connection, timeout);
         lock(connection, id);
-        statements.run(withoutCommit(connection), keys, what);
-        // This fails after a swallowed error, where PREPARE would roll back and report success.
-        Sql.select(connection, "SELECT 1");
+        // After a swallowed error or a rollback, PREPARE would report success.
+        Sql.withoutEnding(connection, () -> statements.run(withoutCommit(connection), keys, what));
         Sql.run(connection, "PREPARE TRANSACTION " + literal(id));
       }
     }
+  }
+
+  /**
+   * Without a network timeout, a server that has vanished would keep the branch busy indefinitely.
+   */
+  private Sql.Cleanup configure(Connection connection, boolean autoCommit) throws SQLException {
+    boolean formerAutoCommit = connection.getAutoCommit();
+    int formerTimeout = connection.getNetworkTimeout();
+    connection.setNetworkTimeout(threads, Math.toIntExact(timeout.plusSeconds(1).toMillis()));
+    connection.setAutoCommit(autoCommit);
+    return () -> {
+      connection.setAutoCommit(formerAutoCommit);
+      connection.setNetworkTimeout(threads, formerTimeout);
+    };
   }
 
   private static Connection withoutCommit(Connection connection) {
@@ -110,11 +124,19 @@ public final class PostgresResource implements Resource {
       if (!Sql.isPostgres(connection)) {
         return; // nothing was prepared
       }
-      connection.setAutoCommit(true);
-      if (Sql.select(connection, "SELECT 1 FROM pg_prepared_xacts WHERE gid = ?", id).isEmpty()) {
-        lock(connection, id); // The session of a crashed node may still be preparing it.
-      } else {
-        Sql.run(connection, command + " PREPARED " + literal(id));
+      Sql.Cleanup restore = configure(connection, true);
+      try (restore) {
+        // A standby lists no prepared transactions, although it has them once it is promoted.
+        if (Sql.select(connection, "SHOW transaction_read_only").contains("on")) {
+          throw new SQLException(
+              "The server is read-only, so %s stays in doubt. Connect to the primary"
+                  .formatted(id));
+        }
+        if (Sql.select(connection, "SELECT 1 FROM pg_prepared_xacts WHERE gid = ?", id).isEmpty()) {
+          lock(connection, id); // The session of a crashed node may still be preparing it.
+        } else {
+          Sql.run(connection, command + " PREPARED " + literal(id));
+        }
       }
     }
   }

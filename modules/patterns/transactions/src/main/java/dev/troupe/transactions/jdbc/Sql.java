@@ -45,7 +45,35 @@ public final class Sql {
    */
   private static final Pattern OUTAGE = Pattern.compile("08|25006|28|42501|40|53|55P03|57P|58");
 
+  /** The SQLSTATE of an unknown cursor, with which {@link #withoutEnding} fails. */
+  public static final String ENDED_TRANSACTION = "34000";
+
   private Sql() {}
+
+  /**
+   * Runs the application's statements on PostgreSQL, and fails if they end the transaction or
+   * swallow an error. A commit evaluates the held cursor, whose query fails. After a rollback,
+   * there is no cursor to close.
+   */
+  public static void withoutEnding(Connection connection, Action statements) throws SQLException {
+    String name = "these statements must not commit or roll back";
+    run(
+        connection,
+        "DECLARE \"%s\" CURSOR WITH HOLD FOR SELECT cursor_to_xml('%<s.', 1, true, true, '')"
+            .formatted(name));
+    statements.run();
+    run(connection, "CLOSE " + quoted(connection, name));
+  }
+
+  /**
+   * Makes a statement on PostgreSQL fail if it waits this long for a lock, until the transaction
+   * ends.
+   */
+  public static void limitLockWait(Connection connection, Duration time) throws SQLException {
+    if (isPostgres(connection)) {
+      run(connection, "SET LOCAL lock_timeout = " + time.toMillis());
+    }
+  }
 
   /**
    * Makes PostgreSQL end the current transaction and free its locks if this node is silent for so

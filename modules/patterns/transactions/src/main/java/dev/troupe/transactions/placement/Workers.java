@@ -5,8 +5,10 @@ import dev.troupe.core.ask.Asks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
@@ -34,12 +36,19 @@ public final class Workers {
   record Declined() implements Wire {}
 
   private static final int MAX_COUNT = 64;
+  private static final Duration EJECTION_TIME = Duration.ofMinutes(1);
 
   private final ActorSystem<?> system;
   private final String name;
   private final CoordinatedShutdown shutdown;
   private final ActorRef<Object> local;
   private volatile List<ActorRef<Object>> nodes = List.of();
+
+  /**
+   * The nodes whose tasks run here instead, because one has timed out, as when a node cannot reach
+   * the database.
+   */
+  private final Set<ActorRef<Object>> ejected = new ConcurrentSkipListSet<>();
 
   /** Completes when all tasks that this node has accepted have their replies. */
   private volatile CompletionStage<Done> idle = CompletableFuture.completedStage(Done.done());
@@ -85,8 +94,18 @@ public final class Workers {
       int worker, Function<ActorRef<Object>, Object> task, Duration timeout) {
     var all = nodes;
     var node = all.isEmpty() ? local : all.get(Math.floorMod(name.hashCode() + worker, all.size()));
+    var target = ejected.contains(node) ? local : node;
     return Asks.get(system)
-        .ask(node, task, timeout)
+        .ask(target, task, timeout)
+        .whenComplete(
+            (reply, failure) -> {
+              if (failure != null && ejected.add(target)) {
+                system
+                    .scheduler()
+                    .scheduleOnce(
+                        EJECTION_TIME, () -> ejected.remove(target), system.executionContext());
+              }
+            })
         .thenApply(reply -> reply instanceof Declined ? Optional.empty() : Optional.of(reply));
   }
 

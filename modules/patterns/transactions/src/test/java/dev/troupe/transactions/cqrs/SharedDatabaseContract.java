@@ -63,19 +63,19 @@ abstract class SharedDatabaseContract {
     return north.generations().prepare(false).getFirst();
   }
 
-  /** Opens a share that has all slices. */
-  private void openShare(Generation it) throws SQLException {
+  /** Opens a sub-batch that has all slices. */
+  private void openSubBatch(Generation it) throws SQLException {
     north
         .generations()
         .transact(
             (connection, views) -> {
-              new Shares(connection, it).create();
-              new Shares(connection, it).open(0, 1);
-              return assertThat(Progress.read(connection, views, it).beginShares()).isTrue();
+              new SubBatches(connection, it).create();
+              new SubBatches(connection, it).open(0, 1);
+              return assertThat(Progress.read(connection, views, it).beginSubBatches()).isTrue();
             });
   }
 
-  private void completeShare(Generation it) throws SQLException {
+  private void completeSubBatch(Generation it) throws SQLException {
     north
         .generations()
         .write(
@@ -83,7 +83,7 @@ abstract class SharedDatabaseContract {
             Connection.TRANSACTION_REPEATABLE_READ,
             (connection, views) -> {
               Sql.run(connection, "INSERT INTO sales VALUES ('bob'), ('cy')");
-              new Shares(connection, it).complete(0, "102|101|1");
+              new SubBatches(connection, it).complete(0, "102|101|1");
               return true;
             });
   }
@@ -91,8 +91,8 @@ abstract class SharedDatabaseContract {
   @Test
   void writerWithSmallerBatchesSkipsWhatAWorkerApplied() throws SQLException {
     var serving = north.build("ada");
-    openShare(serving);
-    completeShare(serving);
+    openSubBatch(serving);
+    completeSubBatch(serving);
 
     north.add(north.add(north.add(serving, "bob"), "cy"), "di");
 
@@ -105,15 +105,15 @@ abstract class SharedDatabaseContract {
   @Test
   void lateWorkerRollsBack() throws SQLException {
     var serving = north.build("ada");
-    openShare(serving);
+    openSubBatch(serving);
     north.add(serving, "BOB");
 
-    assertThatThrownBy(() -> completeShare(serving)).hasMessageContaining("without worker 0");
+    assertThatThrownBy(() -> completeSubBatch(serving)).hasMessageContaining("without worker 0");
     assertThat(north.rows()).containsExactlyInAnyOrder("ada", "BOB");
   }
 
   @Test
-  void writerThatHasNotSeenTheSharesRollsBack() throws SQLException {
+  void writerThatHasNotSeenTheSubBatchesRollsBack() throws SQLException {
     var serving = north.build("ada");
     var batch = List.of(new EventEnvelope(Offset.sequence(101), "till", 101, "bob", 0L));
 
@@ -122,15 +122,18 @@ abstract class SharedDatabaseContract {
                 north
                     .generations()
                     .apply(
-                        (connection, event, ordinal) -> openShare(serving), serving, batch, false))
+                        (connection, event, ordinal) -> openSubBatch(serving),
+                        serving,
+                        batch,
+                        false))
         .hasMessageContaining("another process");
   }
 
   @Test
   void rebuildTakesOverOnlyWithWhatTheWorkersApplied() throws SQLException {
     var serving = north.build("ada");
-    openShare(serving);
-    completeShare(serving);
+    openSubBatch(serving);
+    completeSubBatch(serving);
     var built = north.add(north.generations().prepare(true).getLast(), "ada");
 
     assertThat(north.generations().takeOver(built, Optional.empty()).state())

@@ -80,6 +80,7 @@ class SharedPostgresTest extends SharedDatabaseContract {
         "BEGIN; DROP TABLE IF EXISTS sales; %s; COMMIT",
         "COMMIT|DROP TABLE IF EXISTS sales|%s",
         "%s|commit()|rollback()",
+        "ROLLBACK|DROP TABLE IF EXISTS sales|%s",
         "%s|setAutoCommit(true)|CREATE INDEX CONCURRENTLY ON sales (customer)|setAutoCommit(false)"
       })
   void creationWithItsOwnTransactionsStaysInItsSchema(String script) throws SQLException {

@@ -14,15 +14,21 @@ import dev.troupe.transactions.cqrs.ReadModel;
 import dev.troupe.transactions.failures.Application.Sale;
 import dev.troupe.transactions.jdbc.Sql;
 import dev.troupe.transactions.outbox.Outbox;
+import dev.troupe.transactions.placement.Placement;
+import dev.troupe.transactions.placement.Workers;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.persistence.typed.PersistenceId;
@@ -173,6 +179,58 @@ class WorkersTest {
       assertThat(app.ask(ReadModel::generations)).extracting(Generation::number).containsExactly(2);
       assertEachOnceInOrder(app.ask(it -> it.query(ROWS)));
     }
+  }
+
+  @Test
+  void viewRebuildsAfterItsDatabaseIsLost() throws SQLException {
+    try (var app = new Application<>(1, view(4));
+        var connection = database.getConnection()) {
+      sellToAll(app, 10);
+      app.sim.runFor(ofSeconds(3));
+      Sql.run(connection, "DROP ALL OBJECTS");
+      sellToAll(app, 1);
+      app.sim.runFor(ofSeconds(10));
+
+      assertEachOnceInOrder(app.ask(it -> it.query(ROWS)));
+    }
+  }
+
+  record Ping(ActorRef<Object> replyTo) implements Workers.Task {}
+
+  @Test
+  void nodeWhoseTaskTimesOutGetsNoneForAMinute() {
+    Function<ActorSystem<?>, Workers> build =
+        system -> {
+          String node = Troupe.get(system).node().id().name();
+          return new Workers(
+              new Placement(system),
+              "pings",
+              true,
+              task ->
+                  node.equals("n3") && !isFixed
+                      ? new CompletableFuture<>()
+                      : CompletableFuture.completedStage(node));
+        };
+    try (var app = new Application<>(3, build)) {
+      assertThat(ping(app)).containsExactlyInAnyOrder("n1", "n2", "timeout");
+      assertThat(ping(app)).containsExactlyInAnyOrder("n1", "n2", "n1");
+
+      isFixed = true;
+      app.sim.runFor(ofMinutes(1));
+      assertThat(ping(app)).containsExactlyInAnyOrder("n1", "n2", "n3");
+    }
+  }
+
+  private static List<Object> ping(Application<Workers> app) {
+    return Stream.of(0, 1, 2)
+        .map(
+            worker ->
+                app.<Object>ask(
+                    it ->
+                        it.ask(worker, Ping::new, ofSeconds(1))
+                            .thenApply(Optional::orElseThrow)
+                            .exceptionally(failure -> "timeout")))
+        .toList();
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.troupe.transactions.jdbc;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.Postgres;
@@ -13,6 +14,7 @@ import dev.troupe.core.node.NodeId;
 import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.twophase.Resource;
 import dev.troupe.transactions.twophase.TwoPhase;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -225,6 +227,78 @@ class ApplicationDatabaseTest {
     assertThatThrownBy(() -> await(resource.prepare("b", List.of(), "swallow")))
         .hasMessageContaining("aborted");
     assertThat(select("TABLE items")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"COMMIT", "ROLLBACK"})
+  void branchThatEndsItsTransactionInSqlHasNoEffectAndAborts(String sql) throws Exception {
+    var resource =
+        resource(
+            (connection, keys, what) -> {
+              insert(connection, keys, what);
+              Sql.run(connection, sql);
+            });
+
+    var failure = catchThrowable(() -> await(resource.prepare("a", List.of(), "tea")));
+    await(resource.rollback("a"));
+
+    assertThat(select("TABLE items")).isEmpty();
+    assertThat(failure).hasMessageContaining("must not commit or roll back");
+  }
+
+  /** A standby is read-only, and lists no prepared transactions. */
+  @Test
+  void readOnlyServerDoesNotConfirmACommit() {
+    database.setOptions("-c default_transaction_read_only=on");
+
+    assertThatThrownBy(() -> await(resource(ApplicationDatabaseTest::insert).commit("a")))
+        .hasMessageContaining("read-only");
+  }
+
+  @Test
+  void branchGivesUpOnASilentServer() {
+    var resource =
+        resource(
+            (connection, keys, what) -> {
+              Sql.run(connection, "SET LOCAL statement_timeout = 0");
+              Sql.select(connection, "SELECT pg_sleep(9)");
+              throw new SQLException("the server has replied");
+            });
+    try {
+      assertThatThrownBy(() -> await(resource.prepare("silent", List.of(), "")))
+          .hasRootCauseInstanceOf(SocketTimeoutException.class);
+    } finally {
+      select("SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'advisory'");
+      awaitRows("SELECT 1 FROM pg_locks WHERE locktype = 'advisory'", 0);
+    }
+  }
+
+  @Test
+  void workersThatUpdateTheSameRowsDoNotAwaitTheDeadlockDetector() throws Exception {
+    for (int i = 0; i < 6; i++) {
+      var written = new CompletableFuture<Long>();
+      kit.spawn(new Counter("" + i)).tell(written);
+      await(written);
+    }
+    database.setOptions("-c deadlock_timeout=1h");
+    var view =
+        Transactions.get(kit.system())
+            .view("products")
+            .tag("counts")
+            .workers(2)
+            .create("CREATE TABLE products AS SELECT id, 0 AS n FROM generate_series(0, 1) id")
+            .on(String.class, "UPDATE products SET n = n + 1 WHERE id = ?::int % 2", List::of)
+            .on(
+                String.class,
+                "UPDATE products SET n = n + 1 FROM pg_sleep(0.2) WHERE id <> ?::int % 2",
+                List::of)
+            .start(database);
+
+    // Sooner than the apply-timeout, which also ends a deadlock.
+    kit.createTestProbe()
+        .awaitAssert(
+            ofSeconds(9), () -> view.query((connection, it) -> it).toCompletableFuture().join());
+    assertThat(select("SELECT sum(n) FROM products_1.products")).containsExactly("12");
   }
 
   /** Persists its name, and completes the command. */

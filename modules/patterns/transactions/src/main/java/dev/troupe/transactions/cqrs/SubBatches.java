@@ -10,19 +10,19 @@ import org.apache.pekko.persistence.query.EventEnvelope;
 
 /**
  * Records what the workers have applied ahead of a generation's cursor, in the table {@code
- * troupe_shares} of its schema. A <em>share</em> is one worker's part of a batch.
+ * troupe_sub_batches} of its schema. A <em>sub-batch</em> is one worker's part of a batch.
  *
  * <ol>
- *   <li>The writer <em>opens</em> a row for each share.
+ *   <li>The writer <em>opens</em> a row for each sub-batch.
  *   <li>A worker <em>completes</em> its row in the transaction in which it applies the events.
- *   <li>The writer <em>closes</em> the shares: it deletes the incomplete rows, so that a late
+ *   <li>The writer <em>closes</em> the sub-batches: it deletes the incomplete rows, so that a late
  *       worker must roll back. It applies the events that no row covers, and advances the cursor.
  * </ol>
  *
  * <p>While there are rows, {@code troupe_views.events} is stored inverted. That fences every writer
  * that has not seen them. Each row has its number of workers, so the next writer may have another.
  */
-record Shares(Connection connection, Generation generation) {
+record SubBatches(Connection connection, Generation generation) {
   /** The events of this worker's slices are applied up to the cursor. */
   record Applied(int worker, int workers, Cursor upTo) {
     boolean covers(EventEnvelope event, Cursor position) {
@@ -64,6 +64,6 @@ record Shares(Connection connection, Generation generation) {
   }
 
   private String table() throws SQLException {
-    return Sql.quoted(connection, generation.schema()) + ".troupe_shares";
+    return Sql.quoted(connection, generation.schema()) + ".troupe_sub_batches";
   }
 }
