@@ -73,7 +73,8 @@ public enum Fault {
 
   /**
    * A node loses power, and restarts with the data that survived on its disk. Its name in failure
-   * reports and replay flags is {@code CRASH}, so that existing seeds replay unchanged.
+   * reports and replay flags is {@code CRASH}, so that existing seeds replay unchanged. A {@code
+   * case} label and {@link #valueOf} need that name too.
    */
   public static final Fault POWER_CUT = CRASH;
 

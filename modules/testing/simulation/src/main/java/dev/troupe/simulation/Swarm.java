@@ -40,6 +40,9 @@ public final class Swarm {
 
   static final String WITHOUT = "troupe.swarm.without";
 
+  /** {@link Fault#POWER_CUT} is an alias, so its {@code name()} differs. */
+  private static final String POWER_CUT = "POWER_CUT";
+
   private final Seeds seeds;
   private final SortedSet<String> excluded = new TreeSet<>();
   private final SortedSet<String> features = new TreeSet<>();
@@ -48,7 +51,7 @@ public final class Swarm {
 
   private Swarm(long seed) {
     seeds = new Seeds(seed);
-    excluded.addAll(excludedByProperty());
+    excludedByProperty().forEach(this::without);
   }
 
   /** Returns the choices of this seed. */
@@ -61,6 +64,9 @@ public final class Swarm {
   /** Turns features or faults off, by name. Call it before they are chosen. */
   public Swarm without(String... names) {
     excluded.addAll(Arrays.asList(names));
+    if (excluded.contains(POWER_CUT)) {
+      excluded.add(Fault.POWER_CUT.name());
+    }
     return this;
   }
 
@@ -182,6 +188,7 @@ public final class Swarm {
   static Optional<String> unknownExclusions(Set<String> features) {
     var unknown = new TreeSet<>(excludedByProperty());
     unknown.removeAll(features);
+    unknown.remove(POWER_CUT);
     Stream.of(Fault.values(), EnvironmentFault.values())
         .flatMap(Stream::of)
         .forEach(kind -> unknown.remove(kind.name()));

@@ -68,6 +68,12 @@ class SwarmChoicesTest {
   }
 
   @Test
+  void powerCutIsExcludedByEitherOfItsNames() {
+    assertThat(Swarm.of(1).without("POWER_CUT").enabled(Fault.POWER_CUT.name(), 1)).isFalse();
+    assertThat(Swarm.of(1).without("CRASH").enabled(Fault.POWER_CUT.name(), 1)).isFalse();
+  }
+
+  @Test
   void eachSeedInjectsOnlySomeOfTheFaults() {
     Coverage coverage =
         Sweep.seeds(1, 20)
