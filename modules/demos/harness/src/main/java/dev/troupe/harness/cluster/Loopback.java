@@ -45,7 +45,7 @@ public final class Loopback implements AutoCloseable {
       try {
         return new Loopback(prefix, binder.bind(new InetSocketAddress(prefix + 1, LOCK_PORT)));
       } catch (IOException e) {
-        if (isMissing(e)) {
+        if (isMissing(prefix + 1, binder)) {
           return fixed(binder);
         }
         // Taken by another run: try another network.
@@ -63,7 +63,7 @@ public final class Loopback implements AutoCloseable {
     try {
       return new Loopback(FIXED, binder.bind(new InetSocketAddress(FIXED + 1, LOCK_PORT)));
     } catch (IOException e) {
-      if (isMissing(e)) {
+      if (isMissing(FIXED + 1, binder)) {
         throw new WorldException(missing(FIXED), e);
       }
       throw new WorldException(
@@ -107,7 +107,7 @@ public final class Loopback implements AutoCloseable {
     try {
       bound(new InetSocketAddress(address, port)).close();
     } catch (IOException e) {
-      if (isMissing(e)) {
+      if (isMissing(address.getHostAddress(), Loopback::bound)) {
         throw new WorldException(missing(prefix), e);
       }
       throw new WorldException(
@@ -138,8 +138,13 @@ public final class Loopback implements AutoCloseable {
     }
   }
 
-  /** "Cannot assign requested address" (Linux), "Can't assign requested address" (macOS). */
-  private static boolean isMissing(IOException e) {
-    return e instanceof BindException && String.valueOf(e.getMessage()).contains("assign");
+  /** Tries any free port, because only a localized message says why a bind has failed. */
+  private static boolean isMissing(String host, Binder binder) {
+    try {
+      binder.bind(new InetSocketAddress(host, 0)).close();
+      return false;
+    } catch (IOException e) {
+      return e instanceof BindException;
+    }
   }
 }

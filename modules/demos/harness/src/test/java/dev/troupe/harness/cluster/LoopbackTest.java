@@ -38,11 +38,12 @@ class LoopbackTest {
                     new Random(3),
                     address -> {
                       tried.add(address);
-                      throw new BindException("Can't assign requested address");
+                      throw new BindException(
+                          "Die angeforderte Adresse kann nicht zugewiesen werden");
                     }))
         .isInstanceOf(WorldException.class)
         .hasMessageContaining("sudo ifconfig lo0 alias 127.77.77.$i up");
-    assertThat(tried).hasSize(2);
+    assertThat(tried.stream().map(InetSocketAddress::getAddress).distinct()).hasSize(2);
   }
 
   @Test
@@ -69,6 +70,9 @@ class LoopbackTest {
                 Loopback.claim(
                     new Random(3),
                     address -> {
+                      if (address.getPort() == 0) {
+                        return new ServerSocket();
+                      }
                       throw new BindException("Address already in use");
                     }))
         .isInstanceOf(WorldException.class)
