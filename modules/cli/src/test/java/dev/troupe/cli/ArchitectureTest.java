@@ -27,18 +27,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the dependencies between modules, and what pattern code must not call. */
+/** Checks the dependencies between modules, and on libraries. */
 class ArchitectureTest {
 
-  private static final JavaClasses TROUPE =
+  static final JavaClasses TROUPE =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
           .withImportOption(location -> !location.contains("-tests.jar"))
@@ -147,29 +145,6 @@ class ArchitectureTest {
             "core",
             "text"));
   }
-
-  /**
-   * The packages in which clocks, randomness, threads or unordered collections would break replay.
-   */
-  private static final String[] DETERMINISTIC = {
-    "dev.troupe.log..",
-    "dev.troupe.time..",
-    "dev.troupe.text..",
-    "dev.troupe.checkers..",
-    "dev.troupe.scenarios.*.checkers..",
-    "dev.troupe.scenarios.timeline..",
-    "dev.troupe.core..",
-    "dev.troupe.journal..",
-    "dev.troupe.membership..",
-    "dev.troupe.consensus..",
-    "dev.troupe.coordination..",
-    "dev.troupe.clusterjournal..",
-    "dev.troupe.resilience..",
-    "dev.troupe.transactions..",
-    "dev.troupe.replication..",
-    "dev.troupe.node.invoicing..",
-    "dev.troupe.node.registers.."
-  };
 
   /** Matches the folder or jar of a module. */
   private static final Pattern MODULE =
@@ -376,7 +351,6 @@ class ArchitectureTest {
         .check(TROUPE);
   }
 
-  /** By default, the stash drops messages beyond 4,096 during a write, including timer messages. */
   @Test
   void persistentActorsHandleFailedChildrenThroughTheirBaseClass() {
     noClasses()
@@ -390,6 +364,7 @@ class ArchitectureTest {
         .check(TROUPE);
   }
 
+  /** By default, the stash drops messages beyond 4,096 during a write, including timer messages. */
   @Test
   void eventSourcedActorsSetTheirStashCapacity() {
     classes()
@@ -408,103 +383,7 @@ class ArchitectureTest {
         .check(TROUPE);
   }
 
-  @Test
-  void patternCodeUsesNoAmbientTime() {
-    forbidden(
-        "ambient time",
-        calls("java.lang.System", "nanoTime", "currentTimeMillis"),
-        calls("java.time.Instant", "now"),
-        calls("java.time.LocalDateTime", "now"),
-        calls("java.time.Clock", "system.*"));
-  }
-
-  @Test
-  void patternCodeHasNoRandomnessOfItsOwn() {
-    forbidden(
-        "ambient randomness",
-        calls("java.util.Random", "<init>"),
-        calls("java.util.SplittableRandom", "<init>"),
-        calls("java.security.SecureRandom", "<init>"),
-        calls("java.lang.Math", "random"),
-        calls("java.util.concurrent.ThreadLocalRandom", "current"),
-        calls("java.util.UUID", "randomUUID"),
-        calls("java.lang.System", "identityHashCode"));
-  }
-
-  @Test
-  void patternCodeStartsNoThreads() {
-    forbidden(
-        "own threads",
-        calls("java.lang.Thread", "<init>|start|sleep|ofVirtual|ofPlatform|startVirtualThread"),
-        calls(Executors.class.getName(), ".*"),
-        calls(CompletableFuture.class.getName(), ".*Async|delayedExecutor|orTimeout"),
-        calls("java.util.Timer", "<init>"),
-        calls("java.util.Collection", "parallelStream"));
-  }
-
-  @Test
-  void patternCodeUsesNoUnorderedCollections() {
-    forbidden(
-        "collections whose order differs from run to run",
-        calls("java.util.HashMap", "<init>"),
-        calls("java.util.HashSet", "<init>"),
-        calls("java.util.concurrent.ConcurrentHashMap", "<init>"),
-        calls("java.util.Set", "of|copyOf"),
-        calls("java.util.Map", "of|copyOf|ofEntries"),
-        calls("java.util.stream.Collectors", "toSet|toUnmodifiableSet|toMap|groupingBy"));
-  }
-
-  /** Checks that the rules above detect violations: this class breaks each of them. */
-  @Test
-  void rulesCanFail() {
-    var offender = new ClassFileImporter().importClasses(Offender.class);
-    for (var call :
-        List.of(
-            calls("java.lang.System", "nanoTime"),
-            calls("java.util.Random", "<init>"),
-            calls("java.lang.Thread", "<init>|start"),
-            calls("java.util.Set", "of|copyOf"))) {
-      assertThat(noClasses().should().accessTargetWhere(call).evaluate(offender).hasViolation())
-          .as(call.getDescription())
-          .isTrue();
-    }
-  }
-
-  static final class Offender {
-    Object offend() {
-      java.util.function.LongSupplier clock = System::nanoTime;
-      new Thread(() -> {}).setName(String.valueOf(clock.getAsLong()));
-      return java.util.Set.of(new java.util.Random(), 1);
-    }
-  }
-
-  @SafeVarargs
-  private static void forbidden(String what, DescribedPredicate<JavaAccess<?>>... calls) {
-    for (var call : calls) {
-      noClasses()
-          .that()
-          .resideInAnyPackage(DETERMINISTIC)
-          .and()
-          .resideOutsideOfPackages(
-              "dev.troupe.core.live..",
-              "dev.troupe.membership.live..") // the real clocks behind the ports
-          .and()
-          .doNotHaveFullyQualifiedName(
-              "dev.troupe.journal.LogJournal") // the default, unless a JournalStorageSetup supplies
-          // another
-          .and()
-          // An offline tool, which seeds the offsets of imported events.
-          .doNotHaveFullyQualifiedName("dev.troupe.journal.tools.JournalImport")
-          .and()
-          .doNotHaveFullyQualifiedName("dev.troupe.journal.StateLog") // when a state was written
-          .should()
-          .accessTargetWhere(call)
-          .because(what + " makes two runs of one seed differ")
-          .check(TROUPE);
-    }
-  }
-
-  private static DescribedPredicate<JavaAccess<?>> calls(String owner, String... methods) {
+  static DescribedPredicate<JavaAccess<?>> calls(String owner, String... methods) {
     var names = nameMatching(String.join("|", Arrays.asList(methods)));
     return new DescribedPredicate<>(owner + " " + Arrays.toString(methods)) {
       @Override
