@@ -31,6 +31,8 @@ import dev.troupe.clusterjournal.protocol.Journal.State;
 import dev.troupe.clusterjournal.protocol.Journal.Wanted;
 import dev.troupe.clusterjournal.protocol.Slices;
 import dev.troupe.clusterjournal.protocol.Split.Moved;
+import dev.troupe.clusterjournal.protocol.Split.ReadStanding;
+import dev.troupe.clusterjournal.protocol.Split.Standing;
 import dev.troupe.clusterjournal.replica.Splitter;
 import dev.troupe.consensus.replicatedlog.FeatureLevel;
 import java.io.IOException;
@@ -212,5 +214,21 @@ class SplitTest {
     assertThat(split.groups.getFirst().ask(ofTheUpperHalf)).isInstanceOf(Highest.class);
     split.lead(1);
     assertThat(split.groups.get(1).ask(ofTheUpperHalf)).isEqualTo(whole.ask(ofTheUpperHalf));
+  }
+
+  /** The cursor names a persistence id, which must not outlive its erasure. */
+  @Test
+  void checkpointDropsTheCursorOfACompletedSplit() throws IOException {
+    begin(1);
+    grow();
+    var receivers = split.groups.subList(1, split.groups.size());
+    assertThat(receivers).anyMatch(SplitTest::hasCursor);
+    receivers.forEach(it -> it.change(Journal.AdvancePosition.CHECKPOINT));
+    assertThat(receivers).noneMatch(SplitTest::hasCursor);
+  }
+
+  private static boolean hasCursor(OneGroup group) {
+    var standing = (Standing) group.ask(new ReadStanding());
+    return standing.taking().orElseThrow().next().key().length > 0;
   }
 }

@@ -39,16 +39,16 @@ class OrderingClientsTest {
   private int underWay;
   private int failing;
 
-  private final OrderingClients clients =
-      new OrderingClients(
-          new ClientContext(
-              world,
-              (node, question, then) ->
-                  world.after(Duration.ofMillis(1), () -> then.accept(answer(node, question))),
-              history,
-              new FaultRecorder(world, history, new Lives("new-life", "up-again"), Duration.ZERO),
-              new Workload("ordering", ConfigFactory.parseString("rate = 10/s, clients = 2")),
-              1));
+  private final ClientContext context =
+      new ClientContext(
+          world,
+          (node, question, then) ->
+              world.after(Duration.ofMillis(1), () -> then.accept(answer(node, question))),
+          history,
+          new FaultRecorder(world, history, new Lives("new-life", "up-again"), Duration.ZERO),
+          new Workload("ordering", ConfigFactory.parseString("rate = 10/s, clients = 2")),
+          1);
+  private final OrderingClients clients = new OrderingClients(context);
 
   private Reply answer(String node, Question question) {
     if (question.body().isPresent()) {
@@ -211,5 +211,12 @@ class OrderingClientsTest {
     clients.giveUp();
     assertThat(world.runUntil(clients::settled, Duration.ofSeconds(5))).isTrue();
     assertThat(seen().get("orders").get(0).get("state").asText()).isEqualTo("running");
+  }
+
+  @Test
+  void clientsOfAMovingShopWaitUntilItIsOpen() {
+    var moving = new MovingClients(context);
+    assertThat(moving.ready()).isFalse();
+    assertThat(world.runUntil(moving::ready, Duration.ofSeconds(1))).isTrue();
   }
 }

@@ -2,6 +2,7 @@ package dev.troupe.consensus.replicatedlog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.simulation.SimulatedNode;
 import dev.troupe.simulation.Simulation;
 import java.time.Duration;
 import java.util.List;
@@ -96,5 +97,20 @@ class LimitAdoptionTest {
       maxKeys = setting;
       assertThat(deploy(ALL).limits()).containsEntry("max-keys", setting);
     }
+  }
+
+  @Test
+  void agreedLimitIsAdoptedBeforeTheNextPoll() {
+    start();
+    maxSessions = 9;
+    sim.nodes().forEach(SimulatedNode::crash);
+    sim.nodes().forEach(SimulatedNode::restart);
+    new GroupProbe(sim)
+        .retryUntil(
+            ReplicatedLog.SessionOpened.class,
+            Duration.ofSeconds(5),
+            to -> new ReplicatedLog.OpenSession(1, to));
+    sim.runFor(Settings.small("").timing().shortest().dividedBy(2));
+    assertThat(deploy().sessions()).isEqualTo(9);
   }
 }

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -269,5 +270,23 @@ class ReplicaActorTest {
     var others = settings.ring().homes(7).stream().filter(it -> !it.equals(node.id())).toList();
     return ReplicaActor.create(
         node, settings, settings.ring().directory(), 7, others, Optional.empty(), from -> {});
+  }
+
+  @Test
+  void timeoutForSilentReplicasCountsFromTheRestart() {
+    var dot = ((Updated) put(whole(""), "a", text("milk"))).dot();
+    var nanos = new AtomicLong();
+    var restarted = new TestNode("n1", nodes, 2, nanos::get);
+    var replica = kit.spawn(replica(restarted, Settings.store("timeout = 5s")));
+    var replies = kit.createTestProbe(Reply.class);
+    replica.tell(new FetchGiven(0, 7, dot, replies.ref()));
+    replies.expectMessageClass(Page.class); // it has recovered
+    var update = new Update(1, 7, "a", text("eggs"), NOTHING, replies.ref(), Optional.empty(), 0);
+    nanos.set(Duration.ofSeconds(5).toNanos());
+    replica.tell(update);
+    replies.expectMessageClass(Replica.Outdated.class);
+    nanos.set(Duration.ofSeconds(6).toNanos());
+    replica.tell(update);
+    replies.expectMessageClass(Updated.class);
   }
 }

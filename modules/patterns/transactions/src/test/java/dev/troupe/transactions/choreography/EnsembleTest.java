@@ -122,4 +122,15 @@ class EnsembleTest {
       assertThat(n).isGreaterThan(atWrite ? 20 : 2);
     }
   }
+
+  /** After a supervisor restart, the report of the previous child can still be in the mailbox. */
+  @Test
+  void duplicateReportStartsNoSecondOutbox() {
+    try (var shop = new ChoreographedShop(1, refusing(""), UnaryOperator.identity(), event -> {})) {
+      shop.sim.runFor(Duration.ofSeconds(1));
+      shop.sim.node("sagas").tell("order-home");
+      shop.order(1);
+      shop.check();
+    }
+  }
 }

@@ -320,4 +320,14 @@ class FollowingTest {
     assertThat(follower.commit()).isEqualTo(11);
     assertThat(answer(follower).match()).isEqualTo(11);
   }
+
+  @Test
+  void entryThatConflictsWithTheSnapshotStopsTheFollower() {
+    var snapshot = snapshot();
+    var follower = new MemberFixture("");
+    follower.hear("n2", 1, chunk(snapshot, 0, snapshot.image().length())).store();
+    assertThatIllegalStateException()
+        .isThrownBy(() -> follower.hear("n3", 2, append(4, 1, 0, entry(5, 2))))
+        .withMessageContaining("committed");
+  }
 }

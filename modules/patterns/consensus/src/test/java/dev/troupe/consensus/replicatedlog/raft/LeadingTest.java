@@ -50,6 +50,13 @@ class LeadingTest {
     assertThat(leader.answers).containsExactly(new Applied(7, 2, Bytes.of("1")));
   }
 
+  /** A leader that was elected with the vote of an old disk can lack committed entries. */
+  @Test
+  void acknowledgementBeyondTheLogIsIgnored() {
+    var leader = established("").request(command(7)).flush().store();
+    assertThat(leader.accept("n3", 9).commit()).isEqualTo(1);
+  }
+
   /** Its disk works while the followers' do, and counts no sooner than it is done. */
   @Test
   void theLeadersOwnDiskIsNotCountedBeforeItHasWritten() {
