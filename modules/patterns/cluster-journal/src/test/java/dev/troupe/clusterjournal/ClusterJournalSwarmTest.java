@@ -3,6 +3,7 @@ package dev.troupe.clusterjournal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.core.node.NodeId;
+import dev.troupe.simulation.ElectionAudit;
 import dev.troupe.simulation.EnvironmentFault;
 import dev.troupe.simulation.Nemesis;
 import dev.troupe.simulation.SimulatedNode;
@@ -10,7 +11,6 @@ import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.SimulationBuilder;
 import dev.troupe.simulation.SimulationFailure;
 import dev.troupe.simulation.Swarm;
-import dev.troupe.simulation.explain.ElectionAudit;
 import dev.troupe.simulation.junit.SimulationTest;
 import dev.troupe.simulation.network.Cut;
 import java.io.IOException;

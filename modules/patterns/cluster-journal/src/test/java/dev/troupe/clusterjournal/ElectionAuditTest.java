@@ -2,8 +2,8 @@ package dev.troupe.clusterjournal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.simulation.ElectionAudit;
 import dev.troupe.simulation.SimulatedNode;
-import dev.troupe.simulation.explain.ElectionAudit;
 import java.time.Duration;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;

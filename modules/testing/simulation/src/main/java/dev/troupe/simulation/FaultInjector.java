@@ -8,7 +8,6 @@ import dev.troupe.simulation.fault.FaultAction.ClockJump;
 import dev.troupe.simulation.fault.FaultAction.SlowCpu;
 import dev.troupe.simulation.fault.FaultAction.SlowDisk;
 import dev.troupe.simulation.fault.FaultAction.TornWrite;
-import dev.troupe.simulation.fault.FaultExecutor;
 import dev.troupe.simulation.fault.LinkRule;
 import dev.troupe.simulation.fault.ProcessFault;
 import dev.troupe.simulation.network.Cut;

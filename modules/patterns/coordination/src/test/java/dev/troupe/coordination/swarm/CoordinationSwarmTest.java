@@ -1,11 +1,11 @@
 package dev.troupe.coordination.swarm;
 
 import dev.troupe.coordination.lease.Lease;
+import dev.troupe.simulation.ElectionAudit;
 import dev.troupe.simulation.EnvironmentFault;
 import dev.troupe.simulation.Nemesis;
 import dev.troupe.simulation.Simulation;
 import dev.troupe.simulation.Swarm;
-import dev.troupe.simulation.explain.ElectionAudit;
 import dev.troupe.simulation.junit.SimulationTest;
 import java.time.Duration;
 import java.util.ArrayList;

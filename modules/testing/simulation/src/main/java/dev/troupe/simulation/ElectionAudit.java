@@ -1,10 +1,9 @@
-package dev.troupe.simulation.explain;
+package dev.troupe.simulation;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.core.trace.TraceEvent;
-import dev.troupe.simulation.SimulationBuilder;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,18 +1,22 @@
-package dev.troupe.simulation.fault;
+package dev.troupe.simulation;
 
 import com.typesafe.config.ConfigRenderOptions;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.simulation.SimulatedNode;
-import dev.troupe.simulation.UserCode;
 import dev.troupe.simulation.disk.DiskImage;
 import dev.troupe.simulation.disk.DiskSettings;
 import dev.troupe.simulation.disk.SimulatedDisk;
+import dev.troupe.simulation.fault.DiskChange;
+import dev.troupe.simulation.fault.DiskCondition;
+import dev.troupe.simulation.fault.FaultAction;
 import dev.troupe.simulation.fault.FaultAction.ClockDrift;
 import dev.troupe.simulation.fault.FaultAction.ClockJump;
 import dev.troupe.simulation.fault.FaultAction.Reconfigure;
 import dev.troupe.simulation.fault.FaultAction.SlowCpu;
 import dev.troupe.simulation.fault.FaultAction.SlowDisk;
 import dev.troupe.simulation.fault.FaultAction.TornWrite;
+import dev.troupe.simulation.fault.LinkRule;
+import dev.troupe.simulation.fault.ProcessFault;
+import dev.troupe.simulation.fault.UserCodeFault;
 import dev.troupe.simulation.network.Latency;
 import dev.troupe.simulation.network.LinkSettings;
 import dev.troupe.simulation.network.Network;
