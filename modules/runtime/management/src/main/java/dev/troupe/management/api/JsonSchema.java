@@ -2,6 +2,7 @@ package dev.troupe.management.api;
 
 import static dev.troupe.management.api.Response.object;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -74,7 +75,9 @@ enum JsonSchema {
       String name = name(component);
       var property = of(component.getGenericType());
       JsonSetter setter = component.getAccessor().getAnnotation(JsonSetter.class);
-      if (setter != null && setter.nulls() == Nulls.SET) {
+      JsonInclude include = component.getAccessor().getAnnotation(JsonInclude.class);
+      if (setter != null && setter.nulls() == Nulls.SET
+          || include != null && include.value() == JsonInclude.Include.ALWAYS) {
         property.put("nullable", true);
       }
       if (replaced.contains(name)) {
