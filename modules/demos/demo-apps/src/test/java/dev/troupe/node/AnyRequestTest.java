@@ -88,6 +88,9 @@ class AnyRequestTest {
   }
 
   private static void assertMatches(String path, JsonNode value, JsonNode schema) {
+    if (value.isNull() && schema.path("nullable").asBoolean()) {
+      return;
+    }
     if (schema.has("type")) {
       String type = value.isIntegralNumber() ? "integer" : value.getNodeType().name();
       assertThat(type).as(path).isEqualToIgnoringCase(schema.get("type").asText());
