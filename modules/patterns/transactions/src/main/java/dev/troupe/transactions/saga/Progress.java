@@ -89,11 +89,7 @@ public record Progress(
               .to(e.outcome(), turned, note, at);
       case SagaResumed e ->
           with(steps.stream().map(s -> e.again().contains(s.name()) ? s.again(at) : s).toList())
-              .to(
-                  turned ? SagaStatus.COMPENSATING : SagaStatus.RUNNING,
-                  turned,
-                  turned ? note : "",
-                  at);
+              .to(turned ? SagaStatus.COMPENSATING : SagaStatus.RUNNING, turned, note, at);
     };
   }
 
