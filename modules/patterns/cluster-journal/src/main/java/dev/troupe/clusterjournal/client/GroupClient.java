@@ -20,12 +20,12 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Reply;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Role;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Status;
 import dev.troupe.consensus.replicatedlog.ReplicatedLog.Value;
+import dev.troupe.consensus.replicatedlog.RoutedRequest;
 import dev.troupe.core.Bytes;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -65,6 +65,10 @@ public final class GroupClient {
       return after != CHANGE;
     }
 
+    boolean needsNoLeader() {
+      return after == GroupRequests.LINEARIZABLE || after == GroupRequests.STALE;
+    }
+
     /** Returns whether any member that has applied enough can answer without the leader. */
     boolean allowsAnyMember() {
       return isRead() && after != GroupRequests.LINEARIZABLE;
@@ -73,18 +77,8 @@ public final class GroupClient {
 
   private record Answered(Reply reply) implements Message {}
 
-  private record Retry(long id) implements Message {}
+  private record Due(long id, RoutedRequest.Timer timer) implements Message {}
 
-  /** Looks for a new leader while a request is unanswered. */
-  private record CheckLeader() implements Message {}
-
-  /**
-   * @param target the target of the last attempt
-   * @param sentAt the time of that attempt
-   */
-  private record Pending(Ask ask, long until, Optional<NodeId> target, long sentAt) {}
-
-  private static final Duration PAUSE = Duration.ofMillis(50);
   private static final Duration SEARCH_EVERY = Duration.ofMillis(200);
 
   private final NodeContext node;
@@ -145,20 +139,12 @@ public final class GroupClient {
     switch (message) {
       case Ask ask -> begin(measured(ask), node.monotonic().nanos() + settings.timeout().toNanos());
       case Answered(Status status) -> observed(status);
-      case Answered(Reply reply) when pending.containsKey(reply.id()) -> answered(reply);
+      case Answered(Reply reply) when pending.containsKey(reply.id()) ->
+          pending.get(reply.id()).answered(reply);
       case Answered late -> {
         // The request was retried, and another attempt was answered first.
       }
-      case CheckLeader check -> {
-        if (!overdue().isEmpty()) {
-          search();
-        }
-        checkLeaderLater();
-      }
-      case Retry(long id) -> {
-        pending.get(id).target().ifPresent(tracker::suspect);
-        send(id, tracker.leader());
-      }
+      case Due(long id, var timer) -> pending.get(id).onTimer(timer);
     }
     return Behaviors.same();
   }
@@ -180,70 +166,14 @@ public final class GroupClient {
   }
 
   private void begin(Ask ask, long until) {
-    pending.put(++lastId, new Pending(ask, until, Optional.empty(), 0));
-    boolean needsNoLeader =
-        ask.after() == GroupRequests.LINEARIZABLE || ask.after() == GroupRequests.STALE;
-    // Only the first attempt goes to the local member, which may be far behind.
-    send(
-        lastId,
-        needsNoLeader && isMember && !wasRemoved() ? Optional.of(node.id()) : tracker.leader());
+    pending.put(++lastId, new Pending(lastId, ask, until));
+    pending.get(lastId).start(Duration.ofNanos(Math.max(0, until - node.monotonic().nanos())));
   }
 
   /** A removed member is not notified, and would delay each read until its retry. */
   private boolean wasRemoved() {
     var voters = placement.layout().voters(group);
     return voters.filter(it -> !it.isEmpty() && !it.contains(node.id().name())).isPresent();
-  }
-
-  /** Retries as a linearizable read, under a new id so that a late stale reply is ignored. */
-  private void retryLinearizably(long id) {
-    Pending asked = pending.get(id);
-    begin(new Ask(GroupRequests.LINEARIZABLE, asked.ask().bytes(), end(id)), asked.until());
-  }
-
-  private void send(long id, Optional<NodeId> target) {
-    Pending asked = pending.get(id);
-    if (node.monotonic().nanos() > asked.until()) {
-      end(id)
-          .completeExceptionally(
-              new IllegalStateException(
-                  "no majority of the group replied within %d ms%s. Last status: %s. %s"
-                      .formatted(
-                          settings.timeout().toMillis(),
-                          asked.ask().isRead()
-                              ? ""
-                              : ", so a write may or may not have been applied",
-                          errors.explain(ClusterJournalSettings.group(group), lastStatus),
-                          placement.bootstrapObstacle(group).orElse(""))));
-      return;
-    }
-    Bytes bytes = asked.ask().bytes().get();
-    var request =
-        asked.ask().isRead()
-            ? new Read(
-                id,
-                asked.ask().allowsAnyMember() ? ReadPolicy.LOCAL : ReadPolicy.LINEARIZABLE,
-                bytes,
-                replies)
-            : new Propose(Propose.NO_SESSION, id, bytes, replies);
-    pending.put(id, new Pending(asked.ask(), asked.until(), target, node.monotonic().nanos()));
-    var member = target.flatMap(peers::find);
-    member.ifPresentOrElse(it -> it.tell(request), this::search);
-    timers.startSingleTimer(
-        id, new Retry(id), member.isPresent() ? settings.retryInterval() : PAUSE);
-    checkLeaderLater();
-  }
-
-  private void checkLeaderLater() {
-    if (!pending.isEmpty() && !timers.isTimerActive(new CheckLeader())) {
-      timers.startSingleTimer(new CheckLeader(), SEARCH_EVERY);
-    }
-  }
-
-  /** Returns the requests whose last attempt has been unanswered for longer than is usual. */
-  private List<Long> overdue() {
-    long before = node.monotonic().nanos() - SEARCH_EVERY.toNanos();
-    return pending.keySet().stream().filter(id -> pending.get(id).sentAt() <= before).toList();
   }
 
   /** Asks all nodes for the leader at once. In turn, each dead node would cost a timeout. */
@@ -263,45 +193,121 @@ public final class GroupClient {
     if (status.role() == Role.LEADER) {
       isMember = status.members().contains(node.id());
       if (tracker.confirm(status.node(), status.term())) { // the previous leader may never reply
-        overdue().stream()
-            .filter(id -> !pending.get(id).target().equals(tracker.leader()))
-            .forEach(id -> send(id, tracker.leader()));
+        pending.values().forEach(Pending::leaderChanged);
       }
     }
   }
 
-  private void answered(Reply reply) {
-    switch (reply) {
-      case Applied(long id, long index, Bytes result) -> answer(id, result);
-      case Value(long id, long index, Bytes result) when isEnough(id, index) -> answer(id, result);
-      case Value tooOld -> retryLinearizably(tooOld.id());
-      case ReplicatedLog.Refused no when pending.get(no.id()).ask().allowsAnyMember() ->
-          retryLinearizably(no.id());
-      case ReplicatedLog.Refused no when no.lasting() && Code.of(no.why()) != Code.DAMAGED ->
-          end(no.id()).completeExceptionally(new RefusedException(Code.of(no.why()), no.why()));
-      case NotLeader(long id, var other)
-          when other.isPresent() && !other.equals(pending.get(id).target()) -> {
-        tracker.presume(other);
-        send(id, tracker.leader());
+  private final class Pending extends RoutedRequest<Message> {
+    private final long id;
+    private final Ask ask;
+    private final long until;
+    private boolean isFirstAttempt = true;
+
+    /** The target of the last attempt. */
+    private Optional<NodeId> target = Optional.empty();
+
+    /** Whether that attempt has been unanswered for longer than is usual. */
+    private boolean isOverdue;
+
+    Pending(long id, Ask ask, long until) {
+      super(timers, timer -> new Due(id, timer), peers, Optional.of(settings.retryInterval()));
+      this.id = id;
+      this.ask = ask;
+      this.until = until;
+    }
+
+    @Override
+    protected Optional<ActorRef<Command>> nextContact() {
+      // Only the first attempt goes to the local member, which may be far behind.
+      boolean isLocal = isFirstAttempt && ask.needsNoLeader() && isMember && !wasRemoved();
+      isFirstAttempt = false;
+      target.ifPresent(tracker::suspect);
+      target = isLocal ? Optional.of(node.id()) : tracker.leader();
+      var member = target.flatMap(peers::find);
+      if (member.isEmpty()) {
+        search();
       }
-      default -> {
-        lastStatus = GroupErrors.reason(reply);
-        timers.startSingleTimer(reply.id(), new Retry(reply.id()), PAUSE);
+      return member;
+    }
+
+    @Override
+    protected void sendTo(ActorRef<Command> member) {
+      if (node.monotonic().nanos() > until) {
+        return; // After a pause of this process, a retry can come before the timeout.
+      }
+      isOverdue = false;
+      Bytes bytes = ask.bytes().get();
+      var policy = ask.allowsAnyMember() ? ReadPolicy.LOCAL : ReadPolicy.LINEARIZABLE;
+      member.tell(
+          ask.isRead()
+              ? new Read(id, policy, bytes, replies)
+              : new Propose(Propose.NO_SESSION, id, bytes, replies));
+    }
+
+    @Override
+    protected Optional<Duration> probeInterval() {
+      return Optional.of(SEARCH_EVERY);
+    }
+
+    @Override
+    protected void probe() {
+      isOverdue = true;
+      search();
+    }
+
+    void leaderChanged() {
+      if (isOverdue && !target.equals(tracker.leader())) {
+        tryNextContact();
       }
     }
-  }
 
-  private boolean isEnough(long id, long index) {
-    Ask ask = pending.get(id).ask();
-    return !ask.allowsAnyMember() || index >= ask.after();
-  }
+    @Override
+    protected void timedOut() {
+      String reason =
+          "no majority of the group replied within %d ms%s. Last status: %s. %s"
+              .formatted(
+                  settings.timeout().toMillis(),
+                  ask.isRead() ? "" : ", so a write may or may not have been applied",
+                  errors.explain(ClusterJournalSettings.group(group), lastStatus),
+                  placement.bootstrapObstacle(group).orElse(""));
+      end().completeExceptionally(new IllegalStateException(reason));
+    }
 
-  private void answer(long id, Bytes result) {
-    end(id).complete(Journal.CODEC.message(result.array()));
-  }
+    void answered(Reply reply) {
+      switch (reply) {
+        case Applied applied -> complete(applied.result());
+        case Value old when ask.allowsAnyMember() && old.index() < ask.after() ->
+            retryLinearizably();
+        case Value value -> complete(value.result());
+        case ReplicatedLog.Refused no when ask.allowsAnyMember() -> retryLinearizably();
+        case ReplicatedLog.Refused no when no.lasting() && Code.of(no.why()) != Code.DAMAGED ->
+            end().completeExceptionally(new RefusedException(Code.of(no.why()), no.why()));
+        case NotLeader(long same, var other) when other.isPresent() && !other.equals(target) -> {
+          tracker.presume(other);
+          redirect(other);
+          target = named;
+        }
+        default -> {
+          lastStatus = GroupErrors.reason(reply);
+          pause();
+        }
+      }
+    }
 
-  private CompletableFuture<Object> end(long id) {
-    timers.cancel(id);
-    return pending.remove(id).ask().answer();
+    /** Retries as a linearizable read, under a new id so that a late stale reply is ignored. */
+    private void retryLinearizably() {
+      begin(new Ask(GroupRequests.LINEARIZABLE, ask.bytes(), end()), until);
+    }
+
+    private void complete(Bytes result) {
+      end().complete(Journal.CODEC.message(result.array()));
+    }
+
+    private CompletableFuture<Object> end() {
+      cancelTimers();
+      pending.remove(id);
+      return ask.answer();
+    }
   }
 }

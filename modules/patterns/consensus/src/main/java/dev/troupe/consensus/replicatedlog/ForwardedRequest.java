@@ -33,38 +33,23 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * Routes one request to a member that can answer it. At most one member has the request at a time,
  * except for a hedged read, where the first reply wins.
  */
-final class ForwardedRequest {
-
-  /** Not a divisor of a second, so that a retry does not start just as the timeout expires. */
-  private static final Duration PAUSE = Duration.ofMillis(49);
+final class ForwardedRequest extends RoutedRequest<ForwardedRequest.Step> {
 
   sealed interface Step {}
 
   private record Answered(Reply reply) implements Step {}
 
-  private record Again() implements Step {}
-
-  private record Probe() implements Step {}
-
-  private record TooLate() implements Step {}
+  private record Due(Timer timer) implements Step {}
 
   private final Request request;
   private final FrameLimit frame;
   private final Route route;
-  private final TimerScheduler<Step> timers;
   private final ActorRef<Reply> answers;
-
-  /** The member that was asked last. */
-  private ActorRef<Command> asked;
-
-  /** Whether a member has the request now. */
-  private boolean sent;
 
   /** Whether a member has already rejected this hedged read. */
   private boolean refused;
 
-  /** The leader that the last member named. */
-  private Optional<NodeId> named = Optional.empty();
+  private boolean hasEnded;
 
   /**
    * @param firstContact supplies the member to try first, and again while there is no leader
@@ -94,48 +79,66 @@ final class ForwardedRequest {
       Route route,
       ActorContext<Step> context,
       TimerScheduler<Step> timers) {
+    super(timers, Due::new, route.members, route.hedge);
     this.request = request;
     this.frame = frame;
     this.route = route;
-    this.timers = timers;
-    timers.startSingleTimer(new TooLate(), route.timeout);
     this.answers = context.messageAdapter(Reply.class, Answered::new);
-    tryFirstContact();
+    start(route.timeout);
   }
 
   private Behavior<Step> receive(Step step) {
-    return switch (step) {
+    switch (step) {
+      case Due(Timer timer) -> onTimer(timer);
       case Answered(NotLeader(long id, var leader)) -> {
         presumeLeader(Optional.empty());
-        goOn(leader);
-        yield Behaviors.same();
+        redirect(leader);
       }
       case Answered(Refused no) when route.hedge.isPresent() && !refused && !no.lasting() -> {
         refused = true; // the member may lag, and another may not
-        tryFirstContact();
-        yield Behaviors.same();
+        tryNextContact();
       }
       case Answered(Status witness) when asksWitnesses() -> {
-        var other =
-            witness.leader().flatMap(route.members::find).filter(it -> sent && !it.equals(asked));
-        yield other.isPresent() ? giveUp(other) : Behaviors.same();
-      }
-      case Answered(Reply reply) -> {
-        if (reply instanceof Applied) {
-          presumeLeader(Optional.of(asked));
+        var other = witness.leader().flatMap(route.members::find);
+        if (sent && other.isPresent() && !other.get().equals(asked)) {
+          giveUp(other);
         }
-        yield end(reply);
       }
-      case Probe probe -> {
-        witnesses().forEach(witness -> witness.tell(new GetStatus(request.id(), answers)));
-        yield Behaviors.same();
+      case Answered(Applied applied) -> {
+        presumeLeader(Optional.of(asked));
+        end(applied);
       }
-      case Again again -> {
-        tryFirstContact();
-        yield Behaviors.same();
-      }
-      case TooLate late -> giveUp(Optional.empty());
-    };
+      case Answered(Reply reply) -> end(reply);
+    }
+    return hasEnded ? Behaviors.stopped() : Behaviors.same();
+  }
+
+  @Override
+  protected Optional<ActorRef<Command>> nextContact() {
+    return route.firstContact.get();
+  }
+
+  @Override
+  protected void sendTo(ActorRef<Command> member) {
+    Optional<String> tooLarge = frame.checkRequest(payloadBytes(request), member);
+    tooLarge.ifPresentOrElse(
+        reason -> answers.tell(new Refused(request.id(), reason, true)),
+        () -> member.tell(answeredHere()));
+  }
+
+  @Override
+  protected Optional<Duration> probeInterval() {
+    return route.tracker.filter(it -> !witnesses().isEmpty()).map(it -> it.interval);
+  }
+
+  @Override
+  protected void probe() {
+    witnesses().forEach(witness -> witness.tell(new GetStatus(request.id(), answers)));
+  }
+
+  @Override
+  protected void timedOut() {
+    giveUp(Optional.empty());
   }
 
   /** Not for operators' requests: nobody retries them, and their reply can be a status too. */
@@ -158,45 +161,9 @@ final class ForwardedRequest {
     route.tracker.ifPresent(it -> it.presume(leader));
   }
 
-  private Behavior<Step> giveUp(Optional<ActorRef<Command>> leader) {
+  private void giveUp(Optional<ActorRef<Command>> leader) {
     presumeLeader(leader);
-    return end(noAnswer());
-  }
-
-  private void tryFirstContact() {
-    route.firstContact.get().ifPresentOrElse(this::ask, this::pause);
-  }
-
-  private void pause() {
-    timers.startSingleTimer(new Again(), PAUSE);
-  }
-
-  private void ask(ActorRef<Command> member) {
-    Optional<String> tooLarge = frame.checkRequest(payloadBytes(request), member);
-    if (tooLarge.isPresent()) {
-      answers.tell(new Refused(request.id(), tooLarge.get(), true));
-      return;
-    }
-    sent = true;
-    asked = member;
-    if (!witnesses().isEmpty()) {
-      timers.startTimerWithFixedDelay(new Probe(), route.tracker.orElseThrow().interval);
-    }
-    member.tell(answeredHere());
-    route.hedge.ifPresent(silence -> timers.startSingleTimer(new Again(), silence));
-  }
-
-  /** Follows one redirect to the leader. After a second redirect, it pauses and starts over. */
-  private void goOn(Optional<NodeId> leader) {
-    sent = false;
-    var found = leader.filter(any -> named.isEmpty()).flatMap(route.members::find);
-    if (found.isPresent()) {
-      named = leader;
-      ask(found.get());
-    } else {
-      named = Optional.empty();
-      pause();
-    }
+    end(noAnswer());
   }
 
   private Reply noAnswer() {
@@ -209,9 +176,9 @@ final class ForwardedRequest {
     return harmless ? new Refused(request.id(), why) : new Unknown(request.id(), why);
   }
 
-  private Behavior<Step> end(Reply reply) {
+  private void end(Reply reply) {
     request.replyTo().tell(reply);
-    return Behaviors.stopped();
+    hasEnded = true;
   }
 
   private Request answeredHere() {
