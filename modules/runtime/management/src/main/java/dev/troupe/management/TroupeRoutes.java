@@ -1,7 +1,6 @@
 package dev.troupe.management;
 
 import com.typesafe.config.Config;
-import dev.troupe.coordination.CoordinationSettings;
 import dev.troupe.core.access.AccessRole;
 import dev.troupe.core.access.Tokens;
 import dev.troupe.core.extension.Troupe;
@@ -13,12 +12,6 @@ import dev.troupe.core.settings.SettingsException;
 import dev.troupe.core.trace.Trace;
 import dev.troupe.management.api.Endpoint;
 import dev.troupe.management.api.Endpoints;
-import dev.troupe.management.application.SagaEndpoints;
-import dev.troupe.management.endpoints.CoordinationEndpoints;
-import dev.troupe.management.endpoints.HintEndpoints;
-import dev.troupe.management.endpoints.OutboxEndpoints;
-import dev.troupe.management.endpoints.RepairEndpoints;
-import dev.troupe.management.endpoints.StoreEndpoints;
 import dev.troupe.management.http.EndpointServer;
 import dev.troupe.management.http.IndexEndpoints;
 import dev.troupe.management.http.RouteAccess;
@@ -54,31 +47,13 @@ public final class TroupeRoutes implements ManagementRouteProvider {
         system.address().hasLocalScope()
             ? List.of(node.id())
             : config.getStringList("troupe.store.nodes").stream().map(NodeId::new).toList();
-    var storeTimeout =
-        replicas.stream().findAny().map(any -> config.getDuration("troupe.store.timeout"));
-    var valueLimit =
-        Endpoints.BodyLimit.ofTexts(
-            config.getBytes("troupe.store.max-value-bytes"), "see troupe.store.max-value-bytes");
-    boolean ringChanges = !config.getString("troupe.store.ring").equals("fixed");
-    var coordination =
-        new CoordinationEndpoints(
-            system, node, CoordinationSettings.from(config).timeout(), ringChanges);
+    var extensions =
+        ExtensionEndpoints.from(config, replicas).table(system, node, Optional.empty());
     String version =
         Objects.toString(getClass().getPackage().getImplementationVersion(), "unknown");
     table =
-        SystemEndpoints.addTo(Endpoints.none(), system, true)
-            .with(IndexEndpoints.ENDPOINTS, new IndexEndpoints(node.id(), version, this::declared))
-            .with(SagaEndpoints.ENDPOINTS, new SagaEndpoints(system, node, Optional.empty()))
-            .with(OutboxEndpoints.ENDPOINTS, new OutboxEndpoints(system))
-            .with(CoordinationEndpoints.ENDPOINTS, coordination, CoordinationEndpoints.LIMIT)
-            .with(
-                StoreEndpoints.ENDPOINTS,
-                new StoreEndpoints(system, node, storeTimeout),
-                valueLimit)
-            .with(HintEndpoints.ENDPOINTS, new HintEndpoints(system, node, replicas))
-            .with(
-                RepairEndpoints.ENDPOINTS,
-                new RepairEndpoints(system, node, replicas.contains(node.id())));
+        SystemEndpoints.addTo(extensions, system, true)
+            .with(IndexEndpoints.ENDPOINTS, new IndexEndpoints(node.id(), version, this::declared));
   }
 
   /** An application that only uses the journal needs no valid {@code troupe.node-name}. */

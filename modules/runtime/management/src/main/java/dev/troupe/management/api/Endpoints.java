@@ -32,6 +32,12 @@ public final class Endpoints {
     public static final BodyLimit SMALL =
         new BodyLimit(FRAME, "this endpoint takes only a small body");
 
+    /** Returns the limit for a body with several values, each limited by this setting. */
+    public static BodyLimit ofValues(int count, long bytes, String key) {
+      return ofTexts(
+          count * bytes, "a value has at most %d bytes in UTF-8 (%s)".formatted(bytes, key));
+    }
+
     /** Returns a limit that fits this many bytes of strings, however they are escaped. */
     public static BodyLimit ofTexts(long bytes, String why) {
       return new BodyLimit(ESCAPED * bytes + FRAME, why);

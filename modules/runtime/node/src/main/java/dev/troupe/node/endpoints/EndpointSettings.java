@@ -4,9 +4,9 @@ import com.typesafe.config.Config;
 import dev.troupe.consensus.paxos.PaxosSettings;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
 import dev.troupe.coordination.Coordination;
-import dev.troupe.coordination.CoordinationSettings;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.settings.RenamedSettings;
+import dev.troupe.management.ExtensionEndpoints;
 import dev.troupe.node.Application;
 import dev.troupe.node.StoreRole;
 import dev.troupe.node.registers.Registers;
@@ -25,9 +25,7 @@ import java.util.TreeMap;
  *
  * @param config the whole configuration, for the handlers of applications
  * @param groups the Raft groups that this node belongs to, by name
- * @param store empty if this cluster has no store
- * @param ringChanges whether nodes can join and leave the store's ring
- * @param sharesRing whether this node can be part of that ring
+ * @param sharesRing whether this node can join and leave the store's ring
  * @param paxos the Paxos timeout; empty if this node does not run Paxos
  * @param beats whether heartbeats are enabled
  * @param gossips whether gossip is enabled
@@ -37,9 +35,7 @@ public record EndpointSettings(
     List<String> roles,
     SortedMap<String, ReplicatedLogSettings> groups,
     RegistersSettings registers,
-    CoordinationSettings coordination,
-    Optional<StoreSettings> store,
-    boolean ringChanges,
+    ExtensionEndpoints extensions,
     boolean sharesRing,
     Optional<Duration> paxos,
     boolean beats,
@@ -72,17 +68,15 @@ public record EndpointSettings(
         groups.put(group, ReplicatedLogSettings.from(config, group));
       }
     }
+    List<NodeId> replicas =
+        names(config, "troupe.store.nodes") ? StoreSettings.from(config).ring().nodes() : List.of();
     return new EndpointSettings(
         config,
         List.copyOf(roles),
         groups,
         RegistersSettings.from(config),
-        CoordinationSettings.from(config),
-        names(config, "troupe.store.nodes")
-            ? Optional.of(StoreSettings.from(config))
-            : Optional.empty(),
-        StoreRole.isAgreed(config),
-        roles.contains("store") && StoreRole.isAgreed(config),
+        ExtensionEndpoints.from(config, replicas),
+        StoreRole.isAgreed(config) && roles.contains("store"),
         roles.contains("decrees")
             ? Optional.of(PaxosSettings.from(config).patience())
             : Optional.empty(),
@@ -92,10 +86,5 @@ public record EndpointSettings(
 
   private static boolean names(Config config, String key) {
     return !RenamedSettings.apply(config).getStringList(key).isEmpty();
-  }
-
-  /** Returns the store's nodes; empty if there is no store. */
-  List<NodeId> storeNodes() {
-    return store.map(it -> it.ring().nodes()).orElse(List.of());
   }
 }
