@@ -35,7 +35,7 @@ class DeterminismRulesTest {
     "dev.troupe.resilience..",
     "dev.troupe.transactions..",
     "dev.troupe.replication..",
-    "dev.troupe.node.invoicing..",
+    "dev.troupe.demos.invoicing..",
     "dev.troupe.node.registers.."
   };
 

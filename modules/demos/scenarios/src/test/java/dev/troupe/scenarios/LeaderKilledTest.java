@@ -1,6 +1,6 @@
 package dev.troupe.scenarios;
 
-import static dev.troupe.node.invoicing.Invoicing.GROUP;
+import static dev.troupe.demos.invoicing.InvoicingJob.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;

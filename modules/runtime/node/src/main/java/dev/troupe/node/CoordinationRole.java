@@ -34,24 +34,18 @@ public record CoordinationRole(BiFunction<NodeContext, CoordinationSettings, Sta
         StoreRole.isAgreed(config)
             ? new Keys(config).texts("troupe.store.nodes").stream().map(NodeId::new).toList()
             : List.of();
-    // The extension runs a member only on an initial voter, and only on the embedded journal. A
-    // node can also be added to the group later, and keeps its log in its default journal.
-    boolean isPlainVoter =
-        equals(STANDARD)
-            && ring.isEmpty()
-            && log.founders().isVoter(id)
-            && config.getString("pekko.persistence.journal.plugin").equals("troupe.journal")
-            && config
-                .getString("pekko.persistence.snapshot-store.plugin")
-                .equals("troupe.snapshot-store");
     return (node, spawner) -> {
+      if (equals(STANDARD) && ring.isEmpty()) {
+        spawner.start(CoordinationService::get);
+        return;
+      }
+      // A twin has another state machine, and the members of an agreed ring change by themselves.
       StateGroup<?> definition = group.apply(node, settings);
       var client =
           ring.isEmpty()
               ? definition.create(node, log, true)
               : definition.createStandby(node, log, ring);
-      var parent = isPlainVoter ? spawner : spawner.replacing("group-coordination", client);
-      parent.start(CoordinationService::get);
+      spawner.replacing("group-coordination", client).start(CoordinationService::get);
     };
   }
 }

@@ -16,7 +16,6 @@ import dev.troupe.management.api.Endpoint;
 import dev.troupe.management.api.Response;
 import dev.troupe.node.endpoints.GroupProbe;
 import dev.troupe.node.endpoints.StateMachineClient;
-import dev.troupe.node.invoicing.Invoicing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -94,7 +93,7 @@ public final class InvoiceEndpoints {
 
   /** Returns the leader of the nightly job; 503 if none is known, or this node is no contender. */
   private CompletionStage<Response> leader() {
-    return jobs.map(settings -> new GroupProbe(system, node, Invoicing.GROUP, settings).leader())
+    return jobs.map(settings -> new GroupProbe(system, node, InvoicingJob.GROUP, settings).leader())
         .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()))
         .thenApply(InvoiceEndpoints::leader);
   }

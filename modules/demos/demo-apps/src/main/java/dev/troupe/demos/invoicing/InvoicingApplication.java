@@ -1,9 +1,8 @@
 package dev.troupe.demos.invoicing;
 
 import com.typesafe.config.Config;
-import dev.troupe.consensus.replicatedlog.NoCommands;
+import dev.troupe.consensus.extension.Consensus;
 import dev.troupe.consensus.replicatedlog.ReplicatedLogSettings;
-import dev.troupe.consensus.replicatedlog.Replicator;
 import dev.troupe.consensus.state.StateGroup;
 import dev.troupe.coordination.fencing.Fence;
 import dev.troupe.coordination.fencing.Ledger;
@@ -17,9 +16,6 @@ import dev.troupe.node.Roles.Starter;
 import dev.troupe.node.endpoints.EndpointGroup;
 import dev.troupe.node.endpoints.EndpointSettings;
 import dev.troupe.node.http.RequestTimeout;
-import dev.troupe.node.invoicing.Invoicing;
-import dev.troupe.node.invoicing.InvoicingActor;
-import dev.troupe.node.invoicing.InvoicingSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +36,7 @@ public final class InvoicingApplication implements Application {
 
   @Override
   public Map<String, String> groups() {
-    return Map.of("contender", Invoicing.GROUP, "ledger", Ledger.GROUP);
+    return Map.of("contender", InvoicingJob.GROUP, "ledger", Ledger.GROUP);
   }
 
   @Override
@@ -55,7 +51,7 @@ public final class InvoicingApplication implements Application {
         system,
         node,
         ledger == null ? Duration.ZERO : ledger.waiting().patience(),
-        Optional.ofNullable(settings.groups().get(Invoicing.GROUP)));
+        Optional.ofNullable(settings.groups().get(InvoicingJob.GROUP)));
   }
 
   @Override
@@ -83,13 +79,15 @@ public final class InvoicingApplication implements Application {
   }
 
   private static Starter prepareContender(NodeId id, Config config) {
-    var settings = ReplicatedLogSettings.from(config, Invoicing.GROUP);
-    var invoicing = InvoicingSettings.from(config);
+    ReplicatedLogSettings.from(config, InvoicingJob.GROUP);
+    var settings = InvoicingSettings.from(config);
     return (node, spawner) -> {
-      var member =
-          spawner.spawn(
-              Replicator.create(node, Invoicing.GROUP, NoCommands::new, settings), Invoicing.GROUP);
-      spawner.spawn(InvoicingActor.create(node, invoicing, member), "invoicing");
+      var sender = spawner.spawn(BatchSender.create(node, settings), "invoicing");
+      var setup = new InvoicingJob.Setup(node, settings, sender);
+      spawner.start(
+          system ->
+              Consensus.get(system)
+                  .runOnLeader(InvoicingJob.GROUP, lease -> InvoicingJob.create(setup, lease)));
     };
   }
 }

@@ -1,6 +1,6 @@
 package dev.troupe.scenarios.fencing;
 
-import static dev.troupe.node.invoicing.Invoicing.GROUP;
+import static dev.troupe.demos.invoicing.InvoicingJob.GROUP;
 
 import dev.troupe.checkers.history.Call;
 import dev.troupe.checkers.history.Operation.Type;

@@ -127,7 +127,7 @@ public final class Troupe implements Extension {
    */
   @API(status = API.Status.INTERNAL)
   public <M> ActorRef<M> spawnEssential(Behavior<M> behavior, String name) {
-    if (parent.get() != null) {
+    if (isStartingRole()) {
       return parent.get().spawn(behavior, name);
     }
     var actor = system.systemActorOf(behavior, "troupe-" + name, Props.empty());
@@ -155,6 +155,12 @@ public final class Troupe implements Extension {
     } finally {
       parent.remove();
     }
+  }
+
+  /** Returns whether this thread is in {@link #startUnder}, as when a node starts a role. */
+  @API(status = API.Status.INTERNAL)
+  public boolean isStartingRole() {
+    return parent.get() != null;
   }
 
   private Behavior<Void> shutDownAfter(String name) {

@@ -65,7 +65,7 @@ public final class Consensus implements Extension {
     }
     var node = troupe.node();
     var group = new RaftGroup(system, node, name);
-    if (group.settings().founders().isVoter(node.id())) {
+    if (RaftGroup.runsMember(system, group.settings())) {
       tasks.start(LeaderRunner.create(node.monotonic(), group.startElection(), work));
     }
     kinds.put(name, LeaderLease.class);

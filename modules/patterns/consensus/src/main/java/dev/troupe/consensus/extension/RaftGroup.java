@@ -95,16 +95,22 @@ public final class RaftGroup {
     var node = troupe.node();
     String name = state.name();
     var settings = settings(system, name);
-    boolean isVoter = settings.founders().isVoter(node.id());
+
     var movable = MovableGroups.get(system);
     movable.addClient(name);
     Optional<StateGroup.Hosting> hosting =
-        isVoter ? Optional.of(hosting(system, node, name)) : Optional.empty();
+        runsMember(system, settings) ? Optional.of(hosting(system, node, name)) : Optional.empty();
     var client =
         movable.includes(node, name)
             ? state.createStandby(node, settings, movable::candidates, hosting)
             : state.create(node, settings, hosting);
     return troupe.spawnEssential(client, "group-" + name);
+  }
+
+  /** A node that has a group's role may be added to that group later. */
+  static boolean runsMember(ActorSystem<?> system, ReplicatedLogSettings settings) {
+    var troupe = Troupe.get(system);
+    return troupe.isStartingRole() || settings.founders().isVoter(troupe.node().id());
   }
 
   /** Starts this node's member of a group that only elects a leader. */
@@ -121,7 +127,9 @@ public final class RaftGroup {
    */
   private static StateGroup.Hosting hosting(ActorSystem<?> system, NodeContext node, String name) {
     var movable = MovableGroups.get(system);
-    if (!movable.includes(node, name)) {
+    if (Troupe.get(system).isStartingRole()) { // The logs of roles are in the default journal.
+      return new StateGroup.Hosting(new Plugins("", ""), name);
+    } else if (!movable.includes(node, name)) {
       return new StateGroup.Hosting(PLUGINS, () -> true, movable.hostUnoperated(name));
     }
     var incarnation = movable.host(node, name);

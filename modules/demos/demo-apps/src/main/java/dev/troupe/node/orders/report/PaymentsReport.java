@@ -6,6 +6,7 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.ProtocolKey;
 import dev.troupe.core.settings.Keys;
 import dev.troupe.resilience.Guard;
+import dev.troupe.transactions.Transactions;
 import dev.troupe.transactions.cqrs.ReadModel;
 import java.nio.file.Path;
 import java.util.List;
@@ -106,7 +107,14 @@ public final class PaymentsReport {
   }
 
   private static View view(ActorContext<?> context, NodeContext node, DataSource database) {
-    var model = ReadModel.start(context, node, database, new PaymentsByDay(node.id()));
+    var system = context.getSystem();
+    var projection = new PaymentsByDay(node.id());
+    String journal = system.settings().config().getString("pekko.persistence.journal.plugin");
+    // With a shared journal the service can move, and its view must move with it.
+    var model =
+        journal.equals("troupe.journal")
+            ? Transactions.get(system).view(database, projection)
+            : ReadModel.start(context, node, database, projection);
     return new View(
         page -> model.query((connection, it) -> PaymentsByDay.read(connection, it, page)),
         model::rebuild);

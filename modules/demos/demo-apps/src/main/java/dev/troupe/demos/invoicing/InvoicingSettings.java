@@ -1,4 +1,4 @@
-package dev.troupe.node.invoicing;
+package dev.troupe.demos.invoicing;
 
 import com.typesafe.config.Config;
 import dev.troupe.coordination.fencing.Ledger;
@@ -15,7 +15,7 @@ import java.time.Duration;
  * @param pollInterval the time between polls for due invoices
  * @param retryInterval the time after which a request without a reply is resent
  */
-public record InvoicingSettings(
+record InvoicingSettings(
     int batchSize,
     Duration batchDelay,
     Duration pace,
@@ -23,14 +23,14 @@ public record InvoicingSettings(
     Duration retryInterval) {
 
   /** Returns the request timeout. It spans several retries, so that a late reply still counts. */
-  Duration patience() {
+  Duration timeout() {
     return retryInterval.multipliedBy(10);
   }
 
   /**
    * @throws SettingsException if a value is invalid; it names the key
    */
-  public static InvoicingSettings from(Config config) {
+  static InvoicingSettings from(Config config) {
     var keys = new Keys(config);
     var millisecond = Duration.ofMillis(1);
     return new InvoicingSettings(
