@@ -17,6 +17,7 @@ import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.management.Operations.Operation;
 import dev.troupe.management.api.BadRequest;
 import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.RequestFailed;
 import dev.troupe.management.api.RequestParams;
 import dev.troupe.management.api.Response;
 import java.nio.charset.StandardCharsets;
@@ -58,7 +59,7 @@ record JournalEndpoints(ActorSystem<?> system, Operations operations, boolean is
     String unused =
         "this node does not use the cluster journal: troupe.cluster-journal.nodes is empty";
     return JournalHealthCheck.adminOf(system.classicSystem())
-        .orElseThrow(() -> new BadRequest(404, unused));
+        .orElseThrow(() -> new RequestFailed(404, unused));
   }
 
   private CompletionStage<Response> status(RequestParams none) {
@@ -90,7 +91,7 @@ record JournalEndpoints(ActorSystem<?> system, Operations operations, boolean is
 
   private CompletionStage<Response> start(RequestParams params, Request request) {
     if (!isGuarded) { // an operation can read and write files anywhere
-      throw new BadRequest(
+      throw new RequestFailed(
           403, "operations are off on this node. Set troupe.node.http.admin-token-file");
     }
     JournalAdmin admin = admin();
@@ -102,9 +103,9 @@ record JournalEndpoints(ActorSystem<?> system, Operations operations, boolean is
       return completedStage(
           Response.of(202, operations.start(id, request, () -> request.start(admin))));
     } catch (RejectedException e) {
-      throw new BadRequest(409, e.getMessage());
+      throw new RequestFailed(409, e.getMessage());
     } catch (UnavailableException e) {
-      throw new BadRequest(429, e.getMessage());
+      throw new RequestFailed(429, e.getMessage());
     }
   }
 }

@@ -43,7 +43,7 @@ public record RegistersRole(
 
     /** Creates the production forwarder. */
     public Behavior<Request> forwarder(ActorRef<Command> member) {
-      return Forwarder.create(node, Registers.GROUP, member, limits.patience());
+      return Forwarder.create(node, Registers.GROUP, member, limits.timeout());
     }
   }
 

@@ -3,9 +3,9 @@ package dev.troupe.demos.accounts;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.management.api.BadRequest;
 import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.RequestFailed;
 import dev.troupe.management.api.RequestParams;
 import dev.troupe.management.api.Response;
-import dev.troupe.management.endpoints.ActorClient;
 import dev.troupe.node.accounts.Accounts;
 import dev.troupe.node.endpoints.EndpointSettings;
 import dev.troupe.node.endpoints.StateMachineClient;
@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -50,7 +49,7 @@ public final class AccountEndpoints {
                   TransferBody.class,
                   "/transfers?ticket=7",
                   Transfer.class,
-                  (endpoints, params, form) -> endpoints.transfer(params, form)),
+                  AccountEndpoints::transfer),
               "id"),
           Endpoint.get(
               TransferBody.class,
@@ -123,10 +122,9 @@ public final class AccountEndpoints {
   private CompletionStage<Response> started(Function<TwoPhase, CompletionStage<Response>> then) {
     var transactions = TwoPhase.of(system).toCompletableFuture();
     if (!transactions.isDone()) {
-      return CompletableFuture.completedFuture(
-          Response.error(
-              503,
-              "this node does not have the role accounts, so nothing was done: send the request to one that has"));
+      throw new RequestFailed(
+          503,
+          "this node does not have the role accounts, so nothing was done: send the request to one that has");
     }
     try {
       return then.apply(transactions.join());
@@ -144,11 +142,8 @@ public final class AccountEndpoints {
               aborted.why() + ": nothing was done; to try again, take a new id");
       case Unknown unknown when unknown.isExpired() -> Response.error(410, unknown.why());
       case Unknown(String reason) ->
-          Response.of(
+          Response.error(
               504,
-              "outcome",
-              "unknown",
-              "error",
               reason
                   + ": the transfer may or may not have committed; retry the same request. Unless it has a ticket, a retry after troupe.two-phase.decision-ttl is executed again");
     };
@@ -196,7 +191,6 @@ public final class AccountEndpoints {
   private CompletionStage<Response> inDoubt() {
     return started(
         transactions ->
-            ActorClient.respond(
-                transactions.inDoubt(), locked -> Response.ok(new InDoubt(locked))));
+            transactions.inDoubt().thenApply(locked -> Response.ok(new InDoubt(locked))));
   }
 }

@@ -73,7 +73,7 @@ public final class OrderEndpoints {
             settings.owner(id),
             "the orchestrator",
             (ActorRef<StartReply> replyTo) -> new Saga.Start(id, OrderSaga.NAME, facts, replyTo));
-    return ActorClient.respond(reply, OrderEndpoints::answer);
+    return reply.thenApply(OrderEndpoints::answer);
   }
 
   private static Response answer(StartReply reply) {

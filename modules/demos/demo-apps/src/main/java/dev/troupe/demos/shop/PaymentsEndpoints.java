@@ -3,6 +3,7 @@ package dev.troupe.demos.shop;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.RequestFailed;
 import dev.troupe.management.api.Response;
 import dev.troupe.management.endpoints.ActorClient;
 import dev.troupe.node.endpoints.EndpointSettings;
@@ -18,7 +19,6 @@ import dev.troupe.transactions.saga.SagaSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -40,7 +40,7 @@ public final class PaymentsEndpoints {
               (endpoints, params) -> {
                 String customer = params.query("customer").orElse("");
                 long from = params.number("from", 1, Long.MAX_VALUE, 1);
-                int limit = (int) params.number("limit", 1, PaymentsReport.MOST_PER_ANSWER, 100);
+                int limit = (int) params.number("limit", 1, PaymentsReport.MAX_PAGE_SIZE, 100);
                 return endpoints.at(
                     owner ->
                         endpoints.actors.query(
@@ -73,18 +73,19 @@ public final class PaymentsEndpoints {
 
   private CompletionStage<Response> at(Function<NodeId, CompletionStage<Reply>> request) {
     if (owner.isEmpty()) {
-      return CompletableFuture.completedFuture(
-          Response.error(404, "there are no payments: troupe.saga.owners does not name them"));
+      throw new RequestFailed(404, "there are no payments: troupe.saga.owners does not name them");
     }
-    return ActorClient.respond(
-        request.apply(owner.get()),
-        reply ->
-            switch (reply) {
-              case Page page ->
-                  Response.ok(
-                      new Days(page.generation(), page.events(), page.total(), page.lines()));
-              case Rebuilding begun -> Response.of(202, new Begun("building", "/payments/by-day"));
-              case Unavailable(String reason) -> Response.error(503, reason);
-            });
+    return request
+        .apply(owner.get())
+        .thenApply(
+            reply ->
+                switch (reply) {
+                  case Page page ->
+                      Response.ok(
+                          new Days(page.generation(), page.events(), page.total(), page.lines()));
+                  case Rebuilding begun ->
+                      Response.of(202, new Begun("building", "/payments/by-day"));
+                  case Unavailable(String reason) -> Response.error(503, reason);
+                });
   }
 }

@@ -3,6 +3,7 @@ package dev.troupe.demos.shop;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.RequestFailed;
 import dev.troupe.management.api.Response;
 import dev.troupe.management.endpoints.ActorClient;
 import dev.troupe.node.endpoints.EndpointSettings;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -41,7 +41,7 @@ public final class ServiceEndpoints {
             books.read(
                 service,
                 params.number("from", 1, Long.MAX_VALUE, 1),
-                (int) params.number("limit", 1, Service.MOST_PER_ANSWER, 50)));
+                (int) params.number("limit", 1, Service.MAX_PAGE_SIZE, 50)));
   }
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -59,28 +59,28 @@ public final class ServiceEndpoints {
    * Returns a page of a service's ledger; 404 if the service has no owner node.
    *
    * @param from the number of the first entry, from 1
-   * @param limit the page size, from 1 to {@link Service#MOST_PER_ANSWER}
+   * @param limit the page size, from 1 to {@link Service#MAX_PAGE_SIZE}
    */
   public CompletionStage<Response> read(String service, long from, int limit) {
     NodeId owner = owners.get(service);
     if (owner == null) {
-      return CompletableFuture.completedFuture(
-          Response.error(
-              404, "there is no %s: troupe.saga.owners does not name it".formatted(service)));
+      throw new RequestFailed(
+          404, "there is no %s: troupe.saga.owners does not name it".formatted(service));
     }
-    return ActorClient.respond(
-        actors.ask(
+    return actors
+        .ask(
             Service.key(service),
             owner,
             "the " + service,
-            (ActorRef<Page> to) -> new Service.Read(from, limit, to)),
-        page ->
-            Response.ok(
-                new PageBody(
-                    page.total(),
-                    page.underWay(),
-                    page.levels().stream().map(ServiceEndpoints::level).toList(),
-                    page.entries().stream().map(ServiceEndpoints::entry).toList())));
+            (ActorRef<Page> to) -> new Service.Read(from, limit, to))
+        .thenApply(
+            page ->
+                Response.ok(
+                    new PageBody(
+                        page.total(),
+                        page.underWay(),
+                        page.levels().stream().map(ServiceEndpoints::level).toList(),
+                        page.entries().stream().map(ServiceEndpoints::entry).toList())));
   }
 
   private static LevelBody level(Level level) {

@@ -122,7 +122,7 @@ final class Asker extends AbstractBehavior<Object> {
     for (String service : List.of("stock", "payments", "shipping")) {
       node.discovery()
           .peers(Service.key(service))
-          .tell(new NodeId(service), new Read(1, Service.MOST_PER_ANSWER, self()));
+          .tell(new NodeId(service), new Read(1, Service.MAX_PAGE_SIZE, self()));
     }
     return this;
   }

@@ -108,8 +108,10 @@ public final class Endpoints {
       try {
         var said = endpoint.isKeyed() ? key : Optional.<String>empty();
         byte[] json = endpoint.renames().body(body);
-        return inFlight.answer(said, () -> endpoint.answer(endpoints, params, json, key));
-      } catch (BadRequest e) {
+        return inFlight
+            .answer(said, () -> endpoint.answer(endpoints, params, json, key))
+            .exceptionally(RequestFailed::responseTo);
+      } catch (RequestFailed e) {
         return CompletableFuture.completedFuture(e.answer());
       }
     }
@@ -143,7 +145,7 @@ public final class Endpoints {
    * Routes a request.
    *
    * @param target the path and query, percent-encoded
-   * @throws BadRequest if no endpoint matches
+   * @throws RequestFailed if no endpoint matches
    */
   public Call call(String method, String target) {
     var params = Target.parse(target);
@@ -157,8 +159,8 @@ public final class Endpoints {
     }
     var methods = methods(params);
     throw methods.isEmpty()
-        ? new BadRequest(404, "no such path; GET / lists all endpoints")
-        : new BadRequest(405, "use %s here".formatted(String.join(" or ", methods)));
+        ? new RequestFailed(404, "no such path; GET / lists all endpoints")
+        : new RequestFailed(405, "use %s here".formatted(String.join(" or ", methods)));
   }
 
   /** Returns the declarations of its endpoints. */
@@ -185,7 +187,7 @@ public final class Endpoints {
   public CompletionStage<Response> ask(String method, String target, byte[] body) {
     try {
       return call(method, target).with(body, Optional.empty());
-    } catch (BadRequest e) {
+    } catch (RequestFailed e) {
       return CompletableFuture.completedFuture(e.answer());
     }
   }

@@ -25,7 +25,7 @@ final class InFlightRequests {
       return request.get();
     }
     if (!keys.add(key.get())) {
-      throw new BadRequest(
+      throw new RequestFailed(
           409,
           "%s: the request with %s is still in progress; retry after it has completed"
               .formatted(Endpoints.IDEMPOTENCY_KEY, key.get()));

@@ -62,7 +62,7 @@ public final class Json {
   private static final Pattern ADVICE = Pattern.compile(": enable `.*| \\(not recognized as.*");
 
   /** The maximum length of a value that an error quotes. */
-  private static final int MOST_SHOWN = 60;
+  private static final int MAX_SHOWN = 60;
 
   private static final JavaType OBJECT =
       SNAKES.getTypeFactory().constructMapType(LinkedHashMap.class, String.class, Object.class);
@@ -292,6 +292,6 @@ public final class Json {
   }
 
   private static String shown(JsonNode value) {
-    return Texts.cut(value.toString(), MOST_SHOWN);
+    return Texts.cut(value.toString(), MAX_SHOWN);
   }
 }

@@ -47,23 +47,23 @@ public record RequestParams(
    * @param otherwise the default
    * @throws BadRequest if it is not an integer, or is out of range
    */
-  public long number(String name, long least, long most, long otherwise) {
-    return query(name).map(text -> number(name, text, least, most)).orElse(otherwise);
+  public long number(String name, long min, long max, long otherwise) {
+    return query(name).map(text -> number(name, text, min, max)).orElse(otherwise);
   }
 
-  private static long number(String name, String text, long least, long most) {
+  private static long number(String name, String text, long min, long max) {
     try {
       long value = Long.parseLong(text);
-      if (value >= least && value <= most) {
+      if (value >= min && value <= max) {
         return value;
       }
     } catch (NumberFormatException e) {
       // reported below
     }
     throw new BadRequest(
-        least == Long.MIN_VALUE
+        min == Long.MIN_VALUE
             ? "%s: a whole number, not '%s'".formatted(name, text)
-            : "%s: a whole number from %d to %d, not '%s'".formatted(name, least, most, text));
+            : "%s: a whole number from %d to %d, not '%s'".formatted(name, min, max, text));
   }
 
   /**

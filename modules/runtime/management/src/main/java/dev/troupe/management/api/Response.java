@@ -12,6 +12,9 @@ import java.util.Map;
  * @param body an ordered map of names and values, a list, or a {@link Page}
  */
 public record Response(int status, Object body) {
+  /** Follows the reason for an unknown outcome. */
+  public static final String UNKNOWN =
+      ": the request may have been applied, or may still be. A retry may be applied again, unless both attempts have the same Idempotency-Key, id or sequence number, or acquire a lock with reentrant=false";
 
   /**
    * A body that is not JSON.
@@ -39,7 +42,9 @@ public record Response(int status, Object body) {
   }
 
   public static Response error(int status, String message) {
-    return of(status, "error", message);
+    return status == 504
+        ? of(status, "outcome", "unknown", "error", message)
+        : of(status, "error", message);
   }
 
   /**
@@ -48,13 +53,14 @@ public record Response(int status, Object body) {
    * @param reason why it is unknown
    */
   public static Response unknown(String reason) {
-    return of(
-        504,
-        "outcome",
-        "unknown",
-        "error",
-        reason
-            + ": the request may have been applied, or may still be. A retry may be applied again, unless both attempts have the same Idempotency-Key, id or sequence number, or acquire a lock with reentrant=false");
+    return error(504, reason + UNKNOWN);
+  }
+
+  /** Returns this response with one more field. */
+  public Response with(String name, Object value) {
+    var fields = new LinkedHashMap<>(fields());
+    fields.put(name, value);
+    return new Response(status, fields);
   }
 
   /** Returns the body's fields, or an empty map if it is not an object. */

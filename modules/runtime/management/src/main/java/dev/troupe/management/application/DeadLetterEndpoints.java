@@ -5,11 +5,10 @@ import dev.troupe.coordination.extension.CoordinationService;
 import dev.troupe.core.extension.DeadLetters;
 import dev.troupe.core.extension.DeadLetters.Entry;
 import dev.troupe.core.extension.Handles;
-import dev.troupe.management.api.BadRequest;
 import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.RequestFailed;
 import dev.troupe.management.api.RequestParams;
 import dev.troupe.management.api.Response;
-import dev.troupe.management.endpoints.ActorClient;
 import dev.troupe.text.Texts;
 import dev.troupe.transactions.cqrs.ReadModel;
 import dev.troupe.transactions.outbox.Outbox;
@@ -52,7 +51,7 @@ public final class DeadLetterEndpoints {
     Map<String, T> all = Handles.all(system, type);
     String name = params.part("name");
     if (!all.containsKey(name)) {
-      throw new BadRequest(
+      throw new RequestFailed(
           404, "this node has started %s, but not '%s'".formatted(all.keySet(), name));
     }
     return all.get(name);
@@ -66,24 +65,26 @@ public final class DeadLetterEndpoints {
         if (!Coordination.of(system)
             .toCompletableFuture()
             .isDone()) { // a request must not start it
-          throw new BadRequest(409, "coordination is not running on this node, or not ready yet");
+          throw new RequestFailed(
+              409, "coordination is not running on this node, or not ready yet");
         }
         yield CoordinationService.get(system)
             .jobQueue(params.part("name"), String.class)
             .deadLetterQueue();
       }
-      default -> throw new BadRequest(404, "KIND: use jobs, outboxes or views");
+      default -> throw new RequestFailed(404, "KIND: use jobs, outboxes or views");
     };
   }
 
   private static CompletionStage<Response> list(ActorSystem<?> system, RequestParams params) {
     int limit = (int) params.number("limit", 1, 1_000, 100);
-    return ActorClient.respond(
-        queue(system, params).list(limit + 1),
-        found -> {
-          var page = found.stream().limit(limit).map(DeadLetterEndpoints::truncated);
-          return Response.ok(new Page(page.toList(), found.size() > limit));
-        });
+    return queue(system, params)
+        .list(limit + 1)
+        .thenApply(
+            found -> {
+              var page = found.stream().limit(limit).map(DeadLetterEndpoints::truncated);
+              return Response.ok(new Page(page.toList(), found.size() > limit));
+            });
   }
 
   private static Entry truncated(Entry it) {
@@ -95,15 +96,14 @@ public final class DeadLetterEndpoints {
   }
 
   private static CompletionStage<Response> retryAll(ActorSystem<?> system, RequestParams params) {
-    return ActorClient.respond(
-        queue(system, params).retryAll(), count -> Response.ok(new Changed(count)));
+    return queue(system, params).retryAll().thenApply(count -> Response.ok(new Changed(count)));
   }
 
   private static CompletionStage<Response> change(
       RequestParams params, Function<String, CompletionStage<Boolean>> action) {
     String none = "%s has no dead letter '%s'".formatted(params.part("name"), params.part("id"));
-    return ActorClient.respond(
-        action.apply(params.part("id")),
-        found -> found ? Response.ok(new Changed(1)) : Response.error(404, none));
+    return action
+        .apply(params.part("id"))
+        .thenApply(found -> found ? Response.ok(new Changed(1)) : Response.error(404, none));
   }
 }

@@ -2,8 +2,8 @@ package dev.troupe.management.application;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import dev.troupe.management.api.BadRequest;
 import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.RequestFailed;
 import dev.troupe.management.api.RequestParams;
 import dev.troupe.management.api.Response;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ public final class MemberEndpoints {
 
   private static CompletionStage<Response> list(ActorSystem<?> system, RequestParams none) {
     if (!system.classicSystem().settings().HasCluster()) {
-      throw new BadRequest(404, "this node is not part of a Pekko cluster");
+      throw new RequestFailed(404, "this node is not part of a Pekko cluster");
     }
     var state = Cluster.get(system).state();
     var members = new ArrayList<MemberBody>();

@@ -6,7 +6,7 @@ import dev.troupe.core.extension.Handles;
 import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.management.api.Response;
+import dev.troupe.management.api.RequestFailed;
 import dev.troupe.management.endpoints.ActorClient;
 import dev.troupe.transactions.saga.Saga;
 import dev.troupe.transactions.saga.Saga.Page;
@@ -33,13 +33,9 @@ public final class Orchestrators {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final String WHO = "the orchestrator";
-  private static final Response NO_REPLY =
-      Response.of(
-          504,
-          "outcome",
-          "unknown",
-          "error",
-          "the orchestrator did not reply in time: show the saga before you repeat a change");
+  private static final RequestFailed NO_REPLY =
+      new RequestFailed(
+          504, "the orchestrator did not reply in time: show the saga before you repeat a change");
   private static final Comparator<Summary> BY_ID =
       Comparator.comparing((Summary saga) -> saga.id().client())
           .thenComparing(saga -> saga.id().sequence());
@@ -73,7 +69,7 @@ public final class Orchestrators {
   }
 
   private static <R> CompletionStage<R> notFound(String message) {
-    return failedStage(new ActorClient.RequestFailed(Response.error(404, message)));
+    return failedStage(new RequestFailed(404, message));
   }
 
   /** Returns a page of the sagas of all orchestrators, in the order of their ids. */

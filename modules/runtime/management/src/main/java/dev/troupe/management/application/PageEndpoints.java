@@ -2,8 +2,8 @@ package dev.troupe.management.application;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import dev.troupe.management.api.BadRequest;
 import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.RequestFailed;
 import dev.troupe.management.api.Response;
 import dev.troupe.management.api.Response.Page;
 import java.io.IOException;
@@ -30,7 +30,7 @@ public final class PageEndpoints {
     try (var in =
         isValid ? PageEndpoints.class.getResourceAsStream("/dev/troupe/web/" + name) : null) {
       if (in == null) {
-        throw new BadRequest(404, "the live page has no such file");
+        throw new RequestFailed(404, "the live page has no such file");
       }
       String type = name.endsWith(".js") ? "javascript" : name.replaceFirst(".*\\.", "");
       return completedStage(

@@ -6,6 +6,7 @@ import dev.troupe.core.idempotent.RequestKey;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.management.api.BadRequest;
 import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.RequestFailed;
 import dev.troupe.management.api.RequestParams;
 import dev.troupe.management.api.Response;
 import dev.troupe.management.application.SagaBodies.ByOperator;
@@ -94,7 +95,7 @@ public final class SagaEndpoints {
             params.query("state").map(SagaEndpoints::status),
             params.query("after").map(it -> id("after", it)),
             (int) params.number("limit", 1, Saga.MOST_PER_PAGE, 100));
-    return ActorClient.respond(page.thenApply(PageBody::of), Response::ok);
+    return page.thenApply(PageBody::of).thenApply(Response::ok);
   }
 
   /** An awaited saga is returned when it has finished or is parked, or as it is after a timeout. */
@@ -110,8 +111,8 @@ public final class SagaEndpoints {
             : sagas
                 .<GetReply>ask(id, to -> new Saga.AwaitEnd(id, to))
                 .exceptionallyCompose(timeout -> get(id));
-    return ActorClient.respond(
-        reply, it -> it instanceof Standing saga ? Response.ok(SagaBody.of(saga)) : unknown(id));
+    return reply.thenApply(
+        it -> it instanceof Standing saga ? Response.ok(SagaBody.of(saga)) : unknown(id));
   }
 
   private CompletionStage<Response> history(RequestParams params) {
@@ -121,15 +122,11 @@ public final class SagaEndpoints {
             .handle(id)
             .map(it -> Sagas.history(it, id).exceptionally(unreadable -> List.of()))
             .orElse(completedStage(List.of()));
-    var response =
-        get(id)
-            .thenCombine(
-                events,
-                (reply, all) ->
-                    reply instanceof Standing it
-                        ? Response.ok(SagaHistory.of(it, all))
-                        : unknown(id));
-    return ActorClient.respond(response, it -> it);
+    return get(id)
+        .thenCombine(
+            events,
+            (reply, all) ->
+                reply instanceof Standing it ? Response.ok(SagaHistory.of(it, all)) : unknown(id));
   }
 
   private CompletionStage<GetReply> get(RequestKey id) {
@@ -145,8 +142,7 @@ public final class SagaEndpoints {
     var pages = new ArrayList<CompletionStage<Page>>();
     OPEN.forEach(status -> pages.add(sagas.page(Optional.of(status), Optional.empty(), limit)));
     pages.add(sagas.page(Optional.empty(), Optional.empty(), Saga.MOST_PER_PAGE));
-    return ActorClient.respond(
-        ActorClient.all(pages).thenCompose(all -> overview(all, limit)), Response::ok);
+    return ActorClient.all(pages).thenCompose(all -> overview(all, limit)).thenApply(Response::ok);
   }
 
   private CompletionStage<Overview> overview(List<Page> pages, int limit) {
@@ -192,34 +188,37 @@ public final class SagaEndpoints {
         operator(body.by()) + ": " + text("reason", body.reason(), 500, "say why it is cancelled");
     var handle = sagas.handle(id).filter(any -> id.sequence() == 1);
     if (handle.isEmpty()) {
-      throw new BadRequest(
+      throw new RequestFailed(
           409, id + " cannot be cancelled: it is not a saga of this node's Transactions extension");
     }
     String tooLate = id + " cannot be cancelled: it has finished, or has requested its pivot";
-    return ActorClient.respond(
-        handle.get().cancel(id.client().split(":", 2)[1], reason),
-        isCancelled -> isCancelled ? accepted(id, "cancelled") : Response.error(409, tooLate));
+    return handle
+        .get()
+        .cancel(id.client().split(":", 2)[1], reason)
+        .thenApply(
+            isCancelled -> isCancelled ? accepted(id, "cancelled") : Response.error(409, tooLate));
   }
 
   private CompletionStage<Response> change(
       RequestKey id, String done, Function<ActorRef<OperatorReply>, Saga.Command> command) {
-    return ActorClient.respond(
-        sagas.ask(id, command),
-        reply ->
-            switch (reply) {
-              case Accepted it -> accepted(id, done);
-              case NoSuchSaga it -> unknown(id);
-              case NotParked it ->
-                  Response.error(
-                      409,
-                      "%s is %s: only a parked saga can be %s"
-                          .formatted(id, SagaBodies.name(it.status()), done));
-              case NotRegistered it ->
-                  Response.error(
-                      409,
-                      "%s is a saga '%s' of version %d, which its owner node does not have: restart that node with this version"
-                          .formatted(id, it.definition(), it.version()));
-            });
+    return sagas
+        .ask(id, command)
+        .thenApply(
+            reply ->
+                switch (reply) {
+                  case Accepted it -> accepted(id, done);
+                  case NoSuchSaga it -> unknown(id);
+                  case NotParked it ->
+                      Response.error(
+                          409,
+                          "%s is %s: only a parked saga can be %s"
+                              .formatted(id, SagaBodies.name(it.status()), done));
+                  case NotRegistered it ->
+                      Response.error(
+                          409,
+                          "%s is a saga '%s' of version %d, which its owner node does not have: restart that node with this version"
+                              .formatted(id, it.definition(), it.version()));
+                });
   }
 
   private static Response accepted(RequestKey id, String done) {

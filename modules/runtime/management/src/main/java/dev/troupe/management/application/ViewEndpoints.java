@@ -6,7 +6,6 @@ import dev.troupe.core.extension.Handles;
 import dev.troupe.management.api.Endpoint;
 import dev.troupe.management.api.RequestParams;
 import dev.troupe.management.api.Response;
-import dev.troupe.management.endpoints.ActorClient;
 import dev.troupe.transactions.cqrs.Generation;
 import dev.troupe.transactions.cqrs.ReadModel;
 import java.util.List;
@@ -47,8 +46,9 @@ public final class ViewEndpoints {
 
   private static CompletionStage<Response> show(ActorSystem<?> system, RequestParams params) {
     ReadModel view = DeadLetterEndpoints.named(system, ReadModel.class, params);
-    return ActorClient.respond(
-        view.status().thenCombine(view.generations(), ViewEndpoints::body), Response::ok);
+    return view.status()
+        .thenCombine(view.generations(), ViewEndpoints::body)
+        .thenApply(Response::ok);
   }
 
   private static ViewBody body(ReadModel.Status now, List<Generation> generations) {
@@ -61,8 +61,7 @@ public final class ViewEndpoints {
 
   private static CompletionStage<Response> rebuild(ActorSystem<?> system, RequestParams params) {
     ReadModel view = DeadLetterEndpoints.named(system, ReadModel.class, params);
-    return ActorClient.respond(
-        params.flag("reset") ? view.reset() : view.rebuild(),
-        done -> Response.of(202, new Rebuilding(params.part("name"))));
+    return (params.flag("reset") ? view.reset() : view.rebuild())
+        .thenApply(done -> Response.of(202, new Rebuilding(params.part("name"))));
   }
 }

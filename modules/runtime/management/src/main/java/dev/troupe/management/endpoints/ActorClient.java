@@ -1,18 +1,16 @@
 package dev.troupe.management.endpoints;
 
 import dev.troupe.core.ask.Asks;
-import dev.troupe.core.extension.OutcomeUnknownException;
-import dev.troupe.core.extension.RejectedException;
-import dev.troupe.core.extension.UnavailableException;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.ProtocolKey;
+import dev.troupe.management.api.RequestFailed;
 import dev.troupe.management.api.Response;
 import dev.troupe.resilience.Guard;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -31,14 +29,13 @@ public record ActorClient(ActorSystem<?> system, NodeContext node, Duration time
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-  /** A failed ask, with the error response for the client. */
-  public static final class RequestFailed extends RuntimeException {
-    private final transient Response response;
-
-    public RequestFailed(Response response) {
-      super(response.body().toString(), null, false, false);
-      this.response = response;
-    }
+  /**
+   * Returns this node's own actor.
+   *
+   * @param what see {@link #ask}
+   */
+  public <Q> LocalActor<Q> local(ProtocolKey<Q> key, String what) {
+    return new LocalActor<>(this, key, what, Optional.empty());
   }
 
   /** Starts discovering the actor, so that it is ready for the first request. */
@@ -70,14 +67,15 @@ public record ActorClient(ActorSystem<?> system, NodeContext node, Duration time
    */
   public <Q, R> CompletionStage<R> ask(
       ProtocolKey<Q> key, NodeId host, String what, Function<ActorRef<R>, Q> request) {
-    return ask(key, host, what, request, Response.unknown(late(what, host)));
+    return ask(
+        key, host, what, request, new RequestFailed(504, late(what, host) + Response.UNKNOWN));
   }
 
   /** Sends a read-only request, for which a timeout means that nothing was done. */
   public <Q, R> CompletionStage<R> query(
       ProtocolKey<Q> key, NodeId host, String what, Function<ActorRef<R>, Q> request) {
     String late = late(what, host) + ": nothing was done, try again";
-    return ask(key, host, what, request, Response.error(503, late));
+    return ask(key, host, what, request, new RequestFailed(503, late));
   }
 
   private String late(String what, NodeId host) {
@@ -89,7 +87,7 @@ public record ActorClient(ActorSystem<?> system, NodeContext node, Duration time
       NodeId host,
       String what,
       Function<ActorRef<R>, Q> request,
-      Response onTimeout) {
+      RequestFailed onTimeout) {
     var found = node.discovery().peers(key).find(host);
     if (found.isEmpty()) {
       return CompletableFuture.failedFuture(notFound(what, host));
@@ -99,12 +97,12 @@ public record ActorClient(ActorSystem<?> system, NodeContext node, Duration time
 
   /** Sends a request to an actor that needs no discovery. */
   public <Q, R> CompletionStage<R> ask(
-      ActorRef<Q> actor, String what, Function<ActorRef<R>, Q> request, Response onTimeout) {
+      ActorRef<Q> actor, String what, Function<ActorRef<R>, Q> request, RequestFailed onTimeout) {
     CompletionStage<R> reply = Asks.get(system).ask(actor, request, timeout);
     return reply.handle(
         (response, failure) -> {
           if (failure != null) {
-            throw new RequestFailed(failed(what, Guard.cause(failure), onTimeout));
+            throw failed(what, Guard.cause(failure), onTimeout);
           }
           return response;
         });
@@ -112,17 +110,16 @@ public record ActorClient(ActorSystem<?> system, NodeContext node, Duration time
 
   static RequestFailed notFound(String what, NodeId host) {
     return new RequestFailed(
-        Response.error(
-            503, "%s on %s is not found: nothing was done, try again".formatted(what, host)));
+        503, "%s on %s is not found: nothing was done, try again".formatted(what, host));
   }
 
-  private static Response failed(String what, Throwable cause, Response onTimeout) {
+  private static RequestFailed failed(String what, Throwable cause, RequestFailed onTimeout) {
     return switch (cause) {
       case TimeoutException late -> onTimeout;
       // Protocol messages validate their arguments in their constructors.
-      case IllegalArgumentException refused -> Response.error(400, refused.getMessage());
+      case IllegalArgumentException refused -> new RequestFailed(400, refused.getMessage());
       default ->
-          Response.error(500, "%s could not be asked: %s".formatted(what, cause.getMessage()));
+          new RequestFailed(500, "%s could not be asked: %s".formatted(what, cause.getMessage()));
     };
   }
 
@@ -131,24 +128,5 @@ public record ActorClient(ActorSystem<?> system, NodeContext node, Duration time
     var futures = stages.stream().map(CompletionStage::toCompletableFuture).toList();
     return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
         .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
-  }
-
-  /** Maps a reply, or a failure to get one, to the response. */
-  public static <R> CompletionStage<Response> respond(
-      CompletionStage<R> reply, Function<R, Response> response) {
-    return reply.handle(
-        (found, failure) -> {
-          if (failure == null) {
-            return response.apply(found);
-          }
-          return switch (Guard.cause(failure)) {
-            case RequestFailed it -> it.response;
-            case RejectedException it -> Response.error(409, it.getMessage());
-            case UnavailableException it -> Response.error(503, it.getMessage());
-            case OutcomeUnknownException it ->
-                Response.of(504, "outcome", "unknown", "error", it.getMessage());
-            default -> throw new CompletionException(failure);
-          };
-        });
   }
 }

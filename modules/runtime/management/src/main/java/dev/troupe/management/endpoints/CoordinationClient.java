@@ -19,6 +19,7 @@ import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.Peers;
 import dev.troupe.core.node.ProtocolKey;
 import dev.troupe.management.api.Json;
+import dev.troupe.management.api.RequestFailed;
 import dev.troupe.management.api.RequestParams;
 import dev.troupe.management.api.Response;
 import java.time.Duration;
@@ -53,7 +54,7 @@ final class CoordinationClient {
 
   /**
    * Returns the outcome of a request. The group's client enforces the timeout. The stage may fail;
-   * see {@link ActorClient#respond}.
+   * see {@link RequestFailed}.
    */
   <R> CompletionStage<Outcome<R>> outcome(Ask<R> request, Duration within) {
     var client = clients.find(self);
@@ -68,7 +69,7 @@ final class CoordinationClient {
   }
 
   CompletionStage<Response> ask(Ask<?> request) {
-    return ActorClient.respond(outcome(request, timeout), CoordinationClient::response);
+    return outcome(request, timeout).thenApply(CoordinationClient::response);
   }
 
   /** Applies a command, at most once per idempotency key if the HTTP request has one. */

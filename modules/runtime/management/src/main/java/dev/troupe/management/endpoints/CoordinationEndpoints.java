@@ -19,6 +19,7 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.management.api.BadRequest;
 import dev.troupe.management.api.Endpoint;
 import dev.troupe.management.api.Endpoints.BodyLimit;
+import dev.troupe.management.api.RequestFailed;
 import dev.troupe.management.api.RequestParams;
 import dev.troupe.management.api.Response;
 import dev.troupe.management.endpoints.CoordinationBodies.Claim;
@@ -119,10 +120,7 @@ public final class CoordinationEndpoints {
               (endpoints, params) -> endpoints.group.ask(new Key.Get(params.part("key")))),
           Endpoint.deduplicated(
               Endpoint.post(
-                  Key.Written.class,
-                  "/keys",
-                  Writes.class,
-                  (endpoints, params, form) -> endpoints.write(params, form))),
+                  Key.Written.class, "/keys", Writes.class, CoordinationEndpoints::write)),
           Endpoint.get(
               Key.Events.class,
               "/changes?prefix=app/&after=0&limit=100",
@@ -242,10 +240,10 @@ public final class CoordinationEndpoints {
    * @param ringChanges whether the store keeps its ring among the keys
    */
   public CoordinationEndpoints(
-      ActorSystem<?> system, NodeContext node, Duration patience, boolean ringChanges) {
+      ActorSystem<?> system, NodeContext node, Duration timeout, boolean ringChanges) {
     this.system = system;
     this.ringChanges = ringChanges;
-    this.group = new CoordinationClient(system, node, patience);
+    this.group = new CoordinationClient(system, node, timeout);
   }
 
   private static long after(RequestParams params) {
@@ -289,12 +287,13 @@ public final class CoordinationEndpoints {
   }
 
   private CompletionStage<Response> queues(String after, int limit) {
-    return ActorClient.respond(
-        group.outcome(new Requests.ListQueues(after, limit), group.timeout()),
-        outcome ->
-            outcome instanceof Answered<Requests.QueuePage>(var page)
-                ? Response.ok(withEmptyQueues(page, after, limit))
-                : CoordinationClient.response(outcome));
+    return group
+        .outcome(new Requests.ListQueues(after, limit), group.timeout())
+        .thenApply(
+            outcome ->
+                outcome instanceof Answered<Requests.QueuePage>(var page)
+                    ? Response.ok(withEmptyQueues(page, after, limit))
+                    : CoordinationClient.response(outcome));
   }
 
   /** The group forgets a queue without jobs, so those of this node's workers are added. */
@@ -313,43 +312,39 @@ public final class CoordinationEndpoints {
   /** A job never moves to another queue, so the check cannot become stale. */
   private CompletionStage<Response> changeJob(RequestParams params, Change<?> command) {
     long job = params.number("job");
-    var response =
-        group
-            .outcome(new Requests.FindJob(job), group.timeout())
-            .thenCompose(
-                found ->
-                    switch (found) {
-                      case Answered<Requests.JobQueue>(Requests.JobQueue(var queue))
-                          when queue.isPresent() && !queue.get().equals(params.part("queue")) ->
-                          CompletableFuture.completedFuture(
-                              Response.error(
-                                  404,
-                                  "job %d is not in queue %s: nothing was changed"
-                                      .formatted(job, params.part("queue"))));
-                      case NotDone<Requests.JobQueue> unavailable ->
-                          CompletableFuture.completedFuture(CoordinationClient.response(found));
-                      // Also during an upgrade, when an older leader rejects the query.
-                      default -> group.change(params, command);
-                    });
-    return ActorClient.respond(response, it -> it);
+    return group
+        .outcome(new Requests.FindJob(job), group.timeout())
+        .thenCompose(
+            found ->
+                switch (found) {
+                  case Answered<Requests.JobQueue>(Requests.JobQueue(var queue))
+                      when queue.isPresent() && !queue.get().equals(params.part("queue")) ->
+                      CompletableFuture.completedFuture(
+                          Response.error(
+                              404,
+                              "job %d is not in queue %s: nothing was changed"
+                                  .formatted(job, params.part("queue"))));
+                  case NotDone<Requests.JobQueue> unavailable ->
+                      CompletableFuture.completedFuture(CoordinationClient.response(found));
+                  // Also during an upgrade, when an older leader rejects the query.
+                  default -> group.change(params, command);
+                });
   }
 
   /** Reports "no changes" only after a linearizable read: an isolated member sees none either. */
   private CompletionStage<Response> changes(Key.Watch watch) {
-    var response =
-        group
-            .outcome(watch, group.timeout())
-            .thenCompose(
-                outcome ->
-                    switch (outcome) {
-                      case NotDone<Key.WatchReply> timedOut ->
-                          confirmQuorum(new Key.Events(List.of(), watch.after()));
-                      case Answered<Key.WatchReply>(Key.Events none) when none.events().isEmpty() ->
-                          confirmQuorum(none);
-                      default ->
-                          CompletableFuture.completedFuture(CoordinationClient.response(outcome));
-                    });
-    return ActorClient.respond(response, it -> it);
+    return group
+        .outcome(watch, group.timeout())
+        .thenCompose(
+            outcome ->
+                switch (outcome) {
+                  case NotDone<Key.WatchReply> timedOut ->
+                      confirmQuorum(new Key.Events(List.of(), watch.after()));
+                  case Answered<Key.WatchReply>(Key.Events none) when none.events().isEmpty() ->
+                      confirmQuorum(none);
+                  default ->
+                      CompletableFuture.completedFuture(CoordinationClient.response(outcome));
+                });
   }
 
   private CompletionStage<Response> confirmQuorum(Key.Events none) {
@@ -376,14 +371,13 @@ public final class CoordinationEndpoints {
   private CompletionStage<Response> permit(String name, long perSecond) {
     var coordination = Coordination.of(system).toCompletableFuture();
     if (!coordination.isDone()) {
-      return CompletableFuture.completedFuture(
-          Response.error(503, "coordination is not running on this node, or not ready yet"));
+      throw new RequestFailed(503, "coordination is not running on this node, or not ready yet");
     }
     RateLimiter limiter;
     try {
       limiter = RateLimiter.start(coordination.join(), name, perSecond);
     } catch (IllegalStateException e) {
-      return CompletableFuture.completedFuture(Response.error(429, e.getMessage()));
+      throw new RequestFailed(429, e.getMessage());
     }
     return limiter
         .acquire()

@@ -59,13 +59,11 @@ final class LockAcquisition {
 
   CompletionStage<Response> run() {
     Change<?> command = params.flag("reentrant", true) ? acquire : new Requests.Hold(acquire);
-    var response =
-        givenTicket > 0
-            ? awaitTurn(givenTicket)
-            : group
-                .outcome(CoordinationClient.keyed(params, command), group.timeout())
-                .thenCompose(this::awaitIfQueued);
-    return ActorClient.respond(response, it -> it);
+    return givenTicket > 0
+        ? awaitTurn(givenTicket)
+        : group
+            .outcome(CoordinationClient.keyed(params, command), group.timeout())
+            .thenCompose(this::awaitIfQueued);
   }
 
   private CompletionStage<Response> awaitIfQueued(Outcome<?> outcome) {

@@ -45,32 +45,18 @@ public record OutboxEndpoints(ActorSystem<?> system) {
   public static final List<Endpoint<OutboxEndpoints>> ENDPOINTS =
       List.of(
           Endpoint.get(Names.class, "/outboxes", (endpoints, params) -> endpoints.list()),
-          Endpoint.get(
-              StatusBody.class,
-              "/outboxes/{name}",
-              (endpoints, params) -> endpoints.status(params)),
-          Endpoint.get(
-              DeadLetterPage.class, LETTERS, (endpoints, params) -> endpoints.deadLetters(params)),
+          Endpoint.get(StatusBody.class, "/outboxes/{name}", OutboxEndpoints::status),
+          Endpoint.get(DeadLetterPage.class, LETTERS, OutboxEndpoints::deadLetters),
+          Endpoint.admin(
+              Endpoint.post(Resolved.class, LETTERS + "/{key}/redrive", OutboxEndpoints::redrive)),
           Endpoint.admin(
               Endpoint.post(
-                  Resolved.class,
-                  LETTERS + "/{key}/redrive",
-                  (endpoints, params) -> endpoints.redrive(params))),
+                  Redriven.class, "/outboxes/{name}/redrive", OutboxEndpoints::redriveAll)),
           Endpoint.admin(
-              Endpoint.post(
-                  Redriven.class,
-                  "/outboxes/{name}/redrive",
-                  (endpoints, params) -> endpoints.redriveAll(params))),
-          Endpoint.admin(
-              Endpoint.post(
-                  Reset.class,
-                  "/outboxes/{name}/reset",
-                  (endpoints, params) -> endpoints.resetOffset(params))),
+              Endpoint.post(Reset.class, "/outboxes/{name}/reset", OutboxEndpoints::resetOffset)),
           Endpoint.admin(
               Endpoint.delete(
-                  Resolved.class,
-                  LETTERS + "/{key}?reason=refunded",
-                  (endpoints, params) -> endpoints.drop(params))));
+                  Resolved.class, LETTERS + "/{key}?reason=refunded", OutboxEndpoints::drop)));
 
   private CompletionStage<Response> list() {
     return CompletableFuture.completedFuture(
@@ -88,7 +74,7 @@ public record OutboxEndpoints(ActorSystem<?> system) {
   }
 
   private CompletionStage<Response> status(RequestParams params) {
-    return ActorClient.respond(outbox(params).status(), OutboxEndpoints::status);
+    return outbox(params).status().thenApply(OutboxEndpoints::status);
   }
 
   private static Response status(Status now) {
@@ -103,11 +89,12 @@ public record OutboxEndpoints(ActorSystem<?> system) {
   }
 
   private CompletionStage<Response> deadLetters(RequestParams params) {
-    return ActorClient.respond(
-        outbox(params).deadLetters(),
-        letters ->
-            Response.ok(
-                new DeadLetterPage(letters.stream().map(OutboxEndpoints::letter).toList())));
+    return outbox(params)
+        .deadLetters()
+        .thenApply(
+            letters ->
+                Response.ok(
+                    new DeadLetterPage(letters.stream().map(OutboxEndpoints::letter).toList())));
   }
 
   private static DeadLetterBody letter(DeadLetter letter) {
@@ -126,12 +113,11 @@ public record OutboxEndpoints(ActorSystem<?> system) {
   }
 
   private CompletionStage<Response> redriveAll(RequestParams params) {
-    return ActorClient.respond(
-        outbox(params).retryAll(), count -> Response.ok(new Redriven(count)));
+    return outbox(params).retryAll().thenApply(count -> Response.ok(new Redriven(count)));
   }
 
   private CompletionStage<Response> resetOffset(RequestParams params) {
-    return ActorClient.respond(outbox(params).resetOffset(), done -> Response.ok(new Reset(true)));
+    return outbox(params).resetOffset().thenApply(done -> Response.ok(new Reset(true)));
   }
 
   private CompletionStage<Response> drop(RequestParams params) {
@@ -147,8 +133,7 @@ public record OutboxEndpoints(ActorSystem<?> system) {
   private static CompletionStage<Response> decided(
       RequestParams params, CompletionStage<Boolean> decision, String done) {
     String key = params.part("key");
-    return ActorClient.respond(
-        decision,
+    return decision.thenApply(
         found ->
             found
                 ? Response.ok(new Resolved(key, done))

@@ -2,7 +2,6 @@ package dev.troupe.management.endpoints;
 
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
-import dev.troupe.management.api.BadRequest;
 import dev.troupe.management.api.Endpoint;
 import dev.troupe.management.api.Response;
 import dev.troupe.replication.antientropy.AntiEntropy;
@@ -36,37 +35,28 @@ public final class RepairEndpoints {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private final NodeId self;
-  private final ActorClient actors;
-  private final boolean isHome;
+  private final LocalActor<AntiEntropy.Command> antiEntropy;
 
   /**
-   * @param isHome whether this node stores keys
+   * @param isReplica whether this node stores keys
    */
-  public RepairEndpoints(ActorSystem<?> system, NodeContext node, boolean isHome) {
+  public RepairEndpoints(ActorSystem<?> system, NodeContext node, boolean isReplica) {
+    String off = node.id() + " stores no keys: ask one of the nodes in troupe.store.nodes";
     this.self = node.id();
-    this.actors = new ActorClient(system, node, TIMEOUT);
-    this.isHome = isHome;
-    if (isHome) {
-      actors.discover(AntiEntropy.KEY, self);
-    }
+    this.antiEntropy =
+        new ActorClient(system, node, TIMEOUT)
+            .local(AntiEntropy.KEY, "anti-entropy")
+            .runningIf(isReplica, 400, off);
   }
 
   private CompletionStage<Response> ask(
       Function<ActorRef<Progress>, AntiEntropy.Command> question) {
-    if (!isHome) {
-      throw new BadRequest(
-          "%s stores no keys: ask one of the nodes in troupe.store.nodes".formatted(self));
-    }
-    return ActorClient.respond(
-        actors.ask(AntiEntropy.KEY, self, "anti-entropy", question),
-        progress ->
-            Response.ok(
-                new RepairBody(
-                    self.name(),
-                    progress.comparisons(),
-                    progress.done(),
-                    progress.brought(),
-                    progress.sent(),
-                    progress.silent().stream().map(NodeId::name).toList())));
+    return antiEntropy.ask(question).thenApply(this::body).thenApply(Response::ok);
+  }
+
+  private RepairBody body(Progress it) {
+    var silent = it.silent().stream().map(NodeId::name).toList();
+    return new RepairBody(
+        self.name(), it.comparisons(), it.done(), it.brought(), it.sent(), silent);
   }
 }

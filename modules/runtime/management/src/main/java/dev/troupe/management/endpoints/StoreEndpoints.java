@@ -29,7 +29,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -52,17 +51,17 @@ public final class StoreEndpoints {
 
   public static final List<Endpoint<StoreEndpoints>> ENDPOINTS =
       List.of(
-          Endpoint.get(ReplicaBody.class, "/store", (endpoints, params) -> endpoints.home()),
+          Endpoint.get(ReplicaBody.class, "/store", (endpoints, params) -> endpoints.partitions()),
           Endpoint.get(
               StoreKeys.KeyPage.class,
               "/store-keys?after=KEY&limit=100",
-              (endpoints, params) -> new StoreKeys(endpoints.store()).list(params)),
+              (endpoints, params) -> new StoreKeys(endpoints.store.require()).list(params)),
           Endpoint.get(
               ReadBody.class,
               "/store/{key}?level=one|zone|sloppy|quorum|all&session=SESSION",
               (endpoints, params) ->
                   params.query("session").isPresent()
-                      ? endpoints.sessions().get(params, params.query("session").get())
+                      ? endpoints.sessions.get(params, params.query("session").get())
                       : endpoints.get(params.part("key"), params.query("level"))),
           Endpoint.notIdempotent(
               Endpoint.put(
@@ -80,17 +79,22 @@ public final class StoreEndpoints {
   /** Added to the store's own timeout, so that the store's reply arrives first. */
   private static final Duration GRACE = Duration.ofSeconds(1);
 
+  static final String NO_STORE = "This cluster has no store: troupe.store.nodes is empty.";
+
   private final NodeContext node;
-  private final Optional<ActorClient> actors;
+  private final LocalActor<Store.Command> store;
+  private final StoreSessionEndpoints sessions;
 
   /**
    * @param timeout the store's timeout; empty if this cluster has no store
    */
   public StoreEndpoints(ActorSystem<?> system, NodeContext node, Optional<Duration> timeout) {
     this.node = node;
-    this.actors =
-        timeout.map(
-            time -> new ActorClient(system, node, time.plus(GRACE)).discover(Store.KEY, node.id()));
+    this.store =
+        new ActorClient(system, node, timeout.orElse(Duration.ZERO).plus(GRACE))
+            .local(Store.KEY, "the store")
+            .runningIf(timeout.isPresent(), 400, NO_STORE);
+    this.sessions = new StoreSessionEndpoints(store);
   }
 
   /**
@@ -101,21 +105,17 @@ public final class StoreEndpoints {
    * @throws BadRequest if a parameter is invalid
    */
   public CompletionStage<Response> get(String key, Optional<String> level) {
-    return ActorClient.respond(look(key, level(level)), StoreEndpoints::read);
-  }
-
-  private StoreSessionEndpoints sessions() {
-    return new StoreSessionEndpoints(store(), node.id());
+    return look(key, level(level)).thenApply(StoreEndpoints::read);
   }
 
   private CompletionStage<Response> put(RequestParams params, StoreBody form) {
     var session = params.query("session");
     if (session.isPresent()) {
       var value = Optional.of(value(form));
-      return sessions().write(params, session.get(), value, Optional.ofNullable(form.context()));
+      return sessions.write(params, session.get(), value, Optional.ofNullable(form.context()));
     }
     return params.query("token").isPresent()
-        ? putFenced(params, form)
+        ? write(params, form.context(), Optional.of(value(form)))
         : put(params.part("key"), params.query("level"), form);
   }
 
@@ -123,7 +123,7 @@ public final class StoreEndpoints {
     var session = params.query("session");
     var context = params.query("context");
     if (session.isPresent()) {
-      return sessions().write(params, session.get(), Optional.empty(), context);
+      return sessions.write(params, session.get(), Optional.empty(), context);
     }
     return params.query("token").isPresent()
         ? write(params, context.orElse(""), Optional.empty())
@@ -131,22 +131,18 @@ public final class StoreEndpoints {
   }
 
   private CompletionStage<GetReply> look(String key, Level level) {
-    return store()
-        .query(
-            Store.KEY,
-            node.id(),
-            "the store",
-            (ActorRef<GetReply> replyTo) -> new Store.Get(key, level, replyTo));
+    return store.<GetReply>query(replyTo -> new Store.Get(key, level, replyTo));
   }
 
   /** Returns how many of this node's partitions are still being copied, and from which nodes. */
-  public CompletionStage<Response> home() {
-    return ActorClient.respond(
-        store().query(Store.KEY, node.id(), "the store", Store.GetHome::new),
-        home ->
-            Response.ok(
-                new ReplicaBody(
-                    node.id().name(), home.partitions(), home.copying(), names(home.from()))));
+  public CompletionStage<Response> partitions() {
+    return store
+        .query(Store.GetHome::new)
+        .thenApply(
+            it ->
+                Response.ok(
+                    new ReplicaBody(
+                        node.id().name(), it.partitions(), it.copying(), names(it.from()))));
   }
 
   /**
@@ -156,14 +152,10 @@ public final class StoreEndpoints {
    * @throws BadRequest if a parameter is invalid
    */
   public CompletionStage<Response> put(String key, Optional<String> level, StoreBody form) {
-    Level params = level(level);
+    Level wanted = level(level);
     var context = StoreContext.parse(key, form.context());
     var value = value(form);
-    return write(key, context, seen -> replyTo -> new Store.Put(key, value, seen, params, replyTo));
-  }
-
-  private CompletionStage<Response> putFenced(RequestParams params, StoreBody form) {
-    return write(params, form.context(), Optional.of(value(form)));
+    return write(key, context, (seen, replyTo) -> new Store.Put(key, value, seen, wanted, replyTo));
   }
 
   /**
@@ -178,29 +170,24 @@ public final class StoreEndpoints {
     }
     var seen = StoreContext.parse(key, context).seen();
     long token = params.number("token", 1, Long.MAX_VALUE, 0);
-    return ActorClient.respond(
-        store()
-            .ask(
-                Store.KEY,
-                node.id(),
-                "the store",
-                (ActorRef<FencedReply> replyTo) ->
-                    new Store.PutFenced(key, value, seen, level, token, replyTo)),
-        reply ->
-            switch (reply) {
-              case StaleToken(var same, long highest) ->
-                  Response.of(
-                      409,
-                      "key",
-                      key,
-                      "token",
-                      highest,
-                      "error",
-                      "Nothing was written: the key has the higher fencing token %d, so another client holds the lock now."
-                          .formatted(highest));
-              case NotBegun(var reason) -> read(reason);
-              case Tried(var outcome) -> written(outcome);
-            });
+    return store
+        .<FencedReply>ask(replyTo -> new Store.PutFenced(key, value, seen, level, token, replyTo))
+        .thenApply(
+            reply ->
+                switch (reply) {
+                  case StaleToken(var same, long highest) ->
+                      Response.of(
+                          409,
+                          "key",
+                          key,
+                          "token",
+                          highest,
+                          "error",
+                          "Nothing was written: the key has the higher fencing token %d, so another client holds the lock now."
+                              .formatted(highest));
+                  case NotBegun(var reason) -> read(reason);
+                  case Tried(var outcome) -> written(outcome);
+                });
   }
 
   private static Bytes value(StoreBody form) {
@@ -218,44 +205,35 @@ public final class StoreEndpoints {
    */
   public CompletionStage<Response> delete(
       String key, Optional<String> level, Optional<String> context) {
-    Level params = level(level);
+    Level wanted = level(level);
     return write(
         key,
         StoreContext.parse(key, context.orElse(null)),
-        seen -> replyTo -> new Store.Delete(key, seen, params, replyTo));
+        (seen, replyTo) -> new Store.Delete(key, seen, wanted, replyTo));
   }
 
   private interface Write {
-    Store.Command of(ActorRef<PutReply> replyTo);
+    Store.Command of(VersionVector seen, ActorRef<PutReply> replyTo);
   }
 
   /**
    * A context without a checksum may cover writes that have not happened yet, and would hide them.
    * So it is limited to what a quorum of the key's replicas knows.
    */
-  private CompletionStage<Response> write(
-      String key, StoreContext context, Function<VersionVector, Write> write) {
+  private CompletionStage<Response> write(String key, StoreContext context, Write write) {
     if (context.checked() || context.seen().equals(VersionVector.EMPTY)) {
-      return write(write.apply(context.seen()));
+      return write(write, context.seen());
     }
-    var known = look(key, Level.QUORUM);
-    return ActorClient.respond(
-        known.thenCompose(
+    return look(key, Level.QUORUM)
+        .thenCompose(
             reply ->
-                reply instanceof Found(var same, var siblings, var homes)
-                    ? write(write.apply(context.seen().meet(siblings.context())))
-                    : CompletableFuture.completedFuture(read(reply))),
-        Function.identity());
+                reply instanceof Found found
+                    ? write(write, context.seen().meet(found.siblings().context()))
+                    : CompletableFuture.completedFuture(read(reply)));
   }
 
-  private CompletionStage<Response> write(Write write) {
-    return ActorClient.respond(
-        store().ask(Store.KEY, node.id(), "the store", write::of), StoreEndpoints::written);
-  }
-
-  private ActorClient store() {
-    return actors.orElseThrow(
-        () -> new BadRequest("This cluster has no store: troupe.store.nodes is empty."));
+  private CompletionStage<Response> write(Write write, VersionVector seen) {
+    return store.<PutReply>ask(to -> write.of(seen, to)).thenApply(StoreEndpoints::written);
   }
 
   static Level level(Optional<String> name) {
@@ -270,7 +248,7 @@ public final class StoreEndpoints {
 
   static Response read(GetReply reply) {
     return switch (reply) {
-      case Found(var key, var siblings, var homes) -> {
+      case Found(var key, var siblings, var replicas) -> {
         List<String> values =
             siblings.values().stream()
                 .map(Content::value)
@@ -283,24 +261,21 @@ public final class StoreEndpoints {
                 key,
                 values,
                 StoreContext.text(key, siblings.context()),
-                names(homes),
+                names(replicas),
                 Optional.empty()));
       }
-      case NotEnough(var key, var homes, var needed, var copying) ->
-          Response.of(
-              503,
-              "error",
-              "%d of the key's replicas responded, but this level needs %d%s. Retry, or use a lower level."
-                  .formatted(
-                      homes.size(),
-                      needed,
-                      copying.isEmpty()
-                          ? ""
-                          : "; a replica on a new disk counts only after it has copied from all others"),
-              "answered",
-              names(homes),
-              "copying",
-              names(copying));
+      case NotEnough(var key, var replicas, var needed, var copying) ->
+          Response.error(
+                  503,
+                  "%d of the key's replicas responded, but this level needs %d%s. Retry, or use a lower level."
+                      .formatted(
+                          replicas.size(),
+                          needed,
+                          copying.isEmpty()
+                              ? ""
+                              : "; a replica on a new disk counts only after it has copied from all others"))
+              .with("answered", names(replicas))
+              .with("copying", names(copying));
       case Overloaded(var limit) -> overloaded(limit);
       case Refused(var reason) -> Response.error(400, reason);
     };
@@ -308,24 +283,17 @@ public final class StoreEndpoints {
 
   static Response written(PutReply reply) {
     return switch (reply) {
-      case Written(var key, var dot, var homes) ->
-          Response.ok(new WriteBody(key, dot.toString(), names(homes), Optional.empty()));
-      case NotEnough(var key, var homes, var needed, var none) ->
-          Response.of(
-              504,
-              "outcome",
-              "unknown",
-              "error",
-              "%d of the key's replicas acknowledged the write, but this level needs %d. It may still become visible; read before you write again."
-                  .formatted(homes.size(), needed),
-              "acknowledged",
-              names(homes));
+      case Written(var key, var dot, var replicas) ->
+          Response.ok(new WriteBody(key, dot.toString(), names(replicas), Optional.empty()));
+      case NotEnough(var key, var replicas, var needed, var none) ->
+          Response.error(
+                  504,
+                  "%d of the key's replicas acknowledged the write, but this level needs %d. It may still become visible; read before you write again."
+                      .formatted(replicas.size(), needed))
+              .with("acknowledged", names(replicas));
       case Unknown(var key, var silent) ->
-          Response.of(
+          Response.error(
               504,
-              "outcome",
-              "unknown",
-              "error",
               silent
                   + " did not respond. The write may still become visible; read before you write again.");
       case Overloaded(var limit) -> overloaded(limit);

@@ -3,6 +3,7 @@ package dev.troupe.management.endpoints;
 import static java.util.concurrent.CompletableFuture.failedStage;
 
 import dev.troupe.core.node.NodeId;
+import dev.troupe.management.api.RequestFailed;
 import dev.troupe.management.api.RequestParams;
 import dev.troupe.management.api.Response;
 import dev.troupe.replication.partition.Directory;
@@ -28,8 +29,9 @@ record StoreKeys(ActorClient actors) {
     int limit = (int) params.number("limit", 1, 1_000, 100);
     CompletionStage<Directory> directory =
         actors.query(Store.KEY, actors.node().id(), "the store", Store.GetDirectory::new);
-    return ActorClient.respond(
-        directory.thenCompose(it -> pages(it, after)), pages -> Response.ok(merged(pages, limit)));
+    return directory
+        .thenCompose(it -> pages(it, after))
+        .thenApply(pages -> Response.ok(merged(pages, limit)));
   }
 
   private CompletionStage<List<Page>> pages(Directory directory, String after) {
@@ -95,6 +97,6 @@ record StoreKeys(ActorClient actors) {
   }
 
   private static <T> CompletionStage<T> unavailable(String reason) {
-    return failedStage(new ActorClient.RequestFailed(Response.error(503, reason + ": try again")));
+    return failedStage(new RequestFailed(503, reason + ": try again"));
   }
 }

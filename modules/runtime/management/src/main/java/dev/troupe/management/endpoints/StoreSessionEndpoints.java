@@ -1,7 +1,6 @@
 package dev.troupe.management.endpoints;
 
 import dev.troupe.core.Bytes;
-import dev.troupe.core.node.NodeId;
 import dev.troupe.management.api.BadRequest;
 import dev.troupe.management.api.RequestParams;
 import dev.troupe.management.api.Response;
@@ -15,23 +14,16 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/**
- * Reads and writes keys within a client's session. Each response contains the updated session.
- *
- * @param self the coordinating node
- */
-record StoreSessionEndpoints(ActorClient store, NodeId self) {
+/** Reads and writes keys within a client's session. Each response contains the updated session. */
+record StoreSessionEndpoints(LocalActor<Store.Command> store) {
 
   CompletionStage<Response> get(RequestParams params, String text) {
     var session = session(params, text);
     Level level = StoreEndpoints.level(params.query("level"));
-    return ActorClient.respond(
-        store.query(
-            Store.KEY,
-            self,
-            "the store",
-            (ActorRef<GetReply> to) -> session.get(params.part("key"), level, to)),
-        reply -> with(StoreEndpoints.read(reply), session.after(reply)));
+    return store
+        .<GetReply>query(to -> session.get(params.part("key"), level, to))
+        .thenApply(
+            reply -> StoreEndpoints.read(reply).with("session", session.after(reply).text()));
   }
 
   /**
@@ -51,9 +43,10 @@ record StoreSessionEndpoints(ActorClient store, NodeId self) {
             value.isPresent()
                 ? session.put(key, value.get(), level, to)
                 : session.delete(key, level, to);
-    return ActorClient.respond(
-        store.ask(Store.KEY, self, "the store", write),
-        reply -> with(StoreEndpoints.written(reply), session.after(reply)));
+    return store
+        .ask(write)
+        .thenApply(
+            reply -> StoreEndpoints.written(reply).with("session", session.after(reply).text()));
   }
 
   private static Session session(RequestParams params, String text) {
@@ -65,10 +58,5 @@ record StoreSessionEndpoints(ActorClient store, NodeId self) {
     } catch (IllegalArgumentException e) {
       throw new BadRequest("session: " + e.getMessage());
     }
-  }
-
-  private static Response with(Response answer, Session session) {
-    answer.fields().put("session", session.text());
-    return answer;
   }
 }

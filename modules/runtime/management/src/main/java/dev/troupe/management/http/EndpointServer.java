@@ -1,10 +1,10 @@
 package dev.troupe.management.http;
 
 import dev.troupe.core.access.Tokens;
-import dev.troupe.management.api.BadRequest;
 import dev.troupe.management.api.Endpoints;
 import dev.troupe.management.api.Endpoints.Call;
 import dev.troupe.management.api.Json;
+import dev.troupe.management.api.RequestFailed;
 import dev.troupe.management.api.Response;
 import dev.troupe.resilience.Guard;
 import dev.troupe.resilience.deadline.Deadline;
@@ -60,7 +60,7 @@ public final class EndpointServer {
     Call call;
     try {
       call = endpoints.call(request.method().name(), target);
-    } catch (BadRequest e) {
+    } catch (RequestFailed e) {
       return reject(request, refused(e, target));
     }
     var denial = access.check(request, target, call.role());
@@ -147,7 +147,7 @@ public final class EndpointServer {
         .reduce((one, other) -> one + ", " + other);
   }
 
-  private HttpResponse refused(BadRequest reason, String target) {
+  private HttpResponse refused(RequestFailed reason, String target) {
     var response = response(reason.answer());
     return reason.answer().status() == 405
         ? response.addHeader(

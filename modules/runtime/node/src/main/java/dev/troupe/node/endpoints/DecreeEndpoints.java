@@ -11,6 +11,7 @@ import dev.troupe.management.api.Endpoint;
 import dev.troupe.management.api.Endpoints.BodyLimit;
 import dev.troupe.management.api.Response;
 import dev.troupe.management.endpoints.ActorClient;
+import dev.troupe.management.endpoints.LocalActor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -58,18 +59,18 @@ public final class DecreeEndpoints {
   /** Lets the reply to Paxos's own timeout arrive first. */
   private static final Duration GRACE = Duration.ofSeconds(1);
 
-  private final NodeContext node;
-  private final Optional<ActorClient> actors;
+  private final LocalActor<Paxos.Command> paxos;
 
   /**
    * @param system this node's actor system
    * @param timeout the Paxos timeout; empty if this node does not run Paxos
    */
   public DecreeEndpoints(ActorSystem<?> system, NodeContext node, Optional<Duration> timeout) {
-    this.node = node;
-    this.actors =
-        timeout.map(
-            time -> new ActorClient(system, node, time.plus(GRACE)).discover(Paxos.KEY, node.id()));
+    String off = "this node takes no part in Paxos: ask one with the role decrees";
+    this.paxos =
+        new ActorClient(system, node, timeout.orElse(Duration.ZERO).plus(GRACE))
+            .local(Paxos.KEY, "Paxos")
+            .runningIf(timeout.isPresent(), 400, off);
   }
 
   /**
@@ -85,11 +86,8 @@ public final class DecreeEndpoints {
     }
     return ask(
         replyTo -> new Paxos.Propose(decree, value, replyTo),
-        Response.of(
+        Response.error(
             504,
-            "outcome",
-            "unknown",
-            "error",
             "no quorum answered in time: the value may yet be chosen; propose it again, or "
                 + "read the decree"));
   }
@@ -107,44 +105,36 @@ public final class DecreeEndpoints {
 
   private CompletionStage<Response> ask(
       Function<ActorRef<Paxos.Answer>, Paxos.Command> question, Response unknown) {
-    return ActorClient.respond(
-        keeper().ask(Paxos.KEY, node.id(), "Paxos", question),
-        reply ->
-            switch (reply) {
-              case Chosen(var decree, var value) -> Response.ok(new ChosenBody(decree, value));
-              case Unknown none -> unknown;
-              case Overloaded full ->
-                  Response.error(
-                      429,
-                      "too many requests are in flight on this node: nothing was done, try later");
-            });
+    return paxos
+        .ask(question)
+        .thenApply(
+            reply ->
+                switch (reply) {
+                  case Chosen(var decree, var value) -> Response.ok(new ChosenBody(decree, value));
+                  case Unknown none -> unknown;
+                  case Overloaded full ->
+                      Response.error(
+                          429,
+                          "too many requests are in flight on this node: nothing was done, try later");
+                });
   }
 
   /** Returns this node's local state of the decree, for operators. */
   public CompletionStage<Response> status(String decree) {
-    return ActorClient.respond(
-        keeper()
-            .ask(
-                Paxos.KEY,
-                node.id(),
-                "Paxos",
-                (ActorRef<Paxos.Status> replyTo) -> new Paxos.GetStatus(decree, replyTo)),
-        status ->
-            Response.ok(
-                new StatusBody(
-                    status.node().name(),
-                    status.decree(),
-                    status.phase().name().toLowerCase(Locale.ROOT),
-                    status.promised().map(Object::toString),
-                    status
-                        .accepted()
-                        .map(it -> new AcceptedBody(it.ballot().toString(), it.value())),
-                    status.chosen())));
-  }
-
-  private ActorClient keeper() {
-    return actors.orElseThrow(
-        () -> new BadRequest("this node takes no part in Paxos: ask one with the role decrees"));
+    return paxos
+        .<Paxos.Status>ask(replyTo -> new Paxos.GetStatus(decree, replyTo))
+        .thenApply(
+            status ->
+                Response.ok(
+                    new StatusBody(
+                        status.node().name(),
+                        status.decree(),
+                        status.phase().name().toLowerCase(Locale.ROOT),
+                        status.promised().map(Object::toString),
+                        status
+                            .accepted()
+                            .map(it -> new AcceptedBody(it.ballot().toString(), it.value())),
+                        status.chosen())));
   }
 
   /** The body of {@code PUT /decrees/NAME}. */

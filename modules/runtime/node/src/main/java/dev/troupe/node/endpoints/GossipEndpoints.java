@@ -7,6 +7,7 @@ import dev.troupe.management.api.BadRequest;
 import dev.troupe.management.api.Endpoint;
 import dev.troupe.management.api.Response;
 import dev.troupe.management.endpoints.ActorClient;
+import dev.troupe.management.endpoints.LocalActor;
 import dev.troupe.membership.emergent.Emergent;
 import dev.troupe.membership.gossip.Entry;
 import dev.troupe.membership.gossip.Gossip;
@@ -20,9 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** The endpoints that show this node's gossip membership and set its profile. */
@@ -61,29 +60,26 @@ public final class GossipEndpoints {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-  private final ActorClient actors;
-  private final NodeId self;
-
-  private final boolean gossips;
+  private final NodeContext node;
+  private final LocalActor<Gossip.Command> member;
+  private final LocalActor<Emergent.Command> emergent;
 
   GossipEndpoints(ActorSystem<?> system, NodeContext node, EndpointSettings settings) {
-    this.actors = new ActorClient(system, node, TIMEOUT);
-    this.self = node.id();
-    this.gossips = settings.gossips();
-    if (gossips) { // start discovery now, so that it is ready for the first request
-      actors.discover(Gossip.KEY, self).discover(EMERGENT, self);
-    }
+    var actors = new ActorClient(system, node, TIMEOUT);
+    boolean gossips = settings.gossips();
+    String off = node.id() + " does not gossip: troupe.gossip.contacts names no nodes";
+    this.node = node;
+    this.member = actors.local(Gossip.KEY, "the gossip member").runningIf(gossips, 404, off);
+    this.emergent = actors.local(EMERGENT, "the emergent leader").runningIf(gossips, 404, off);
   }
 
   /** Returns 200 with the view, 404 if gossip is disabled, or 503 if the member is not ready. */
   public CompletionStage<Response> answer() {
-    requireGossip();
-    var members = ask(Gossip.GetMembership::new);
-    var traffic = ask(Gossip.GetTraffic::new);
-    var leader = actors.query(EMERGENT, self, "the emergent leader", Emergent.GetLeader::new);
-    var view =
-        leader.thenCompose(it -> members.thenCombine(traffic, (all, sent) -> view(all, sent, it)));
-    return ActorClient.respond(view, Function.identity());
+    var members = member.query(Gossip.GetMembership::new);
+    var traffic = member.query(Gossip.GetTraffic::new);
+    var leader = emergent.query(Emergent.GetLeader::new);
+    return leader.thenCompose(
+        it -> members.thenCombine(traffic, (all, sent) -> view(all, sent, it)));
   }
 
   /**
@@ -94,30 +90,20 @@ public final class GossipEndpoints {
    */
   public CompletionStage<Response> describe(ProfileBody description) {
     List<Property> properties = description.asProperties();
-    requireGossip();
-    var changed = ask(Gossip.GetMembership::new).thenCompose(it -> set(me(it), properties));
-    return ActorClient.respond(changed, after -> Response.ok(member(me(after), after)));
+    var changed =
+        member.query(Gossip.GetMembership::new).thenCompose(it -> set(me(it), properties));
+    return changed.thenApply(after -> Response.ok(member(me(after), after)));
   }
 
   private CompletionStage<Membership> set(Entry own, List<Property> properties) {
     Profile before = own.profile();
     var after = new Profile(before.roles(), before.release(), before.load(), properties);
-    actors.node().discovery().peers(Gossip.KEY).tell(self, new Gossip.Describe(after));
-    return actors.ask(Gossip.KEY, self, "the gossip member", Gossip.GetMembership::new);
-  }
-
-  private void requireGossip() {
-    if (!gossips) {
-      throw new BadRequest(404, self + " does not gossip: troupe.gossip.contacts names no nodes");
-    }
-  }
-
-  private <R> CompletionStage<R> ask(Function<ActorRef<R>, Gossip.Command> query) {
-    return actors.query(Gossip.KEY, self, "the gossip member", query);
+    node.discovery().peers(Gossip.KEY).tell(node.id(), new Gossip.Describe(after));
+    return member.ask(Gossip.GetMembership::new);
   }
 
   private Entry me(Membership membership) {
-    return membership.members().find(self).orElseThrow();
+    return membership.members().find(node.id()).orElseThrow();
   }
 
   private static Response view(Membership membership, Traffic traffic, Emergent.Leader leader) {

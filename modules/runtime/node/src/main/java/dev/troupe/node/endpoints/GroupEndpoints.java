@@ -16,21 +16,20 @@ import dev.troupe.consensus.replicatedlog.ReplicatedLog.Transferred;
 import dev.troupe.consensus.replicatedlog.Rules;
 import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
+import dev.troupe.core.node.ProtocolKey;
 import dev.troupe.management.api.BadRequest;
 import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.RequestFailed;
 import dev.troupe.management.api.RequestParams;
 import dev.troupe.management.api.Response;
 import dev.troupe.management.endpoints.ActorClient;
-import dev.troupe.management.endpoints.ActorClient.RequestFailed;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -172,10 +171,7 @@ public final class GroupEndpoints {
    * Returns the group's status as this node's member sees it. A leader also reports its followers.
    */
   public CompletionStage<Response> status(String group) {
-    return isHosted(group)
-        ? ActorClient.respond(
-            status(group, node.id()), status -> Response.ok(GroupView.of(group, status)))
-        : notHosted(group);
+    return status(group, node.id()).thenApply(status -> Response.ok(GroupView.of(group, status)));
   }
 
   /** Transfers the leadership. Responds with 200 once the target was seen to lead. */
@@ -199,30 +195,18 @@ public final class GroupEndpoints {
    */
   public CompletionStage<Response> add(
       String group, NodeId member, MemberRole as, boolean allowUnknown) {
-    Supplier<CompletionStage<Response>> adding =
-        () ->
-            change(
-                group,
-                target ->
-                    (as == MemberRole.VOTER ? target.voters() : target.learners()).add(member),
-                member);
-    if (allowUnknown || !isHosted(group)) {
-      return adding.get();
+    Consumer<Target> addition =
+        target -> (as == MemberRole.VOTER ? target.voters() : target.learners()).add(member);
+    if (allowUnknown) {
+      return change(group, addition, member);
     }
-    return statusClient
-        .isDiscovered(ReplicatedLog.key(group), member)
-        .thenCompose(
-            isKnown ->
-                isKnown
-                    ? adding.get()
-                    : CompletableFuture.completedFuture(unknownNode(group, member)));
-  }
-
-  private static Response unknownNode(String group, NodeId member) {
-    return Response.error(
-        409,
+    String unknown =
         "no node '%s' that hosts the group %s was discovered: check its name, or start it first. To add it anyway, pass ?allow_unknown=true"
-            .formatted(member, group));
+            .formatted(member, group);
+    return statusClient
+        .isDiscovered(hosted(group), member)
+        .thenAccept(isKnown -> RequestFailed.unless(isKnown, 409, unknown))
+        .thenCompose(known -> change(group, addition, member));
   }
 
   /** Changes the rules. Responds with 200 once they apply, and with 409 as {@link #add} does. */
@@ -230,12 +214,8 @@ public final class GroupEndpoints {
     return askLeader(
         group,
         leading -> {
-          try {
-            Rules rules = form.read(leading.members().voters());
-            return replyTo -> new ChangeRules(0, rules, replyTo);
-          } catch (BadRequest e) {
-            throw new RequestFailed(Response.error(400, e.getMessage()));
-          }
+          Rules rules = form.read(leading.members().voters());
+          return replyTo -> new ChangeRules(0, rules, replyTo);
         },
         reply ->
             reply instanceof MembersChanged changed
@@ -250,12 +230,9 @@ public final class GroupEndpoints {
    * @param gone the voters whose disks are permanently lost
    */
   public CompletionStage<Response> forceNewCluster(String group, List<NodeId> gone) {
-    if (!isHosted(group)) {
-      return notHosted(group);
-    }
     CompletionStage<Reply> reply =
-        actors.ask(ReplicatedLog.key(group), node.id(), group, to -> new FoundAnew(0, gone, to));
-    return ActorClient.respond(reply, result -> members(group, result));
+        actors.ask(hosted(group), node.id(), group, to -> new FoundAnew(0, gone, to));
+    return reply.thenApply(result -> members(group, result));
   }
 
   /**
@@ -291,8 +268,7 @@ public final class GroupEndpoints {
           change.accept(target);
           if (target.voters().isEmpty()) {
             throw new RequestFailed(
-                Response.error(
-                    400, "the last voter cannot be removed: make another node a voter first"));
+                400, "the last voter cannot be removed: make another node a voter first");
           }
           return target::command;
         },
@@ -312,37 +288,31 @@ public final class GroupEndpoints {
       String group,
       Function<Status, Function<ActorRef<Reply>, Command>> request,
       Function<Reply, Response> answer) {
-    if (!isHosted(group)) {
-      return notHosted(group);
-    }
     CompletionStage<Reply> reply =
         status(group, node.id())
             .thenCompose(own -> status(group, own.leader().orElseThrow(GroupEndpoints::noLeader)))
             .thenCompose(
                 leading ->
-                    actors.ask(
-                        ReplicatedLog.key(group), leading.node(), group, request.apply(leading)));
-    return ActorClient.respond(reply, answer);
+                    actors.ask(hosted(group), leading.node(), group, request.apply(leading)));
+    return reply.thenApply(answer);
   }
 
   private CompletionStage<Status> status(String group, NodeId of) {
     CompletionStage<Reply> reply =
-        statusClient.query(ReplicatedLog.key(group), of, group, to -> new GetStatus(0, to));
+        statusClient.query(hosted(group), of, group, to -> new GetStatus(0, to));
     return reply.thenApply(Status.class::cast);
   }
 
   private static RequestFailed noLeader() {
-    return new RequestFailed(
-        Response.error(503, "no leader is known: nothing was done, try again"));
+    return new RequestFailed(503, "no leader is known: nothing was done, try again");
   }
 
-  private boolean isHosted(String group) {
-    return ReplicatedLog.isName(group)
-        && node.discovery().peers(ReplicatedLog.key(group)).find(node.id()).isPresent();
-  }
-
-  private CompletionStage<Response> notHosted(String group) {
-    return CompletableFuture.completedFuture(
-        Response.error(404, "%s hosts no group '%s'".formatted(node.id(), group)));
+  /** Returns the key of the group's members, if this node has one. */
+  private ProtocolKey<Command> hosted(String group) {
+    if (!ReplicatedLog.isName(group)
+        || node.discovery().peers(ReplicatedLog.key(group)).find(node.id()).isEmpty()) {
+      throw new RequestFailed(404, "%s hosts no group '%s'".formatted(node.id(), group));
+    }
+    return ReplicatedLog.key(group);
   }
 }

@@ -34,11 +34,8 @@ final class GroupResponses {
               "session %d or its cached response has expired: this request was not applied, but an earlier attempt may have been; open a new session"
                   .formatted(session));
       case Unknown(long id, String reason) ->
-          Response.of(
+          Response.error(
               504,
-              "outcome",
-              "unknown",
-              "error",
               reason
                   + ": it may have been done, or may yet be; with a session, repeat it as it is");
       case Refused refused -> Response.error(refused.lasting() ? 409 : 503, refused.why());

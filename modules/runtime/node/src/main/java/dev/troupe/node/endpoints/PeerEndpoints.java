@@ -2,10 +2,10 @@ package dev.troupe.node.endpoints;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.troupe.core.node.NodeContext;
-import dev.troupe.core.node.NodeId;
 import dev.troupe.management.api.Endpoint;
 import dev.troupe.management.api.Response;
 import dev.troupe.management.endpoints.ActorClient;
+import dev.troupe.management.endpoints.LocalActor;
 import dev.troupe.membership.heartbeat.Heartbeat;
 import dev.troupe.membership.heartbeat.Heartbeat.PeerView;
 import dev.troupe.membership.heartbeat.Heartbeat.View;
@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -45,31 +44,21 @@ public final class PeerEndpoints {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-  private final ActorClient actors;
-  private final NodeId self;
-
-  private final boolean beats;
+  private final LocalActor<Heartbeat.Command> heartbeat;
 
   PeerEndpoints(ActorSystem<?> system, NodeContext node, EndpointSettings settings) {
-    this.actors = new ActorClient(system, node, TIMEOUT);
-    this.self = node.id();
-
-    this.beats = settings.beats();
-    if (beats) {
-      actors.discover(Heartbeat.KEY, self);
-    }
+    String off = node.id() + " monitors no peers: troupe.heartbeat.nodes names no nodes";
+    this.heartbeat =
+        new ActorClient(system, node, TIMEOUT)
+            .local(Heartbeat.KEY, "the heartbeat")
+            .runningIf(settings.beats(), 404, off);
   }
 
   /**
    * Returns 200 with the view, 404 if heartbeats are disabled, or 503 if the actor is not ready.
    */
   public CompletionStage<Response> answer() {
-    if (!beats) {
-      return CompletableFuture.completedFuture(
-          Response.error(404, self + " monitors no peers: troupe.heartbeat.nodes names no nodes"));
-    }
-    var view = actors.query(Heartbeat.KEY, self, "the heartbeat", Heartbeat.GetView::new);
-    return ActorClient.respond(view, it -> answer(it));
+    return heartbeat.query(Heartbeat.GetView::new).thenApply(it -> answer(it));
   }
 
   private static Response answer(View view) {

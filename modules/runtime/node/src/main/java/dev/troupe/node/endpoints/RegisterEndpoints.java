@@ -125,7 +125,7 @@ public final class RegisterEndpoints {
     this.node = node;
     this.limits = limits;
     this.actors =
-        new ActorClient(system, node, limits.patience().plus(GRACE)).discover(FORWARDER, node.id());
+        new ActorClient(system, node, limits.timeout().plus(GRACE)).discover(FORWARDER, node.id());
   }
 
   private CompletionStage<Response> get(String key, Optional<String> read) {
@@ -171,8 +171,7 @@ public final class RegisterEndpoints {
 
   private CompletionStage<Response> told(
       Function<ActorRef<Reply>, Request> request, Function<Reply, Response> answer) {
-    return ActorClient.respond(
-        actors.ask(FORWARDER, node.id(), "the group of registers", request), answer);
+    return actors.ask(FORWARDER, node.id(), "the group of registers", request).thenApply(answer);
   }
 
   private String value(String value) {

@@ -7,9 +7,11 @@ import dev.troupe.core.node.NodeContext;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.management.api.BadRequest;
 import dev.troupe.management.api.Endpoint;
+import dev.troupe.management.api.RequestFailed;
 import dev.troupe.management.api.RequestParams;
 import dev.troupe.management.api.Response;
 import dev.troupe.management.endpoints.ActorClient;
+import dev.troupe.management.endpoints.LocalActor;
 import dev.troupe.replication.partition.Partitioning;
 import dev.troupe.replication.partition.Partitioning.GetRing;
 import dev.troupe.replication.partition.Partitioning.Join;
@@ -34,7 +36,7 @@ public final class RingEndpoints {
 
   static final List<Endpoint<RingEndpoints>> ENDPOINTS =
       List.of(
-          Endpoint.get(RingBody.class, "/ring", (endpoints, params) -> endpoints.get()),
+          Endpoint.get(RingBody.class, "/ring", (endpoints, params) -> endpoints.ask(GetRing::new)),
           Endpoint.admin(
               Endpoint.idempotent(
                   Endpoint.post(
@@ -51,21 +53,24 @@ public final class RingEndpoints {
   /** Equal to the time for which a node retries a change of the ring. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+  private static final String FIXED =
+      "%s stores no keys, or its ring is fixed. Set troupe.store.ring = agreed to let nodes join and leave.";
+
   private static final String STILL_VOTING =
       "Nodes %s were removed from the ring but are still voters of the group coordination, and the ring cannot change without a majority of its voters. Do not stop them yet: a node that stays in the ring and does not vote takes over each vote within seconds. If this warning remains, add a node to the ring, or remove the voter with DELETE /groups/coordination/members/NODE.";
 
   private final NodeId self;
-  private final ActorClient actors;
+  private final LocalActor<Partitioning.Command> partitioning;
   private final ActorClient statusClient;
-  private final boolean isAgreed;
 
   RingEndpoints(ActorSystem<?> system, NodeContext node, EndpointSettings settings) {
     this.self = node.id();
-    this.actors = new ActorClient(system, node, TIMEOUT);
+    this.partitioning =
+        new ActorClient(system, node, TIMEOUT)
+            .local(Partitioning.KEY, "the ring")
+            .runningIf(settings.sharesRing(), 400, FIXED.formatted(self));
     this.statusClient = new ActorClient(system, node, Duration.ofSeconds(1));
-    this.isAgreed = settings.sharesRing();
-    if (isAgreed) {
-      actors.discover(Partitioning.KEY, self);
+    if (settings.sharesRing()) {
       statusClient.discover(Forwarder.key(Coordination.GROUP), self);
     }
   }
@@ -78,54 +83,27 @@ public final class RingEndpoints {
     }
   }
 
-  private CompletionStage<Response> get() {
-    check();
-    return ask(GetRing::new);
-  }
-
   private CompletionStage<Response> join(NodeId node) {
-    check();
-    return actors
+    String unknown = "No store node named %s was discovered: start it first".formatted(node);
+    return partitioning
+        .require()
         .isDiscovered(Partitioning.KEY, node)
-        .thenCompose(
-            heard ->
-                heard
-                    ? ask(to -> new Join(node, to))
-                    : CompletableFuture.completedFuture(
-                        Response.error(
-                            404,
-                            "No store node named %s was discovered: start it first"
-                                .formatted(node))));
+        .thenAccept(isKnown -> RequestFailed.unless(isKnown, 404, unknown))
+        .thenCompose(known -> ask(to -> new Join(node, to)));
   }
 
   private CompletionStage<Response> leave(NodeId node, boolean gone) {
-    check();
-    var answer =
-        actors
-            .ask(Partitioning.KEY, self, "the ring", GetRing::new)
-            .thenCompose(
-                ring ->
-                    ring.kept().stream().anyMatch(kept -> kept.node().equals(node))
-                        ? ask(to -> new Leave(node, gone, to))
-                        : CompletableFuture.completedFuture(
-                            Response.error(404, "%s is not in the ring".formatted(node))));
-    return ActorClient.respond(answer, Function.identity());
-  }
-
-  private void check() {
-    if (!isAgreed) {
-      throw new BadRequest(
-          "%s stores no keys, or its ring is fixed. Set troupe.store.ring = agreed to let nodes join and leave."
-              .formatted(self));
-    }
+    return partitioning
+        .ask(GetRing::new)
+        .thenApply(ring -> ring.kept().stream().anyMatch(kept -> kept.node().equals(node)))
+        .thenAccept(isKnown -> RequestFailed.unless(isKnown, 404, node + " is not in the ring"))
+        .thenCompose(known -> ask(to -> new Leave(node, gone, to)));
   }
 
   private CompletionStage<Response> ask(Function<ActorRef<Ring>, Partitioning.Command> question) {
-    var answer =
-        actors
-            .ask(Partitioning.KEY, self, "the ring", question)
-            .thenCompose(ring -> leavingVoters(ring).thenApply(voters -> answer(ring, voters)));
-    return ActorClient.respond(answer, Function.identity());
+    return partitioning
+        .ask(question)
+        .thenCompose(ring -> leavingVoters(ring).thenApply(voters -> answer(ring, voters)));
   }
 
   /**

@@ -41,11 +41,8 @@ public record StateMachineClient(
                   case Refused<R>(String reason) -> Response.error(409, reason);
                   case NotDone<R>(String reason) -> nothing(reason);
                   case Unknown<R>(String reason) ->
-                      Response.of(
+                      Response.error(
                           504,
-                          "outcome",
-                          "unknown",
-                          "error",
                           reason + ": it may or may not have acted; repeat the request as it is");
                 });
   }

@@ -35,12 +35,12 @@ public final class RequestTimeout {
   public static void check(Config config, String key) {
     var keys = new Keys(config);
     Duration limit = keys.duration(KEY, GroupEndpoints.LONGEST.plus(GRACE));
-    Duration most = limit.minus(GRACE);
-    if (keys.duration(key, Duration.ofMillis(1)).compareTo(most) > 0) {
+    Duration max = limit.minus(GRACE);
+    if (keys.duration(key, Duration.ofMillis(1)).compareTo(max) > 0) {
       throw keys.refuse(
           key,
           "make it at most %d ms, or raise %s = %d ms: it is to be %d ms longer"
-              .formatted(most.toMillis(), KEY, limit.toMillis(), GRACE.toMillis()));
+              .formatted(max.toMillis(), KEY, limit.toMillis(), GRACE.toMillis()));
     }
   }
 }

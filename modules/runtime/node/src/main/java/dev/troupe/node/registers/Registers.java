@@ -48,7 +48,7 @@ public record Registers(
   }
 
   @Override
-  public Step<Registers> apply(Change<?> change, long moment) {
+  public Step<Registers> apply(Change<?> change, long time) {
     var command = (Command) change;
     long token = command instanceof Fenced fenced ? fenced.token() : 0;
     long highest = tokens.getOrDefault(command.key(), 0L);

@@ -16,10 +16,9 @@ import java.util.TreeMap;
  * @param maxKeys the maximum number of keys with a value
  * @param maxKeyBytes in UTF-8
  * @param maxValueBytes in UTF-8
- * @param patience how long a request waits for a leader and its reply
+ * @param timeout how long a request waits for a leader and its reply
  */
-public record RegistersSettings(
-    int maxKeys, int maxKeyBytes, int maxValueBytes, Duration patience) {
+public record RegistersSettings(int maxKeys, int maxKeyBytes, int maxValueBytes, Duration timeout) {
 
   private static final String PATH = "troupe.registers";
   private static final String LOG = "troupe.replicated-log.";
@@ -36,13 +35,13 @@ public record RegistersSettings(
     int value = keys.integer(PATH + ".max-value-bytes", 1, 1 << 26);
     String own = LOG + "groups." + Registers.GROUP + ".max-command-bytes";
     String limit = config.hasPath(own) ? own : LOG + "max-command-bytes";
-    int most = keys.integer(limit, 1, Integer.MAX_VALUE);
+    int max = keys.integer(limit, 1, Integer.MAX_VALUE);
     long longest = 2L * value + key + FRAME; // a compare-and-set has two values
-    if (longest > most) {
+    if (longest > max) {
       throw keys.refuse(
           PATH + ".max-value-bytes",
           "a compare-and-set has two values and a key, %d bytes: raise %s = %d, or lower this"
-              .formatted(longest, limit, most));
+              .formatted(longest, limit, max));
     }
     return new RegistersSettings(
         keys.integer(PATH + ".max-keys", 1, 100_000_000),
@@ -66,7 +65,7 @@ public record RegistersSettings(
         limits.getOrDefault("max-keys", (long) maxKeys).intValue(),
         limits.getOrDefault("max-key-bytes", (long) maxKeyBytes).intValue(),
         limits.getOrDefault("max-value-bytes", (long) maxValueBytes).intValue(),
-        patience);
+        timeout);
   }
 
   /** Returns an error message if the key is invalid. */
@@ -79,10 +78,10 @@ public record RegistersSettings(
     return fault("value", value, maxValueBytes);
   }
 
-  private static Optional<String> fault(String what, String text, int most) {
+  private static Optional<String> fault(String what, String text, int max) {
     int bytes = text.getBytes(StandardCharsets.UTF_8).length;
-    return bytes <= most
+    return bytes <= max
         ? Texts.fault(text).map(fault -> what + ": " + fault)
-        : Optional.of("%s: at most %d bytes in UTF-8, not %d".formatted(what, most, bytes));
+        : Optional.of("%s: at most %d bytes in UTF-8, not %d".formatted(what, max, bytes));
   }
 }

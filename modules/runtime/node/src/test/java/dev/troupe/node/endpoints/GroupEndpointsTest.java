@@ -1,6 +1,7 @@
 package dev.troupe.node.endpoints;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.consensus.quorum.NamedRule;
@@ -21,6 +22,7 @@ import dev.troupe.consensus.replicatedlog.Rules;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.TestNode;
 import dev.troupe.management.api.Json;
+import dev.troupe.management.api.RequestFailed;
 import dev.troupe.management.api.Response;
 import dev.troupe.node.endpoints.GroupEndpoints.MemberRole;
 import java.time.Duration;
@@ -110,7 +112,10 @@ class GroupEndpointsTest {
 
   private static Response hear(CompletionStage<Response> answer) {
     try {
-      return answer.toCompletableFuture().get(5, TimeUnit.SECONDS);
+      return answer
+          .exceptionally(RequestFailed::responseTo)
+          .toCompletableFuture()
+          .get(5, TimeUnit.SECONDS);
     } catch (Exception e) {
       throw new AssertionError(e);
     }
@@ -118,10 +123,10 @@ class GroupEndpointsTest {
 
   @Test
   void groupThatIsNotHereIsNotFound() throws Exception {
-    assertThat(hear(endpoints.status("jobs")).status()).isEqualTo(404);
-    assertThat(hear(endpoints.status("no name")).status()).isEqualTo(404);
-    assertThat(hear(endpoints.transfer("jobs", N2)).status()).isEqualTo(404);
-    assertThat(hear(endpoints.remove("jobs", N2)).status()).isEqualTo(404);
+    assertNotFound(() -> endpoints.status("jobs"));
+    assertNotFound(() -> endpoints.status("no name"));
+    assertNotFound(() -> endpoints.transfer("jobs", N2));
+    assertNotFound(() -> endpoints.remove("jobs", N2));
   }
 
   @Test
@@ -233,5 +238,11 @@ class GroupEndpointsTest {
     var answer = hear(endpoints.remove("jobs", N1));
     assertThat(answer.status()).isEqualTo(503);
     assertThat((String) answer.fields().get("error")).contains("nothing was done");
+  }
+
+  private static void assertNotFound(Runnable request) {
+    assertThatThrownBy(request::run)
+        .isInstanceOfSatisfying(
+            RequestFailed.class, it -> assertThat(it.answer().status()).isEqualTo(404));
   }
 }

@@ -2,12 +2,14 @@ package dev.troupe.node.endpoints;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.core.node.NodeId;
 import dev.troupe.core.node.TestNode;
 import dev.troupe.management.api.BadRequest;
+import dev.troupe.management.api.RequestFailed;
 import dev.troupe.management.api.Response;
 import dev.troupe.management.endpoints.HintEndpoints;
 import dev.troupe.management.endpoints.StoreBody;
@@ -52,7 +54,9 @@ class StoreEndpointsTest {
 
   @Test
   void hintsOfUnknownNodeAreNotFound() {
-    assertThat(hear(hints.leftOver("n3")).status()).isEqualTo(404);
+    assertThatThrownBy(() -> hints.leftOver("n3"))
+        .isInstanceOfSatisfying(
+            RequestFailed.class, it -> assertThat(it.answer().status()).isEqualTo(404));
   }
 
   /** The other home was there once: a new one counts when it knows what all others have. */
@@ -73,7 +77,7 @@ class StoreEndpointsTest {
     kit.spawn(HintedStore.create(node, store, others, false));
     var alone = awaitAnswer(503, "copying", () -> endpoints.get("no key", ONE));
     assertThat(alone.fields().get("copying")).isEqualTo(List.of("n1"));
-    assertThat(hear(endpoints.home()).fields())
+    assertThat(hear(endpoints.partitions()).fields())
         .containsEntry("copying", 64)
         .containsEntry("from", List.of("n2"));
     var other = new TestNode("n2", directory, 2);
@@ -86,7 +90,7 @@ class StoreEndpointsTest {
                   .isEqualTo(store.ring().partitions());
               return null;
             });
-    assertThat(hear(endpoints.home()).fields())
+    assertThat(hear(endpoints.partitions()).fields())
         .containsEntry("copying", 0)
         .containsEntry("from", List.of());
     return there;
@@ -107,7 +111,10 @@ class StoreEndpointsTest {
 
   private static Response hear(CompletionStage<Response> answer) {
     try {
-      return answer.toCompletableFuture().get(20, TimeUnit.SECONDS);
+      return answer
+          .exceptionally(RequestFailed::responseTo)
+          .toCompletableFuture()
+          .get(20, TimeUnit.SECONDS);
     } catch (Exception e) {
       throw new AssertionError(e);
     }
@@ -208,11 +215,13 @@ class StoreEndpointsTest {
   @Test
   void clusterWithoutStoreRejectsRequests() {
     var none = new StoreEndpoints(kit.system(), node, Optional.empty());
-    assertThatExceptionOfType(BadRequest.class)
+    assertThatExceptionOfType(RequestFailed.class)
         .isThrownBy(() -> none.get("cart", ONE))
+        .matches(it -> it.answer().status() == 400)
         .withMessageContaining("troupe.store.nodes is empty");
-    assertThatExceptionOfType(BadRequest.class)
+    assertThatExceptionOfType(RequestFailed.class)
         .isThrownBy(() -> new HintEndpoints(kit.system(), node, List.of()).figures())
+        .matches(it -> it.answer().status() == 400)
         .withMessageContaining("troupe.store.nodes is empty");
   }
 }

@@ -25,7 +25,7 @@ import org.h2.jdbcx.JdbcDataSource;
 public final class PaymentsReport {
 
   /** The maximum number of lines per reply, which must fit into one remote message. */
-  public static final int MOST_PER_ANSWER = 500;
+  public static final int MAX_PAGE_SIZE = 500;
 
   public static final ProtocolKey<Command> KEY =
       new ProtocolKey<>("payments-by-day", Command.class);

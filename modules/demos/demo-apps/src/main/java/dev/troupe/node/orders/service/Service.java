@@ -16,7 +16,7 @@ public final class Service {
    * The maximum number of entries per reply, which must fit into one remote message (256 KiB by
    * default).
    */
-  public static final int MOST_PER_ANSWER = 50;
+  public static final int MAX_PAGE_SIZE = 50;
 
   private Service() {}
 
@@ -53,7 +53,7 @@ public final class Service {
 
   /**
    * @param from the number of the first entry, from 1
-   * @param limit the maximum number of entries, at most {@link #MOST_PER_ANSWER}
+   * @param limit the maximum number of entries, at most {@link #MAX_PAGE_SIZE}
    */
   public record Read(long from, int limit, ActorRef<Page> replyTo) implements Command {}
 

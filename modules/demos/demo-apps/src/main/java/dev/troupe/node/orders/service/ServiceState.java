@@ -169,8 +169,7 @@ final class ServiceState {
 
   Page read(Read query) {
     long from = Math.clamp(query.from() - 1, 0, entries.size());
-    long to =
-        Math.min(entries.size(), from + Math.clamp(query.limit(), 0, Service.MOST_PER_ANSWER));
+    long to = Math.min(entries.size(), from + Math.clamp(query.limit(), 0, Service.MAX_PAGE_SIZE));
     return new Page(
         entries.size(),
         underWay.size(),
